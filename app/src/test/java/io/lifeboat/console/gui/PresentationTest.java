@@ -271,15 +271,21 @@ class PresentationTest extends GuiTest {
     press(KeyCode.DIGIT2);
     press(KeyCode.TAB);
     await("the ring", () -> isThere("node-n1") && isThere("stage-logs"));
-    for (KeyCode key : List.of(KeyCode.W, KeyCode.D, KeyCode.O, KeyCode.S, KeyCode.X)) {
+    for (KeyCode key : List.of(KeyCode.W, KeyCode.D, KeyCode.O, KeyCode.X)) {
       press(key);
     }
+    // Each of the strip's faults needs a leader.
+    awaitLeader(NodeId.of(2));
+    await(
+        "the stage knows",
+        () -> NodeId.of(2).equals(console().display().latest().service().leader()));
+    press(KeyCode.S);
 
     await("all commands", () -> cluster.asked().size() >= 6);
     assertThat(cluster.asked())
         .extracting(each -> each.getClass().getSimpleName())
         .containsSubsequence(
-            "ForceSwitch", "DisturbLinks", "ChangeState", "Overload", "PartitionNodes", "KillNode");
+            "ForceSwitch", "DisturbLinks", "ChangeState", "Overload", "KillNode", "PartitionNodes");
     assertThat(((SwitchCommand.ForceSwitch) cluster.asked().getFirst()).name())
         .isEqualTo(DegradeSwitch.SHED_BATCH);
   }
