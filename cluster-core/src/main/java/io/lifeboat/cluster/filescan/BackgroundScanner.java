@@ -54,6 +54,10 @@ public final class BackgroundScanner implements AutoCloseable {
   private static final int QUEUE = 16;
   private static final long EVERY_MICROS = 5_000_000;
   private static final long BYTES_PER_SECOND = 20_000_000;
+
+  /** The pause after a large scan is a second for each megabyte, so the cost does not grow. */
+  private static final long PAUSE_MICROS_PER_BYTE = 1;
+
   private static final int MOST_RECORDS = 50;
 
   private final ClusterContext context;
@@ -72,7 +76,7 @@ public final class BackgroundScanner implements AutoCloseable {
   private final Deque<NodeId> urgent = new ArrayDeque<>();
   private Consumer<NodeId> onDamage = node -> {};
   private boolean busy;
-  private long lastMicros;
+  private long dueMicros = EVERY_MICROS;
 
   public BackgroundScanner(ClusterContext context, ScanFindings scans, Predicate<SwitchName> isOn) {
     this.context = context;
@@ -296,7 +300,7 @@ public final class BackgroundScanner implements AutoCloseable {
   /** Starts the next scan when it is due. Called regularly on the conductor's thread. */
   public void startIfDue() {
     long now = context.facts.nowMicros();
-    boolean due = now - lastMicros >= EVERY_MICROS || !urgent.isEmpty();
+    boolean due = now >= dueMicros || !urgent.isEmpty();
     if (busy || !due || !isBackgroundScanEnabled()) {
       return;
     }
@@ -311,13 +315,13 @@ public final class BackgroundScanner implements AutoCloseable {
     }
     NodeHandle slot = next.get();
     busy = true;
-    lastMicros = now;
     scannedMicros.put(slot.node, now);
     scan(slot, ScanOccasion.BACKGROUND, null)
         .whenComplete(
             (found, error) -> {
               busy = false;
-              lastMicros = context.facts.nowMicros();
+              long pause = found == null ? 0 : found.bytes() * PAUSE_MICROS_PER_BYTE;
+              dueMicros = context.facts.nowMicros() + Math.max(EVERY_MICROS, pause);
               if (error != null) {
                 LOG.debug("The background scan of {} came to nothing", slot.node, error);
               }

@@ -13,6 +13,8 @@ import java.util.zip.CRC32C;
  */
 public record ChecksummedEntry(Versioned entry, int checksum) {
 
+  private static final int ENTRY_COST = 48;
+
   /** An entry that was just applied or restored. */
   public static ChecksummedEntry of(String key, Versioned entry) {
     return new ChecksummedEntry(entry, checksum(key, entry));
@@ -21,6 +23,11 @@ public record ChecksummedEntry(Versioned entry, int checksum) {
   /** Whether it is unchanged since it was applied. */
   public boolean isIntact(String key) {
     return checksum(key, entry) == checksum;
+  }
+
+  /** The work of verifying it, in characters. */
+  int cost(String key) {
+    return ENTRY_COST + key.length() + entry.value().length();
   }
 
   static int checksum(String key, Versioned entry) {

@@ -12,6 +12,7 @@ public final class HashedState {
   private final NavigableMap<String, Versioned> entries;
   private final LeafDigests sums = new LeafDigests();
   private final String[] keysByLeaf;
+  private long cost;
   private final List<ChangedEntry> changed = new ArrayList<>();
 
   /**
@@ -33,6 +34,7 @@ public final class HashedState {
         changed.add(ChangedEntry.of(each.getKey(), kept));
       }
       leaf[i] = sums.add(each.getKey(), kept.entry());
+      cost += kept.cost(each.getKey());
       begin[leaf[i] + 1]++;
       i++;
     }
@@ -74,6 +76,11 @@ public final class HashedState {
    */
   public List<ChangedEntry> corruptedEntries() {
     return List.copyOf(changed);
+  }
+
+  /** The work of reading all entries, in characters. */
+  public long cost() {
+    return cost;
   }
 
   public int size() {

@@ -26,8 +26,6 @@ final class KeyValueState {
   /** What one step of a scrub verifies at most, in characters: 1,000 usual entries. */
   static final int SCRUB_BUDGET = 128_000;
 
-  private static final int ENTRY_COST = 48;
-
   private final NavigableMap<String, ChecksummedEntry> entries = new ConcurrentSkipListMap<>();
   private final StateDigest digest = new StateDigest();
   private final Set<String> changed = ConcurrentHashMap.newKeySet();
@@ -177,7 +175,7 @@ final class KeyValueState {
         return;
       }
       var _ = isIntact(each.getKey(), each.getValue());
-      spent += ENTRY_COST + each.getKey().length() + each.getValue().entry().value().length();
+      spent += each.getValue().cost(each.getKey());
     }
     scrubCursors.remove(group);
   }

@@ -39,6 +39,9 @@ public final class ReplicaComparison {
   static final int EVERY_ENTRIES = 1_000;
   static final long EVERY_MS = 30_000;
 
+  /** What routine comparisons read of each replica on average: 500 usual entries a second. */
+  private static final long CHARACTERS_PER_MS = 64;
+
   /** The shortest pause between comparisons, because recomputing a digest takes time. */
   private static final long NOT_MORE_OFTEN_THAN_MS = 1_000;
 
@@ -56,6 +59,7 @@ public final class ReplicaComparison {
   private CompletableFuture<?> underWay = CompletableFuture.completedFuture(null);
   private long lastIndex;
   private long lastMicros;
+  private long lastCost;
   private final Executor computing;
   private CompletableFuture<?> scrubbed = CompletableFuture.completedFuture(null);
 
@@ -116,13 +120,19 @@ public final class ReplicaComparison {
     long applied = replicas.stream().mapToLong(each -> each.probe().lastIndex()).max().orElse(0);
     long sinceMs = (context.facts.nowMicros() - lastMicros) / 1_000;
     boolean due =
-        sinceMs >= (arbiter.disputed().isEmpty() ? EVERY_MS : WHILE_DISPUTED_MS)
-            || (sinceMs >= NOT_MORE_OFTEN_THAN_MS
-                && (applied - lastIndex >= EVERY_ENTRIES || isVerdictOutdated(replicas)));
-    if (applied > 0 && due) {
+        isRoutineDue(sinceMs, applied - lastIndex, lastCost)
+            || (sinceMs >= WHILE_DISPUTED_MS && !arbiter.disputed().isEmpty())
+            || isVerdictOutdated(replicas);
+    if (applied > 0 && sinceMs >= NOT_MORE_OFTEN_THAN_MS && due) {
       lastIndex = applied;
       startComparison(null);
     }
+  }
+
+  /** A larger store is compared less often, so that the cost per second stays the same. */
+  static boolean isRoutineDue(long sinceMs, long newEntries, long cost) {
+    return sinceMs >= cost / CHARACTERS_PER_MS
+        && (sinceMs >= EVERY_MS || newEntries >= EVERY_ENTRIES);
   }
 
   /** Whether a symptom came or went, or a repaired or returning replica can settle a difference. */
@@ -199,6 +209,7 @@ public final class ReplicaComparison {
         .retainAll(
             context.replicas().stream().filter(processes::contains).map(Replica::node).toList());
     compared = processes.stream().filter(each -> states.containsKey(each.node())).toList();
+    lastCost = states.values().stream().mapToLong(each -> each.state().cost()).max().orElse(0);
     var marked = new DigestBarrier.MarkResult(all.answer(), states, all.absent());
     NodeSet witnesses =
         NodeSet.copyOf(context.topology().voters()).or(NodeSet.copyOf(states.keySet()));

@@ -113,7 +113,7 @@ final class DrillProgressReducer {
           List.of(),
           List.of(),
           List.of(),
-          IntactReplicaTracker.SOUND,
+          IntactReplicaTracker.ALL_INTACT,
           0,
           downSince == null ? null : (Long) moment.at(),
           null,

@@ -13,19 +13,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The replicas with a sound copy of all acknowledged data: those that were neither damaged by a
+ * The replicas with an intact copy of all acknowledged data: those that were neither damaged by a
  * fault nor removed for a rebuild. A stopped node still has its copy. With fewer than a majority of
  * the voters, acknowledged data may be lost (Raft §5.4).
  *
  * @param lacking the other replicas, with the reason
  * @param asked requested damage that has no outcome yet
- * @param repairedMicros when each replica last became sound again
+ * @param repairedMicros when each replica last became intact again
  */
 record IntactReplicaTracker(
     Map<NodeId, Defect> lacking, Map<CommandId, Damage> asked, Map<NodeId, Long> repairedMicros) {
-  static final IntactReplicaTracker SOUND = new IntactReplicaTracker(Map.of(), Map.of(), Map.of());
+  static final IntactReplicaTracker ALL_INTACT =
+      new IntactReplicaTracker(Map.of(), Map.of(), Map.of());
 
-  /** Why a copy is not sound. */
+  /** Why a copy is not intact. */
   enum Defect {
     /** Damage in memory only, which a restart repairs from the log. */
     MEMORY,
