@@ -94,7 +94,7 @@ final class Session implements AutoCloseable {
     return new Session(
         cluster,
         RunRecording.start(recordings, cluster),
-        DrillSession.of(cluster, drill, seed),
+        DrillSession.withBriefing(cluster, drill, seed),
         null);
   }
 

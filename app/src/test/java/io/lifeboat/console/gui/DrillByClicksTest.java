@@ -74,6 +74,7 @@ class DrillByClicksTest extends GuiTest {
         "the drill",
         () ->
             isThere("drill-title") && textOf("drill-title").equals("Respond to your first alarm"));
+    click("drill-begin");
     until("it has begun", () -> isThere("drill-task-serve"));
   }
 
@@ -110,11 +111,11 @@ class DrillByClicksTest extends GuiTest {
     until("the cue to diagnose", () -> isThere("drill-task-diagnose"));
     reveal("drill-kind");
     click("drill-kind");
-    await("the kinds there are", () -> kind("the leader’s process has died") != null);
-    pointAtRest("the kind", () -> kind("the leader’s process has died"));
+    await("the kinds there are", () -> kind("a node’s process has died") != null);
+    pointAtRest("the kind", () -> kind("a node’s process has died"));
     clickHere();
     ComboBox<?> kinds = (ComboBox<?>) find("drill-kind");
-    assertThat(onFx(kinds::getValue)).isEqualTo(MalfunctionKind.LEADER_KILLED);
+    assertThat(onFx(kinds::getValue)).isEqualTo(MalfunctionKind.NODE_KILLED);
     reveal("drill-say");
     click("drill-node-" + node);
     click("drill-say");
@@ -139,6 +140,7 @@ class DrillByClicksTest extends GuiTest {
     click("node-" + node);
     click("show-node");
     await("its faceplate", () -> textOf("face-name").equals(node));
+    assertThat(textOf("face-runs")).isEqualTo("✕ no");
     click("action-start");
   }
 

@@ -18,6 +18,7 @@ import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.PlayedCluster;
 import io.lifeboat.console.application.training.drill.PlayedSession;
 import io.lifeboat.console.ui.drill.DrillPane;
+import io.lifeboat.console.ui.drill.DrillPanel;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Appearance;
@@ -26,12 +27,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +54,7 @@ class DrillViewsTest extends GuiTest {
         DrillController.of(
             (drill, seed) -> {
               opened.add(drill.id() + " " + seed);
-              session = PlayedSession.of(cluster, drill, seed, nanos::get);
+              session = PlayedSession.withBriefing(cluster, drill, seed, nanos::get);
               desk.attach(session);
               cluster.start();
             },
@@ -97,6 +100,8 @@ class DrillViewsTest extends GuiTest {
 
   private void begin() {
     chooseFirst();
+    until("the briefing", () -> isThere("drill-begin"));
+    click("drill-begin");
     until("it prepares", () -> session.view().phase() == DrillView.Phase.PREPARING);
     pass(2_000);
     until("it runs", () -> isThere("drill-task-serve"));
@@ -127,13 +132,7 @@ class DrillViewsTest extends GuiTest {
     until("the hint", () -> words(find("drill-task-diagnose")).contains("What was its role"));
 
     assertThat(find("drill-say").isDisabled()).isTrue();
-    onFx(
-        () -> {
-          @SuppressWarnings("unchecked")
-          ComboBox<MalfunctionKind> kinds = (ComboBox<MalfunctionKind>) find("drill-kind");
-          kinds.setValue(MalfunctionKind.LEADER_KILLED);
-          return null;
-        });
+    choose(MalfunctionKind.NODE_KILLED);
     reveal("drill-say");
     assertThat(find("drill-say").isDisabled()).isTrue();
     click("drill-node-n1");
@@ -147,6 +146,7 @@ class DrillViewsTest extends GuiTest {
     until("the debrief", () -> isThere("debrief-total"));
     shot("drill-debrief");
     assertThat(textOf("debrief-total")).isEqualTo("67 of 70 points (95 %)");
+    assertThat(textOf("debrief-verdict")).isEqualTo("Passed. The pass mark is 70 %.");
     assertThat(textOf("debrief-end"))
         .isEqualTo("The drill ended because all assigned tasks have finished.");
     assertThat(words(find("debrief-lessons")))
@@ -168,6 +168,60 @@ class DrillViewsTest extends GuiTest {
     until("the best score", () -> textOf("drill-facts-the-leader-dies").endsWith("best 95 %"));
     assertThat(textOf("drill-next")).isEqualTo("Next: Look beyond the process status");
     shot("drill-catalogue");
+  }
+
+  private void choose(MalfunctionKind kind) throws Exception {
+    onFx(
+        () -> {
+          @SuppressWarnings("unchecked")
+          ComboBox<MalfunctionKind> kinds = (ComboBox<MalfunctionKind>) find("drill-kind");
+          kinds.setValue(kind);
+          return null;
+        });
+  }
+
+  private List<String> selectedAfterRingClicks(int... nodes) throws Exception {
+    return onFx(
+        () -> {
+          for (int node : nodes) {
+            ((DrillPanel) find("drill")).selectNode(NodeId.of(node));
+          }
+          return Stream.of("n1", "n2", "n3")
+              .filter(node -> ((ToggleButton) find("drill-node-" + node)).isSelected())
+              .toList();
+        });
+  }
+
+  @Test
+  void nodeThatWasOnlyInspectedIsNotDiagnosed() throws Exception {
+    openPane(900, 800);
+    begin();
+    breakIt();
+
+    selectedAfterRingClicks(3);
+    choose(MalfunctionKind.NODE_KILLED);
+    assertThat(selectedAfterRingClicks(2)).containsExactly("n2");
+    click("drill-say");
+    until("the evidence", () -> textOf("drill-diagnosis-note").contains("n2’s process is running"));
+
+    selectedAfterRingClicks(3);
+    choose(MalfunctionKind.LINK_CUT);
+    assertThat(selectedAfterRingClicks(1, 2)).containsExactly("n1", "n2");
+  }
+
+  @Test
+  void drillWithoutItsFaultOffersAnotherTry() throws Exception {
+    openPane(900, 800);
+    begin();
+    cluster.refuse(KillNode.class);
+    pass(6_100);
+
+    until("the offer", () -> isThere("drill-again"));
+    assertThat(textOf("drill-state")).endsWith("there is no score.");
+    click("drill-again");
+
+    assertThat(opened).hasSize(2);
+    assertThat(folder.resolve("drills.jsonl")).doesNotExist();
   }
 
   @Test

@@ -35,7 +35,7 @@ class NextDrillTest extends GuiTest {
   private void addAttempt(String drill, String end) throws IOException {
     var attempt =
         new DrillHistory.Attempt(
-            "2026-11-23T17:02:00Z", drill, 1, 60, 70, end, null, null, null, null);
+            "2026-11-23T17:02:00Z", drill, 1, 60, 70, end, null, null, null, null, null);
     Files.writeString(
         history(),
         JsonMappers.ONE_LINE.writeValueAsString(attempt) + "\n",

@@ -150,6 +150,8 @@ public sealed interface LogbookCommand extends Command {
     /** The drill ended before acknowledged data could be lost. */
     DATA_AT_RISK,
     /** The trainee or the instructor ended the drill. */
-    GIVEN_UP
+    GIVEN_UP,
+    /** A malfunction could not be caused, so the drill has no score. */
+    NO_FAULT
   }
 }

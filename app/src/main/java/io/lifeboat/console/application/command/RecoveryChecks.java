@@ -86,6 +86,9 @@ final class RecoveryChecks {
     if (node.status().isUp() || node.status() == NodeStatus.FROZEN) {
       return refused(FailReason.WRONG_STATE, DetectionMsg.CANNOT_REPAIR_RUNNING, node.node());
     }
+    if (state.detection().filesOf(node.node()).isDiskEmpty()) {
+      return refused(FailReason.WRONG_STATE, DetectionMsg.CANNOT_REPAIR_EMPTY, node.node());
+    }
     return state.detection().isDamaged(node.node())
         ? ALLOWED
         : refused(FailReason.NOTHING_TO_DO, DetectionMsg.CANNOT_NOTHING_DAMAGED, node.node());

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param cutOff whether all its links to other nodes are cut
  * @param partlyCut whether some of its links are cut
  * @param unreachable whether its process runs but does not respond, for an unknown reason
+ * @param silent whether its process runs but no longer reports its status
  * @param votesGranted the nodes that granted their vote or pre-vote in the current round
  * @param statusReason why it was not started, or null
  * @param digestIndex the index at which digests are shown, the same for all nodes
@@ -33,6 +34,7 @@ public record NodeView(
     boolean cutOff,
     boolean partlyCut,
     boolean unreachable,
+    boolean silent,
     java.util.List<NodeId> votesGranted,
     long commitIndex,
     long appliedIndex,

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.ResultMsg;
@@ -128,7 +129,9 @@ public final class ScoreCommand extends BaseCommand {
     }
     DrillResult result = recorded.result().orElse(null);
     if (result == null) {
-      UserErrorPrinter.print(terminal, messages.get(CliMsg.SCORE_NO_DRILL, file));
+      boolean isVoid = recorded.fold().course() != null;
+      UserErrorPrinter.print(
+          terminal, messages.get(isVoid ? DrillMsg.END_NO_FAULT : CliMsg.SCORE_NO_DRILL, file));
       return ExitCode.NOT_KNOWN;
     }
     print(console, Objects.requireNonNull(recorded.fold().course()).drill(), result.score());
@@ -183,6 +186,7 @@ public final class ScoreCommand extends BaseCommand {
     }
     console.println(
         table.getLast() + "   " + messages.get(ResultMsg.SCORE_PERCENT, score.percent()));
+    console.println(messages.format(DrillFormatter.verdict(score)));
     console.println();
     OriginalTimes.withComparison(drill, score.times())
         .forEach(line -> console.println("  " + messages.format(line)));

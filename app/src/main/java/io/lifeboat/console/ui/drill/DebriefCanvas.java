@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.Debrief.Lane;
 import io.lifeboat.console.application.training.drill.Debrief.Mark;
@@ -111,7 +112,7 @@ final class DebriefCanvas extends Pane {
     if (debrief == null || getWidth() <= LABELS + EDGE) {
       return;
     }
-    int rows = Seen.values().length + malfunctionRowCount(debrief) + 2;
+    int rows = SEEN.size() + malfunctionRowCount(debrief) + 2;
     double height = rows * rowHeight() + GAP + AXIS * scale() + 2 * rowHeight() * 0.8;
     setMinHeight(height);
     setPrefHeight(height);
@@ -127,13 +128,14 @@ final class DebriefCanvas extends Pane {
     PaintPass painting = new PaintPass(g, palette, debrief);
     double y = painting.drawHeading(0, DrillMsg.BAND_SEEN);
     for (Seen kind : Seen.values()) {
-      y = painting.drawMarks(y, kind);
+      y = SEEN.containsKey(kind) ? painting.drawMarks(y, kind) : y;
     }
     y = painting.drawHeading(y + GAP, DrillMsg.BAND_TRUTH);
     y = painting.drawMalfunctions(y);
     y = painting.drawSpans(y, Lane.LEADER);
     y = painting.drawSpans(y, Lane.SERVICE);
     painting.drawAxis(y);
+    painting.drawHolds(y);
     setAccessibleText(describe(debrief));
   }
 
@@ -150,9 +152,8 @@ final class DebriefCanvas extends Pane {
     return all.toString();
   }
 
-  private String formatTime(Debrief debrief, long micros) {
-    double seconds = (micros - debrief.fromMicros()) / 1e6;
-    return i18n.text(DrillMsg.AT_SECONDS, i18n.number(seconds, 1));
+  private static String formatTime(Debrief debrief, long micros) {
+    return ElapsedTimeFormatter.minutes(debrief.elapsedMicros(micros));
   }
 
   private void showHoverText(double x, double y, double screenX, double screenY) {
@@ -182,9 +183,28 @@ final class DebriefCanvas extends Pane {
     }
 
     private double x(long micros) {
-      double span = Math.max(1, debrief.toMicros() - debrief.fromMicros());
-      double share = (micros - debrief.fromMicros()) / span;
-      return left + Math.clamp(share, 0, 1) * (right - left);
+      return xOnClock(debrief.elapsedMicros(micros));
+    }
+
+    private double xOnClock(long elapsedMicros) {
+      return left
+          + (right - left) * elapsedMicros / Math.max(1, debrief.elapsedMicros(debrief.toMicros()));
+    }
+
+    /** A hold takes no time on the drill's clock, so it is a line. */
+    void drawHolds(double bottom) {
+      g.setStroke(palette.text());
+      g.setFill(palette.text());
+      g.setLineDashes(4);
+      for (Mark hold : debrief.seen()) {
+        if (hold.kind() == Seen.HOLD) {
+          double x = x(hold.atMicros());
+          g.strokeLine(x, rowHeight() * 0.8, x, bottom);
+          g.fillText(i18n.text(DrillMsg.MARK_HOLD), x, rowHeight() * 0.4);
+          spots.add(new HoverArea(x - NEAR, x + NEAR, 0, bottom, i18n.text(hold.words())));
+        }
+      }
+      g.setLineDashes();
     }
 
     double drawHeading(double y, DrillMsg words) {
@@ -234,7 +254,7 @@ final class DebriefCanvas extends Pane {
         case ALARM ->
             g.strokePolygon(new double[] {x - r, x + r, x}, new double[] {y + r, y + r, y - r}, 3);
         case CUE -> g.strokeOval(x - r, y - r, 2 * r, 2 * r);
-        case ACKNOWLEDGEMENT, DIAGNOSIS, ACTION -> {
+        case ACKNOWLEDGEMENT, DIAGNOSIS, ACTION, HOLD -> {
           if (good != null && !good) {
             g.strokeLine(x - r, y - r, x + r, y + r);
             g.strokeLine(x - r, y + r, x + r, y - r);
@@ -295,7 +315,7 @@ final class DebriefCanvas extends Pane {
     }
 
     void drawAxis(double y) {
-      long seconds = (debrief.toMicros() - debrief.fromMicros()) / SECOND;
+      long seconds = debrief.elapsedMicros(debrief.toMicros()) / SECOND;
       long step = STEPS[STEPS.length - 1];
       for (long each : STEPS) {
         if (seconds / each <= MOST_TICKS) {
@@ -306,12 +326,11 @@ final class DebriefCanvas extends Pane {
       g.setFill(palette.muted());
       g.setTextAlign(TextAlignment.CENTER);
       for (long at = 0; at <= seconds; at += step) {
-        double x = x(debrief.fromMicros() + at * SECOND);
+        double x = xOnClock(at * SECOND);
         g.setStroke(palette.faint());
         g.setLineWidth(1);
         g.strokeLine(Math.floor(x) + 0.5, rowHeight() * 0.8, Math.floor(x) + 0.5, y + 4);
-        g.fillText(
-            i18n.text(DrillMsg.AT_SECONDS, i18n.number((double) at, 0)), x, y + 13 * scale());
+        g.fillText(ElapsedTimeFormatter.minutes(at * SECOND), x, y + 13 * scale());
       }
     }
   }

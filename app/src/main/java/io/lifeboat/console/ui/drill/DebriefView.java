@@ -2,6 +2,8 @@ package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.EtcdMsg;
+import io.lifeboat.console.application.text.IncidentMsg;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
@@ -10,6 +12,8 @@ import io.lifeboat.console.application.training.drill.DrillScore;
 import io.lifeboat.console.application.training.drill.Lesson;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.application.training.drill.TraineeNames;
+import io.lifeboat.console.application.training.incident.Incident;
+import io.lifeboat.console.application.training.incident.IncidentParser;
 import io.lifeboat.console.application.training.incident.OriginalTimes;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Labels;
@@ -38,12 +42,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DebriefView extends BorderPane {
   private static final String SOLUTION = "debrief-commands";
+  private static final String INCIDENT = "debrief-incident";
 
   private final DrillController desk;
   private final I18n i18n;
   private final Label title = Labels.wrapping("page-title");
   private final Label trainees = Labels.wrapping("lesson-heading");
   private final Label end = Labels.wrapping();
+  private final Label verdict = Labels.wrapping("drill-state");
+  private final VBox incident = new VBox();
   private final Label total = Labels.wrapping("drill-total");
   private final GridPane score = new GridPane();
   private final VBox times = new VBox();
@@ -51,6 +58,7 @@ public final class DebriefView extends BorderPane {
   private final VBox effects = new VBox();
   private final TextArea solution = new TextArea();
   private final TabGroup details = new TabGroup("debrief");
+  private final ScrollPane incidentTab = wrapInScrollPane(incident);
   private final HBox lessons = new HBox();
   private final Label empty;
   private final VBox content;
@@ -70,6 +78,9 @@ public final class DebriefView extends BorderPane {
     title.setId("debrief-title");
     trainees.setId("debrief-trainees");
     end.setId("debrief-end");
+    verdict.setId("debrief-verdict");
+    incident.setId("debrief-story");
+    incident.getStyleClass().add("drill-tasks");
     total.setId("debrief-total");
     score.setId("debrief-score");
     score.getStyleClass().add("debrief-score");
@@ -91,7 +102,7 @@ public final class DebriefView extends BorderPane {
     tools.setAlignment(Pos.CENTER_RIGHT);
     tools.setMinWidth(USE_PREF_SIZE);
     total.setMinWidth(USE_PREF_SIZE);
-    VBox words = new VBox(title, trainees, end);
+    VBox words = new VBox(title, trainees, verdict, end);
     words.setMinWidth(0);
     HBox.setHgrow(words, Priority.ALWAYS);
     HBox head = new HBox(words, total, tools);
@@ -154,6 +165,8 @@ public final class DebriefView extends BorderPane {
     trainees.setText(TraineeNames.caption(sum.attendance()).map(i18n::text).orElse(""));
     Labels.setShown(trainees, !trainees.getText().isEmpty());
     end.setText(i18n.text(DrillFormatter.endReason(sum.end())));
+    verdict.setText(i18n.text(DrillFormatter.verdict(sum)));
+    Labels.setTroubled(verdict, !sum.passed());
     total.setText(i18n.text(DrillMsg.DEBRIEF_TOTAL, sum.points(), sum.of(), sum.percent()));
     picture.show(debrief);
     showScore(sum, debrief.drill());
@@ -162,6 +175,7 @@ public final class DebriefView extends BorderPane {
         .setAll(
             debrief.tasks().stream().map(each -> createTaskView(each, debrief.drill())).toList());
     showSolution(debrief.drill());
+    showIncident(debrief.drill());
     List<Node> did = new ArrayList<>();
     debrief.effects().forEach(each -> did.add(createEffectView(each)));
     if (did.isEmpty()) {
@@ -184,15 +198,35 @@ public final class DebriefView extends BorderPane {
   }
 
   private void showSolution(Drill drill) {
-    boolean isShown = details.entries().stream().anyMatch(entry -> entry.id().equals(SOLUTION));
-    boolean hasOne = !drill.solution().isEmpty();
     solution.setText(
         "# " + i18n.text(EtcdMsg.COMMANDS_ABOUT) + "\n" + String.join("\n", drill.solution()));
-    if (hasOne && !isShown) {
-      details.add(SOLUTION, i18n.bind(EtcdMsg.TAB_COMMANDS), solution);
-      details.select(SOLUTION);
-    } else if (!hasOne && isShown) {
-      details.remove(SOLUTION);
+    setTab(SOLUTION, EtcdMsg.TAB_COMMANDS, solution, !drill.solution().isEmpty());
+  }
+
+  private void showIncident(Drill drill) {
+    Incident real = IncidentParser.of(drill).orElse(null);
+    incident.getChildren().clear();
+    if (real != null) {
+      addParagraph(i18n.text(real.origin()), real.source().title() + "\n" + real.source().url());
+      real.story()
+          .forEach(
+              each -> addParagraph(i18n.text(each.heading()), each.words().in(i18n.language())));
+    }
+    setTab(INCIDENT, IncidentMsg.TAB, incidentTab, real != null);
+  }
+
+  private void addParagraph(String heading, String words) {
+    incident.getChildren().add(new VBox(Labels.of(heading, "drill-state"), Labels.of(words)));
+  }
+
+  /** A tab that only some drills have opens first. */
+  private void setTab(String id, MessageKey name, Node content, boolean isWanted) {
+    boolean isShown = details.entries().stream().anyMatch(entry -> entry.id().equals(id));
+    if (isWanted && !isShown) {
+      details.add(id, i18n.bind(name), content);
+      details.select(id);
+    } else if (!isWanted && isShown) {
+      details.remove(id);
     }
   }
 
@@ -264,7 +298,6 @@ public final class DebriefView extends BorderPane {
     box.getChildren()
         .addAll(
             Labels.of(number + ". " + state.task().cue().words().in(i18n.language()), "drill-cue"),
-            Labels.of(i18n.text(DrillFormatter.requirement(state.task())), "muted"),
             Labels.of(
                 i18n.text(
                     !given ? DrillMsg.TASK_LINE : done ? DrillMsg.TASK_DONE : DrillMsg.TASK_MISSED,

@@ -2,11 +2,15 @@ package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.Diagnosis;
 import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
+import java.util.ArrayList;
 import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -20,13 +24,8 @@ import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The form in which the trainee names the fault and its location. It offers every kind of fault.
- */
+/** The form in which the trainee names the fault and its location. */
 final class DiagnosisForm extends VBox {
-  /** A longer list fits neither above nor below the form on a small screen. */
-  private static final int VISIBLE_KINDS = 10;
-
   private final DrillController desk;
   private final I18n i18n;
   private final ComboBox<MalfunctionKind> kinds = new ComboBox<>();
@@ -34,14 +33,18 @@ final class DiagnosisForm extends VBox {
   private final ActionButton say;
   private final Label note = new Label();
   private List<NodeId> shown = List.of();
+  private @Nullable Diagnosis result;
+
+  /** The node that was last clicked on the ring; null once a diagnosis is submitted. */
+  private @Nullable NodeId clicked;
+
+  private boolean wasClickedForKind;
 
   DiagnosisForm(DrillController desk, I18n i18n) {
     this.desk = desk;
     this.i18n = i18n;
     getStyleClass().add("drill-diagnosis");
     kinds.setId("drill-kind");
-    kinds.getItems().setAll(MalfunctionKind.values());
-    kinds.setVisibleRowCount(VISIBLE_KINDS);
     kinds.setMaxWidth(Double.MAX_VALUE);
     kinds.setConverter(new MalfunctionConverter());
     kinds.accessibleTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS_KIND));
@@ -59,10 +62,12 @@ final class DiagnosisForm extends VBox {
     HBox.setHgrow(nodes, Priority.ALWAYS);
     note.setId("drill-diagnosis-note");
     note.setWrapText(true);
-    note.getStyleClass().add("two-lines");
+    note.getStyleClass().add("diagnosis-note");
+    note.setMinHeight(USE_PREF_SIZE);
     HBox what = new HBox(6, question, kinds);
     what.setAlignment(Pos.CENTER_LEFT);
-    getChildren().addAll(what, new HBox(6, nodes, say), note);
+    // The note may grow, so it stands above the controls, which must not move.
+    getChildren().addAll(note, what, new HBox(6, nodes, say));
     validateForm();
   }
 
@@ -80,14 +85,21 @@ final class DiagnosisForm extends VBox {
 
   /** Updates the texts after a language change. */
   void refreshTexts() {
-    MalfunctionKind chosen = kinds.getValue();
     kinds.setConverter(new MalfunctionConverter());
-    kinds.getItems().setAll(MalfunctionKind.values());
-    kinds.setValue(chosen);
+    setChoices(List.copyOf(kinds.getItems()));
     validateForm();
   }
 
-  void show(List<NodeId> all) {
+  private void setChoices(List<MalfunctionKind> choices) {
+    MalfunctionKind chosen = kinds.getValue();
+    kinds.getItems().setAll(choices);
+    kinds.setValue(chosen != null && choices.contains(chosen) ? chosen : null);
+  }
+
+  void show(List<MalfunctionKind> choices, List<NodeId> all) {
+    if (!choices.equals(kinds.getItems())) {
+      setChoices(choices);
+    }
     if (all.equals(shown)) {
       return;
     }
@@ -105,14 +117,26 @@ final class DiagnosisForm extends VBox {
   }
 
   /**
-   * Takes a node that was clicked on the ring. Before the kind is chosen, the trainee may only be
-   * looking at nodes, so each click replaces the last. After that, it adds or removes the node.
+   * Takes a node that was clicked on the ring. Earlier clicks may have been only for looking, so a
+   * node replaces the last one, and a link keeps the last two. A partition collects the clicks
+   * since it was chosen.
    */
   void selectNode(NodeId node) {
+    MalfunctionKind kind = kinds.getValue();
+    List<NodeId> next = new ArrayList<>();
+    if (kind == MalfunctionKind.PARTITION && wasClickedForKind) {
+      next.addAll(selectedNodes());
+    } else if (kind != null && kind.isOnLink() && clicked != null && !clicked.equals(node)) {
+      next.add(clicked);
+    }
+    if (!next.remove(node)) {
+      next.add(node);
+    }
+    clicked = node;
+    wasClickedForKind = kind != null;
     for (Node each : nodes.getChildren()) {
       ToggleButton button = (ToggleButton) each;
-      boolean clicked = button.getText().equals(node.value());
-      button.setSelected(kinds.getValue() == null ? clicked : clicked != button.isSelected());
+      button.setSelected(next.contains(new NodeId(button.getText())));
     }
   }
 
@@ -125,13 +149,17 @@ final class DiagnosisForm extends VBox {
   }
 
   /** Shows the verdict on a diagnosis until the trainee starts the next one. */
-  void showResult(String verdict) {
-    note.setText(verdict);
+  void showResult(@Nullable Diagnosis last) {
+    result = last;
+    validateForm();
   }
 
   private void validateForm() {
-    note.setText(i18n.text(DrillMsg.DIAGNOSIS_NODES));
     MalfunctionKind kind = kinds.getValue();
+    Diagnosis last = kind == null ? result : null;
+    note.setText(
+        i18n.text(last == null ? Text.of(instruction(kind)) : DrillFormatter.verdict(last)));
+    Labels.setTroubled(note, last != null && !last.right());
     boolean somewhere = kind != null && kind.isNodeSpecific();
     nodes.setDisable(kind != null && !somewhere);
     DrillMsg line =
@@ -143,11 +171,24 @@ final class DiagnosisForm extends VBox {
     say.show(i18n.text(DrillMsg.DIAGNOSIS_SAY), i18n.text(line), line == DrillMsg.DIAGNOSIS_MEANS);
   }
 
+  private static DrillMsg instruction(@Nullable MalfunctionKind kind) {
+    if (kind == null) {
+      return DrillMsg.DIAGNOSIS_NO_KIND;
+    }
+    if (kind == MalfunctionKind.PARTITION) {
+      return DrillMsg.DIAGNOSIS_SIDE;
+    }
+    return kind.isOnLink()
+        ? DrillMsg.DIAGNOSIS_ENDS
+        : kind.isNodeSpecific() ? DrillMsg.DIAGNOSIS_NODES : DrillMsg.DIAGNOSIS_NOWHERE;
+  }
+
   private void submitDiagnosis() {
     MalfunctionKind kind = kinds.getValue();
     if (kind != null) {
       desk.diagnose(kind, selectedNodes());
       nodes.getChildren().forEach(each -> ((ToggleButton) each).setSelected(false));
+      clicked = null;
       kinds.setValue(null);
     }
   }

@@ -42,7 +42,10 @@ final class DrillCard extends HBox {
     getStyleClass().add("drill-card");
     pseudoClassStateChanged(NEXT, isNext);
     Integer best = offer.best();
-    Text result = best == null ? Text.of(DrillMsg.CARD_NEW) : Text.of(DrillMsg.CARD_BEST, best);
+    Text result =
+        best == null
+            ? Text.of(DrillMsg.CARD_NEW)
+            : Text.of(offer.isPassed() ? DrillMsg.CARD_BEST : DrillMsg.CARD_NOT_PASSED, best);
     Text facts =
         Text.of(
             DrillMsg.CARD_FACTS,
@@ -53,7 +56,7 @@ final class DrillCard extends HBox {
     Label line =
         Labels.of(
             i18n.text(offer.own() ? Text.of(DrillMsg.CARD_OWN, facts) : facts),
-            best == null ? "muted" : "drill-right");
+            offer.isPassed() ? "drill-right" : "muted");
     line.setId("drill-facts-" + drill.id());
     VBox words = new VBox(title, line);
     words.setAlignment(Pos.CENTER_LEFT);

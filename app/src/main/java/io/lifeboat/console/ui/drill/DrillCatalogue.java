@@ -175,7 +175,7 @@ public final class DrillCatalogue extends BorderPane {
     completed.setText(
         i18n.text(
             DrillMsg.COMPLETED,
-            listed.stream().filter(offer -> offer.times() > 0).count(),
+            listed.stream().filter(offer -> offer.isPassed()).count(),
             listed.size()));
     shownNext
         .filter(drill -> drill.needsEtcd() == withEtcd.isSelected())

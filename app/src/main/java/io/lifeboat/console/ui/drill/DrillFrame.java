@@ -9,6 +9,7 @@ import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Comparator;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -19,6 +20,7 @@ import javafx.scene.layout.Priority;
 public final class DrillFrame extends HBox {
   private final DrillController desk;
   private final I18n i18n;
+  private final BooleanSupplier areTasksShown;
   private final Label title = label("frame-title");
   private final Label clock = label("frame-clock");
   private final Label task = label("frame-task");
@@ -31,9 +33,16 @@ public final class DrillFrame extends HBox {
    * Creates the frame.
    *
    * @param openTasks shows the cluster with the tasks next to it
+   * @param areTasksShown whether they are on screen, so that the frame need not repeat one
    * @param mayLeave whether the trainee can return to their own cluster
    */
-  public DrillFrame(DrillController desk, I18n i18n, Runnable openTasks, boolean mayLeave) {
+  public DrillFrame(
+      DrillController desk,
+      I18n i18n,
+      Runnable openTasks,
+      BooleanSupplier areTasksShown,
+      boolean mayLeave) {
+    this.areTasksShown = areTasksShown;
     this.desk = desk;
     this.i18n = i18n;
     setId("drill-frame");
@@ -65,7 +74,7 @@ public final class DrillFrame extends HBox {
         view == null || view.phase() != DrillView.Phase.RUNNING ? null : view.remainingMicros();
     title.setText(view == null ? i18n.text(DrillMsg.NO_DRILL) : view.title().in(i18n.language()));
     clock.setText(left == null ? "" : DrillPanel.formatTime(left));
-    task.setText(view == null ? "" : currentTask(view));
+    task.setText(view == null || areTasksShown.getAsBoolean() ? "" : currentTask(view));
     wholeTask.setText(task.getText());
     points.setText(view == null ? "" : i18n.text(DrillMsg.FRAME_POINTS, view.points()));
     tasks.show(i18n.text(DrillMsg.FRAME_TASKS), i18n.text(DrillMsg.FRAME_TASKS_MEANS), true);

@@ -10,12 +10,14 @@ import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.drill.DrillView.Phase;
+import io.lifeboat.console.application.training.drill.Standard;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
+import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -48,6 +50,9 @@ public final class DrillPanel extends BorderPane {
   private final DiagnosisForm diagnosis;
   private final NamePrompt name;
   private final VBox given = new VBox();
+  private final Label rules = Labels.wrapping("muted");
+  private final ActionButton begin;
+  private final ActionButton again;
   private final ActionButton giveUp;
   private final Confirmation ask;
   private final Map<String, TaskCard> cards = new LinkedHashMap<>();
@@ -74,7 +79,16 @@ public final class DrillPanel extends BorderPane {
     ask.setOnClose(this::show);
     tasksHead = Labels.bound(i18n.bind(DrillMsg.TASKS), "column-head");
     name = new NamePrompt(desk, i18n);
-    VBox content = new VBox(current, name, title, story, tasksHead, tasks, given, giveUp, ask);
+    rules.setId("drill-rules");
+    begin = new ActionButton("drill-begin", desk::begin);
+    begin.setVisible(false);
+    again = new ActionButton("drill-again", () -> desk.repeat(true));
+    for (ActionButton next : List.of(begin, again)) {
+      next.button().getStyleClass().add("kit-primary");
+      next.getStyleClass().add("drill-next-step");
+    }
+    VBox content =
+        new VBox(current, name, title, story, rules, tasksHead, tasks, given, giveUp, ask);
     content.getStyleClass().add("drill-content");
     current.getStyleClass().add("drill-tasks");
     scroll = new LiveScrollPane(content);
@@ -83,7 +97,7 @@ public final class DrillPanel extends BorderPane {
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     setTop(state);
     setCenter(scroll);
-    setBottom(diagnosis);
+    setBottom(new VBox(diagnosis, begin, again));
     i18n.languageProperty().addListener((o, was, is) -> resetContent());
     show();
   }
@@ -127,7 +141,8 @@ public final class DrillPanel extends BorderPane {
   public void show() {
     DrillView view = desk.view();
     Labels.setShown(story, view != null);
-    Labels.setShown(tasksHead, view != null);
+    Labels.setShown(tasksHead, view != null && !view.tasks().isEmpty());
+    showNextStep(view);
     boolean running = view != null && view.phase() == Phase.RUNNING;
     Labels.setShown(diagnosis, running && !watching);
     name.show(!watching && (view == null ? waiting != null : view.phase() != Phase.OVER));
@@ -143,7 +158,8 @@ public final class DrillPanel extends BorderPane {
       story.setText(view.story().in(i18n.language()));
       state.setText(i18n.text(describeState(view)));
       showTasks(view);
-      diagnosis.show(view.nodes());
+      diagnosis.show(view.choices(), view.nodes());
+      diagnosis.showResult(currentAnswer(view));
       showDiagnoses(view);
     }
     if (!running) {
@@ -153,10 +169,27 @@ public final class DrillPanel extends BorderPane {
     giveUp.show(i18n.text(DrillMsg.GIVE_UP), i18n.text(DrillMsg.GIVE_UP_MEANS), running);
   }
 
+  private void showNextStep(@Nullable DrillView view) {
+    boolean isBriefing = view != null && view.phase() == Phase.BRIEFING;
+    boolean hasAppeared = isBriefing && !begin.isVisible();
+    Labels.setShown(rules, isBriefing);
+    Labels.setShown(begin, isBriefing);
+    Labels.setShown(again, view != null && view.phase() == Phase.FAILED && desk.canRepeat());
+    if (view != null) {
+      rules.setText(i18n.text(DrillMsg.RULES, view.timeMs() / 60_000.0, view.passPercent()));
+    }
+    begin.show(i18n.text(DrillMsg.BEGIN), i18n.text(DrillMsg.BEGIN_MEANS), true);
+    again.show(i18n.text(DrillMsg.TRY_AGAIN), i18n.text(DrillMsg.AGAIN_MEANS), true);
+    if (hasAppeared) {
+      FxThread.later(begin.button()::requestFocus);
+    }
+  }
+
   static Text describeState(DrillView view) {
     Text obstacle = view.obstacle();
     Long left = view.remainingMicros();
     return switch (view.phase()) {
+      case BRIEFING -> Text.of(DrillMsg.PHASE_BRIEFING);
       case WAITING -> Text.of(DrillMsg.PHASE_WAITING);
       case PREPARING -> Text.of(DrillMsg.PHASE_PREPARING);
       case RUNNING -> Text.of(DrillMsg.PHASE_RUNNING, formatTime(left == null ? 0 : left));
@@ -225,17 +258,23 @@ public final class DrillPanel extends BorderPane {
     }
     shownDiagnoses = view.diagnoses();
     given.getChildren().setAll(shownDiagnoses.stream().map(this::diagnosisLabel).toList());
-    diagnosis.showResult(
-        shownDiagnoses.isEmpty()
-            ? i18n.text(DrillMsg.DIAGNOSIS_NODES)
-            : diagnosisLabel(shownDiagnoses.getLast()).getText());
+  }
+
+  /** The last diagnosis, unless a new question has been asked since. */
+  private static @Nullable Diagnosis currentAnswer(DrillView view) {
+    Diagnosis last = view.diagnoses().isEmpty() ? null : view.diagnoses().getLast();
+    boolean isOutdated =
+        last != null
+            && view.tasks().stream()
+                .filter(task -> task.task().standard() instanceof Standard.Diagnose)
+                .filter(task -> task.stage() == Stage.OPEN)
+                .anyMatch(task -> Objects.requireNonNull(task.givenMicros()) > last.atMicros());
+    return isOutdated ? null : last;
   }
 
   private Label diagnosisLabel(Diagnosis said) {
-    Text what = DrillFormatter.diagnosis(said);
     return Labels.of(
-        i18n.text(said.right() ? DrillMsg.SAID_RIGHT : DrillMsg.SAID_WRONG, what),
-        said.right() ? "drill-right" : "drill-wrong");
+        i18n.text(DrillFormatter.verdict(said)), said.right() ? "drill-right" : "drill-wrong");
   }
 
   /** Takes a node that the trainee has clicked for the diagnosis. */

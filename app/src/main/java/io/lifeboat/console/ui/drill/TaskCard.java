@@ -13,17 +13,18 @@ import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
-/** One task with its success criterion, time limit and hints. */
+/** One task with its points, time limit and hints. */
 final class TaskCard extends VBox {
   private static final PseudoClass OPEN = PseudoClass.getPseudoClass("open");
   private static final PseudoClass LATE = PseudoClass.getPseudoClass("late");
 
   private final I18n i18n;
   private final Label cue = Labels.wrapping("drill-cue");
-  private final Label standard = Labels.wrapping("muted");
+  private final Tooltip requirement = new Tooltip();
   private final Label stage = Labels.wrapping("drill-stage");
   private final VBox hints = new VBox();
   private final ActionButton hint;
@@ -48,7 +49,8 @@ final class TaskCard extends VBox {
     keep = new ActionButton("drill-hint-keep-" + id, () -> setConfirmingHint(false));
     ask.getStyleClass().add("drill-tools");
     ask.getChildren().addAll(keep, pay);
-    getChildren().addAll(cue, standard, stage, hints, hint, ask);
+    cue.setTooltip(requirement);
+    getChildren().addAll(cue, stage, hints, hint, ask);
   }
 
   private void setConfirmingHint(boolean wants) {
@@ -62,10 +64,14 @@ final class TaskCard extends VBox {
 
   void show(TaskState task, long nowMicros, boolean running) {
     cue.setText(task.task().cue().words().in(i18n.language()));
-    standard.setText(
+    requirement.setText(i18n.text(DrillFormatter.requirement(task.task())));
+    setAccessibleHelp(requirement.getText());
+    Text progress = describeStage(task, nowMicros);
+    stage.setText(
         i18n.text(
-            DrillMsg.STANDARD_LINE, DrillFormatter.requirement(task.task()), task.task().points()));
-    stage.setText(i18n.text(describeStage(task, nowMicros)));
+            task.stage().isOver()
+                ? progress
+                : Text.of(DrillMsg.STAGE_POINTS, progress, task.task().points())));
     Long due = task.dueMicros();
     pseudoClassStateChanged(OPEN, task.stage() == Stage.OPEN && due != null);
     pseudoClassStateChanged(LATE, task.stage() == Stage.OPEN && due != null && nowMicros > due);

@@ -79,7 +79,8 @@ public final class FaceplateView extends VBox implements Foldable {
   private final GridPane comparison = new GridPane();
   private final Label disagreement = new Label();
   private final Label reason = new Label();
-  private final GridPane indexes = new GridPane();
+  private final GridPane checks = figures();
+  private final GridPane indexes = figures();
   private final GridPane rows = new GridPane();
   private final GridPane buttons = grid(3);
   private final GridPane rest = grid(2);
@@ -147,12 +148,6 @@ public final class FaceplateView extends VBox implements Foldable {
     HBox.setHgrow(words, Priority.ALWAYS);
     HBox head = new HBox(12, mark, words);
     head.setAlignment(Pos.CENTER_LEFT);
-    indexes.getStyleClass().add("figures");
-    for (int i = 0; i < 3; i++) {
-      ColumnConstraints column = new ColumnConstraints();
-      column.setPercentWidth(100.0 / 3);
-      indexes.getColumnConstraints().add(column);
-    }
     comparison.getStyleClass().add("comparison");
     rows.getStyleClass().add("value-rows");
     buildButtons();
@@ -160,6 +155,7 @@ public final class FaceplateView extends VBox implements Foldable {
     body =
         new VBox(
             head,
+            checks,
             previewPlace,
             buttons,
             rest,
@@ -185,6 +181,12 @@ public final class FaceplateView extends VBox implements Foldable {
       column.setHgrow(Priority.ALWAYS);
       grid.getColumnConstraints().add(column);
     }
+    return grid;
+  }
+
+  private static GridPane figures() {
+    GridPane grid = grid(3);
+    grid.getStyleClass().setAll("figures");
     return grid;
   }
 
@@ -316,13 +318,8 @@ public final class FaceplateView extends VBox implements Foldable {
     arrangedIn = i18n.language();
     values.clear();
     arrangeComparison(model);
-    indexes.getChildren().clear();
-    int column = 0;
-    for (Row row : model.indexes()) {
-      Label caption = new Label(i18n.text(row.label()));
-      caption.getStyleClass().add("figure-caption");
-      indexes.add(new VBox(createValueLabel("face-" + row.id()), caption), column++, 0);
-    }
+    arrangeFigures(checks, model.checks());
+    arrangeFigures(indexes, model.indexes());
     rows.getChildren().clear();
     int line = 0;
     for (Row row : model.rows()) {
@@ -335,6 +332,15 @@ public final class FaceplateView extends VBox implements Foldable {
       rows.add(label, 0, line);
       rows.add(value, 1, line);
       line++;
+    }
+  }
+
+  private void arrangeFigures(GridPane grid, List<Row> figures) {
+    grid.getChildren().clear();
+    for (Row row : figures) {
+      Label caption = new Label(i18n.text(row.label()));
+      caption.getStyleClass().add("figure-caption");
+      grid.addRow(0, new VBox(createValueLabel("face-" + row.id()), caption));
     }
   }
 
@@ -358,6 +364,7 @@ public final class FaceplateView extends VBox implements Foldable {
       fill("face-truth-" + line, item.truth(), false);
       line++;
     }
+    model.checks().forEach(row -> fill("face-" + row.id(), row.value(), row.abnormal()));
     model.indexes().forEach(row -> fill("face-" + row.id(), row.value(), false));
     model.rows().forEach(row -> fill("face-" + row.id(), row.value(), row.abnormal()));
   }

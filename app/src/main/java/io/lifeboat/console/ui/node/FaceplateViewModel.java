@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeHealth;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.SurroundingsRows;
@@ -32,6 +33,7 @@ record FaceplateViewModel(
     NodeId node,
     Mark mark,
     Text role,
+    List<Row> checks,
     List<Comparison> comparisons,
     @Nullable Text disagreement,
     List<Row> indexes,
@@ -54,11 +56,30 @@ record FaceplateViewModel(
         node.node(),
         Mark.of(node, state.nodes().size()),
         NodeFormatter.role(node),
+        checks(NodeHealth.of(state, node)),
         comparisons,
         disagreement(state, node, comparisons),
         indexes(state, node),
         rows(state, node),
         node.statusReason());
+  }
+
+  private static List<Row> checks(NodeHealth health) {
+    return List.of(
+        check("runs", UiMsg.FACE_RUNS, health.runs()),
+        check("reports", UiMsg.FACE_REPORTS, health.reports()),
+        check("heard", UiMsg.FACE_HEARD, health.isHeard()));
+  }
+
+  private static Row check(String id, UiMsg label, NodeHealth.Answer answer) {
+    UiMsg words =
+        switch (answer) {
+          case YES -> UiMsg.FACE_YES;
+          case NO -> UiMsg.FACE_NO;
+          case NOT_KNOWN -> UiMsg.NOT_KNOWN;
+          case IS_LEADER -> UiMsg.FACE_IS_LEADER;
+        };
+    return new Row(id, Text.of(label), Text.of(words), answer == NodeHealth.Answer.NO);
   }
 
   private static boolean hasLocalView(NodeView node) {

@@ -87,7 +87,7 @@ final class DrillUiCoordinator {
           panels.select(ConsolePanels.CLUSTER);
           panels.select(TAB);
         };
-    DrillFrame made = new DrillFrame(desk, i18n, open, !led);
+    DrillFrame made = new DrillFrame(desk, i18n, open, () -> panels.isOnScreen(TAB), !led);
     frame = made;
     return made;
   }

@@ -1,17 +1,14 @@
 package io.lifeboat.console.application.recording.report;
 
-import io.lifeboat.console.application.state.alarm.Pauses;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.Debrief.Mark;
 import io.lifeboat.console.application.training.drill.Debrief.Span;
-import io.lifeboat.console.application.training.drill.Diagnosis;
 import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.DrillResult;
-import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.RecordedScore;
 import io.lifeboat.console.application.training.drill.TraineeAction;
 import java.io.IOException;
@@ -21,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,16 +62,15 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
   /** Empty when the recording has no drill that can be scored. */
   static Optional<DrillReport> read(Path file) throws IOException {
     RecordedScore recorded = RecordedScore.untilDrillEnds(file, record -> {});
-    DrillProgress course = recorded.fold().course();
+    DrillProgress course = recorded.scoredCourse().orElse(null);
     if (course == null) {
       return Optional.empty();
     }
     Debrief debrief = Debrief.of(recorded.fold(), course);
     Timeline timeline = new Timeline(course);
     joinEqualSpans(debrief.truth()).forEach(span -> timeline.add(span, debrief.toMicros()));
-    timeline.addHolds(debrief.toMicros());
     debrief.seen().forEach(timeline::add);
-    timeline.addAnswers();
+    timeline.addActions();
     timeline.entries.sort(Comparator.comparingLong(Entry::atMicros));
     return Optional.of(new DrillReport(recorded.result().orElseThrow(), debrief, timeline.entries));
   }
@@ -96,13 +91,6 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
 
   private static final class Timeline {
     private static final long SHORTEST_FAULT_MICROS = 500_000;
-    private static final Set<MalfunctionKind> DAMAGE =
-        Set.of(
-            MalfunctionKind.SILENT_CHANGE,
-            MalfunctionKind.SOFTWARE_BUG,
-            MalfunctionKind.FILE_DAMAGE,
-            MalfunctionKind.DISK_WIPED);
-
     private final DrillProgress course;
     private final List<Entry> entries = new ArrayList<>();
 
@@ -144,18 +132,7 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
     private boolean endsWithItsFault(Span span) {
       return span.toMicros() - span.fromMicros() >= SHORTEST_FAULT_MICROS
           && course.malfunctions().stream()
-              .noneMatch(
-                  each -> each.atMicros() == span.fromMicros() && DAMAGE.contains(each.kind()));
-    }
-
-    void addHolds(long endMicros) {
-      for (Pauses.Pause hold : course.holds().all()) {
-        long from = Math.max(hold.fromMicros(), course.begunMicros());
-        long to = Math.min(hold.untilMicros(), endMicros);
-        if (from < to) {
-          add(from, Kind.HOLD, Text.of(ReportMsg.DEBRIEF_HELD, duration(from, to)), null);
-        }
-      }
+              .noneMatch(each -> each.atMicros() == span.fromMicros() && each.kind().isDamage());
     }
 
     void add(Mark mark) {
@@ -164,18 +141,15 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
         case ALARM -> add(at, Kind.ALARM, Text.of(ReportMsg.DEBRIEF_ALARM, mark.words()), null);
         case CUE -> add(at, Kind.TASK, mark.words(), null);
         case ACKNOWLEDGEMENT -> add(at, Kind.ACKNOWLEDGEMENT, mark.words(), null);
-        case DIAGNOSIS, ACTION -> {
-          // On paper these need more words than a mark has; see addAnswers.
+        case HOLD -> add(at, Kind.HOLD, mark.words(), null);
+        case DIAGNOSIS -> add(at, Kind.DIAGNOSIS, mark.words(), mark.good());
+        case ACTION -> {
+          // On paper it needs its rating; see addActions.
         }
       }
     }
 
-    void addAnswers() {
-      for (Diagnosis each : course.diagnoses()) {
-        Text said = DrillFormatter.diagnosis(each);
-        ReportMsg verdict = each.right() ? ReportMsg.DEBRIEF_RIGHT : ReportMsg.DEBRIEF_WRONG;
-        add(each.atMicros(), Kind.DIAGNOSIS, Text.of(verdict, said), each.right());
-      }
+    void addActions() {
       for (TraineeAction each : course.actions()) {
         Text action = Text.of(DrillMsg.MARK_ACTION, DrillFormatter.action(each));
         Text rated = Text.of(ReportMsg.DEBRIEF_RATED, action, Debrief.describeRating(each));

@@ -4,6 +4,7 @@ import io.lifeboat.console.application.recording.report.DrillReport.Entry;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.EtcdMsg;
+import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.ResultMsg;
@@ -15,12 +16,12 @@ import io.lifeboat.console.application.training.drill.DrillScore;
 import io.lifeboat.console.application.training.drill.Lesson;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.application.training.drill.TraineeNames;
+import io.lifeboat.console.application.training.incident.Incident;
+import io.lifeboat.console.application.training.incident.IncidentParser;
 import io.lifeboat.console.application.training.incident.OriginalTimes;
-import java.util.EnumMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 
 /** Writes the debrief of a drill, which is printed on separate pages. All text is escaped. */
 final class HtmlDebrief {
@@ -42,22 +43,29 @@ final class HtmlDebrief {
       .times{columns:2;margin-top:.4em;break-inside:avoid}
       .debrief .owner{display:none}
       .happened th+th{width:46%}.happened .strong{font-weight:600}
-      .happened .good::before{content:"✓ ";color:#005b91}
-      .happened .bad::before{content:"✕ ";color:#b34a00}
-      @media print{@page{size:A4}.debrief{break-after:page;border:0;margin:0;padding:0;\
-      font-size:10pt;line-height:1.35}.debrief .owner{display:block}.timeline{break-inside:avoid}}
+      .happened .good{color:#005b91}.happened .bad{color:#b34a00}
+      details>summary{font-size:1.15em;font-weight:600;cursor:pointer;margin-bottom:1em}
+      @media print{@page{size:A4}.debrief{border:0;margin:0;padding:0;\
+      font-size:9pt;line-height:1.25}.debrief .owner{display:block}.debrief h2{margin-top:.9em}\
+      details{break-before:page}details:not([open]){display:none}}
       """;
 
-  /** Keeps a drill with a flapping leader or a storm of alarms to a few pages. */
-  private static final int MOST_OF_A_KIND = 15;
+  /** With more rows, the longest debrief would need a third page. */
+  private static final int MAX_ROWS = 28;
 
-  private static final Set<DrillReport.Kind> NEVER_OMITTED =
-      Set.of(
+  /** When there are too many rows, the last kinds are left out first. */
+  private static final List<DrillReport.Kind> BY_IMPORTANCE =
+      List.of(
           DrillReport.Kind.MALFUNCTION,
-          DrillReport.Kind.MALFUNCTION_END,
-          DrillReport.Kind.TASK,
+          DrillReport.Kind.HOLD,
           DrillReport.Kind.DIAGNOSIS,
-          DrillReport.Kind.ACTION);
+          DrillReport.Kind.ACTION,
+          DrillReport.Kind.TASK,
+          DrillReport.Kind.MALFUNCTION_END,
+          DrillReport.Kind.OUTAGE,
+          DrillReport.Kind.ALARM,
+          DrillReport.Kind.ACKNOWLEDGEMENT,
+          DrillReport.Kind.LEADER);
 
   private final DrillReport report;
   private final DrillScore score;
@@ -87,6 +95,7 @@ final class HtmlDebrief {
     out.append("<section class=\"debrief\">\n");
     appendHeader();
     appendLessons();
+    IncidentParser.of(drill).ifPresent(this::appendIncident);
     if (!drill.solution().isEmpty()) {
       out.append(tag("h2", messages.get(EtcdMsg.TAB_COMMANDS)))
           .append(tag("p", messages.get(EtcdMsg.COMMANDS_ABOUT)));
@@ -118,6 +127,9 @@ final class HtmlDebrief {
         score.end() == null
             ? tag("p", "warning", messages.get(ReportMsg.DEBRIEF_UNFINISHED))
             : tag("p", messages.format(DrillFormatter.endReason(score.end()))));
+    if (score.end() != null) {
+      out.append(tag("p", "who", messages.format(DrillFormatter.verdict(score))));
+    }
     if (result.hasGaps()) {
       out.append(tag("p", "warning", messages.get(ReportMsg.DEBRIEF_GAPS)));
     }
@@ -151,6 +163,16 @@ final class HtmlDebrief {
       }
       out.append("</div>\n");
     }
+  }
+
+  private void appendIncident(Incident incident) {
+    out.append(tag("h2", messages.get(IncidentMsg.TAB)))
+        .append(tag("small", messages.format(incident.origin())));
+    for (Incident.Section section : incident.story()) {
+      out.append("<p>").append(tag("b", messages.get(section.heading()))).append(" · ");
+      out.append(TextEscaper.html(section.words().in(messages.language()))).append("</p>\n");
+    }
+    out.append(tag("small", incident.source().title() + " · " + incident.source().url()));
   }
 
   private void appendScore() {
@@ -196,16 +218,12 @@ final class HtmlDebrief {
     out.append(tag("th", messages.get(ReportMsg.COLUMN_AT)));
     out.append(tag("th", messages.get(DrillMsg.BAND_TRUTH)));
     out.append(tag("th", messages.get(DrillMsg.BAND_SEEN))).append("</tr></thead>\n");
-    Map<DrillReport.Kind, Integer> counts = new EnumMap<>(DrillReport.Kind.class);
-    int omitted = 0;
-    for (Entry entry : report.timeline()) {
-      if (NEVER_OMITTED.contains(entry.kind())
-          || counts.merge(entry.kind(), 1, Integer::sum) <= MOST_OF_A_KIND) {
-        appendEntry(entry);
-      } else {
-        omitted++;
-      }
-    }
+    report.timeline().stream()
+        .sorted(Comparator.comparingInt(entry -> BY_IMPORTANCE.indexOf(entry.kind())))
+        .limit(MAX_ROWS)
+        .sorted(Comparator.comparingLong(Entry::atMicros))
+        .forEach(this::appendEntry);
+    int omitted = report.timeline().size() - MAX_ROWS;
     out.append("</table>\n").append(tag("small", messages.get(ReportMsg.DEBRIEF_CLOCK)));
     if (omitted > 0) {
       out.append(tag("small", messages.get(ReportMsg.DEBRIEF_LEFT_OUT, omitted)));

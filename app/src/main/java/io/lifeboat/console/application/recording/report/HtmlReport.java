@@ -92,7 +92,9 @@ public final class HtmlReport {
     out.append("<style>\n").append(STYLE).append(drill == null ? "" : HtmlDebrief.STYLE);
     out.append("</style>\n</head>\n<body>\n");
     if (drill != null) {
-      out.append(HtmlDebrief.of(drill, messages));
+      // Folded, the full report is not printed.
+      out.append(HtmlDebrief.of(drill, messages)).append("<details>");
+      appendTag("summary", words.get(ReportMsg.DEBRIEF_FULL));
     }
     appendTag("h1", title);
     out.append("<p class=\"name\">").append(TextEscaper.html(report.name())).append("</p>\n");
@@ -112,7 +114,8 @@ public final class HtmlReport {
     appendEvents(report);
     out.append("<footer>")
         .append(TextEscaper.html(words.get(ReportMsg.FOOT, report.name())))
-        .append("</footer>\n</body>\n</html>\n");
+        .append(drill == null ? "</footer>\n" : "</footer></details>\n")
+        .append("</body>\n</html>\n");
     return out.toString();
   }
 

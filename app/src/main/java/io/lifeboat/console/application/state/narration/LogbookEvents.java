@@ -94,6 +94,7 @@ public final class LogbookEvents {
                 case TIME_OVER -> LogbookMsg.DRILL_TIME_OVER;
                 case DATA_AT_RISK -> LogbookMsg.DRILL_DATA_AT_RISK;
                 case GIVEN_UP -> LogbookMsg.DRILL_GIVEN_UP;
+                case NO_FAULT -> LogbookMsg.DRILL_NO_FAULT;
               });
     };
   }

@@ -19,6 +19,7 @@ final class NodeViewBuilder {
   boolean cutOff;
   boolean partlyCut;
   boolean unreachable;
+  boolean silent;
   List<NodeId> votesGranted = List.of();
   long commitIndex;
   long appliedIndex;
@@ -42,6 +43,7 @@ final class NodeViewBuilder {
     card.cutOff = view.cutOff();
     card.partlyCut = view.partlyCut();
     card.unreachable = view.unreachable();
+    card.silent = view.silent();
     card.votesGranted = view.votesGranted();
     card.commitIndex = view.commitIndex();
     card.appliedIndex = view.appliedIndex();
@@ -64,6 +66,7 @@ final class NodeViewBuilder {
         cutOff,
         partlyCut,
         unreachable,
+        silent,
         votesGranted,
         commitIndex,
         appliedIndex,

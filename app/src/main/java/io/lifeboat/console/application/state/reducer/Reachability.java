@@ -48,6 +48,16 @@ record Reachability(
     return leader != null && unreachable.containsAll(awaited);
   }
 
+  /** Whether the node had stopped reporting at the last update. */
+  boolean isSilent(NodeId node, int electionTimeoutMs) {
+    return isSilent(spokeMicros.get(node), judgedMicros, electionTimeoutMs);
+  }
+
+  private static boolean isSilent(@Nullable Long spokeMicros, long at, int electionTimeoutMs) {
+    return spokeMicros != null
+        && at - spokeMicros > SILENT_TIMEOUTS * electionTimeoutMs * MICROS_PER_MS;
+  }
+
   /** Records that a node sent a report over the management network. */
   Reachability withReportFrom(NodeId node, long at) {
     Long before = spokeMicros.get(node);
@@ -86,8 +96,7 @@ record Reachability(
     links.forEach(link -> spoke.put(link.by(), at));
     Set<NodeId> lost = new HashSet<>();
     for (NodeId node : running) {
-      Long last = spoke.get(node);
-      if (last != null && at - last > SILENT_TIMEOUTS * electionTimeoutMs * MICROS_PER_MS) {
+      if (isSilent(spoke.get(node), at, electionTimeoutMs)) {
         lost.add(node);
       }
     }

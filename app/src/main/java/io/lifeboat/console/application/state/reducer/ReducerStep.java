@@ -369,7 +369,13 @@ final class ReducerStep {
             draft.at);
     draft.structureChanged |=
         before.isComplete() != draft.reachability.isComplete()
-            || !before.unreachable().equals(draft.reachability.unreachable());
+            || !before.unreachable().equals(draft.reachability.unreachable())
+            || draft.nodes.views().stream().anyMatch(node -> node.silent() != isSilent(node));
+  }
+
+  private boolean isSilent(NodeView node) {
+    return draft.reachability.isSilent(node.node(), draft.run.electionTimeoutMs())
+        || draft.run.surroundings().isUnresponsive(node.node());
   }
 
   /**
@@ -446,6 +452,10 @@ final class ReducerStep {
       boolean unreachable =
           draft.reachability.unreachable().contains(node.node())
               || draft.run.surroundings().isUnresponsive(node.node());
+      boolean silent = isSilent(node);
+      if (silent != node.silent()) {
+        draft.nodes.update(node.node(), card -> card.silent = silent);
+      }
       if (unreachable != node.unreachable()) {
         draft.nodes.update(node.node(), card -> card.unreachable = unreachable);
       }

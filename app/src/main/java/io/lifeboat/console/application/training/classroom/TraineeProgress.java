@@ -74,6 +74,7 @@ public record TraineeProgress(
         switch (course.end()) {
           case null -> Stage.RUNNING;
           case GIVEN_UP -> Stage.GAVE_UP;
+          case NO_FAULT -> Stage.FAILED;
           case DONE, TIME_OVER, DATA_AT_RISK -> Stage.FINISHED;
         },
         open.isEmpty() ? null : open.getLast().task().id(),

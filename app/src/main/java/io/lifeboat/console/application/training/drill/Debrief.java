@@ -4,18 +4,20 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
+import io.lifeboat.console.application.state.alarm.Pauses;
 import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.state.timeline.LeadershipSpan;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,7 @@ public record Debrief(
     DrillScore score,
     long fromMicros,
     long toMicros,
+    Holds holds,
     List<Mark> seen,
     List<Span> truth,
     List<TaskState> tasks,
@@ -37,13 +40,6 @@ public record Debrief(
 
   /** The maximum number of consequences shown for an action. */
   private static final int CONSEQUENCES = 8;
-
-  private static final Set<MalfunctionKind> DAMAGE =
-      Set.of(
-          MalfunctionKind.SILENT_CHANGE,
-          MalfunctionKind.SOFTWARE_BUG,
-          MalfunctionKind.FILE_DAMAGE,
-          MalfunctionKind.DISK_WIPED);
 
   public Debrief {
     seen = List.copyOf(seen);
@@ -58,7 +54,8 @@ public record Debrief(
     CUE,
     ACKNOWLEDGEMENT,
     DIAGNOSIS,
-    ACTION
+    ACTION,
+    HOLD
   }
 
   /**
@@ -93,6 +90,12 @@ public record Debrief(
     }
   }
 
+  /** The time on the drill's clock, which stands still during a hold. */
+  public long elapsedMicros(long atMicros) {
+    return holds.elapsedMicros(
+        fromMicros, Math.clamp(atMicros, fromMicros, Math.max(fromMicros, toMicros)));
+  }
+
   /** Creates the debrief of a finished drill. */
   public static Debrief of(DrillReducer fold, DrillProgress course) {
     Long ended = course.endMicros();
@@ -102,6 +105,7 @@ public record Debrief(
         ScoreCalculator.of(course),
         course.begunMicros(),
         to,
+        course.holds(),
         seen(fold, course, to),
         truth(fold.actualState(), course, to),
         course.tasks(),
@@ -148,10 +152,10 @@ public record Debrief(
                     new Mark(
                         each.atMicros(),
                         Seen.DIAGNOSIS,
-                        Text.of(
-                            each.right() ? DrillMsg.MARK_RIGHT : DrillMsg.MARK_WRONG,
-                            DrillFormatter.diagnosis(each)),
-                        each.right())));
+                        DrillFormatter.verdict(each),
+                        each.verdict() == Diagnosis.Verdict.INCOMPLETE
+                            ? null
+                            : (Boolean) each.right())));
     course
         .actions()
         .forEach(
@@ -162,6 +166,13 @@ public record Debrief(
                         Seen.ACTION,
                         Text.of(DrillMsg.MARK_ACTION, DrillFormatter.action(each)),
                         isBeneficial(each))));
+    for (Pauses.Pause hold : course.holds().all()) {
+      long from = Math.max(hold.fromMicros(), course.begunMicros());
+      Duration length = Duration.ofMillis((Math.min(hold.untilMicros(), to) - from) / 1_000);
+      if (length.isPositive()) {
+        marks.add(new Mark(from, Seen.HOLD, Text.of(ReportMsg.DEBRIEF_HELD, length), null));
+      }
+    }
     marks.sort(Comparator.comparingLong(Mark::atMicros));
     return marks;
   }
@@ -251,7 +262,7 @@ public record Debrief(
           course.copies().lacking().containsKey(node)
               ? to
               : course.copies().repairedMicros().getOrDefault(node, Long.MIN_VALUE);
-      if (repaired > broken.atMicros() && DAMAGE.contains(broken.kind())) {
+      if (repaired > broken.atMicros() && broken.kind().isDamage()) {
         last = Math.max(last, repaired);
       }
     }
@@ -267,6 +278,7 @@ public record Debrief(
           truth.events().stream()
               .filter(each -> action.id().equals(each.cause()))
               .filter(each -> each.category() != ClusterEvent.Category.COMMAND)
+              .filter(each -> each.category() != ClusterEvent.Category.FAULT)
               .map(ClusterEvent::title)
               .distinct()
               .limit(CONSEQUENCES)

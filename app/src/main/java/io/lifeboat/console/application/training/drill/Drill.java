@@ -11,7 +11,12 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
+import io.lifeboat.console.application.text.IncidentMsg;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param text the complete file
  * @param preparation the steps before the start
  * @param actions commands that may be necessary; all others that change the cluster cost points
+ * @param passPercent the share of the points that is needed to pass
+ * @param isIncident whether it replays a real incident, whose title would give the fault away
  * @param solution commands in a terminal that solve it, for the debrief; they are never run
  */
 public record Drill(
@@ -35,8 +42,13 @@ public record Drill(
     List<ExpectedAction> actions,
     Limits limits,
     Penalties penalties,
+    int passPercent,
+    boolean isIncident,
     Rule rule,
     List<String> solution) {
+
+  /** The default pass mark. */
+  public static final int USUAL_PASS_PERCENT = 70;
 
   /** The default penalties. */
   public static final Penalties USUAL_PENALTIES = new Penalties(2, 10, 3, 9, 15, 10);
@@ -123,6 +135,15 @@ public record Drill(
    */
   public record Rule(BilingualText words, String section) {}
 
+  /** The title, unless it would give the fault away. */
+  public BilingualText titleWhilePlayed() {
+    return isIncident
+        ? new BilingualText(
+            Messages.of(Language.ENGLISH).get(IncidentMsg.ON_CALL),
+            Messages.of(Language.CHINESE).get(IncidentMsg.ON_CALL))
+        : title;
+  }
+
   /** The malfunctions for this seed, sorted by time. */
   public List<Malfunction> selectMalfunctions(long seed) {
     return MalfunctionPool.draw(malfunctions, seed);
@@ -143,18 +164,36 @@ public record Drill(
     return beginning.engine().isExternal();
   }
 
-  /** Whether the command replaces a prepared value. A task that reads values judges that itself. */
+  /** Whether {@code actions} lists this command. */
+  boolean expects(String command) {
+    return actions.stream().anyMatch(each -> each.command().equals(command));
+  }
+
+  boolean isAboutOverload() {
+    return tasks.stream().anyMatch(task -> task.standard() instanceof Standard.QueueShort);
+  }
+
+  /** Whether the command replaces a right value. A task that reads values judges that itself. */
   boolean isDataDestroyedBy(Command command) {
-    if (!(command instanceof OperatorCommand.ClientWrite write)
-        || tasks.stream().anyMatch(task -> task.standard() instanceof Standard.ReadValue)) {
-      return false;
-    }
-    for (Step step : preparation.reversed()) {
-      if (step.action() instanceof StepAction.Fixed(OperatorCommand.ClientWrite prepared)
-          && prepared.key().equals(write.key())) {
-        return !prepared.equals(write);
+    return command instanceof OperatorCommand.ClientWrite write
+        && tasks.stream().noneMatch(task -> task.standard() instanceof Standard.ReadValue)
+        && rightValue(write.key()).filter(value -> !value.equals(write.value())).isPresent();
+  }
+
+  /** The last value that the drill writes to this key, apart from a bad write. */
+  Optional<String> rightValue(String key) {
+    List<Step> steps = new ArrayList<>(preparation);
+    malfunctions.stream()
+        .filter(pool -> pool.count() == pool.of().size())
+        .flatMap(pool -> pool.of().stream())
+        .filter(each -> each.kind() != MalfunctionKind.BAD_WRITE)
+        .forEach(each -> steps.addAll(each.steps()));
+    for (Step step : steps.reversed()) {
+      if (step.action() instanceof StepAction.Fixed(OperatorCommand.ClientWrite write)
+          && write.key().equals(key)) {
+        return Optional.of(write.value());
       }
     }
-    return false;
+    return Optional.empty();
   }
 }

@@ -103,9 +103,8 @@ public final class DrillController {
    *
    * @param own whether the user wrote it
    * @param best the user's best score, from 0 to 100; null without one
-   * @param times how often the user has completed it
    */
-  public record ListEntry(Drill drill, boolean own, @Nullable Integer best, int times) {}
+  public record ListEntry(Drill drill, boolean own, @Nullable Integer best, boolean isPassed) {}
 
   public void setOnChange(Runnable listener) {
     onChange = listener;
@@ -165,7 +164,7 @@ public final class DrillController {
         drill,
         own,
         attempts.stream().map(DrillHistory.Attempt::percent).max(Integer::compare).orElse(null),
-        attempts.size());
+        attempts.stream().anyMatch(DrillHistory.Attempt::wasPassed));
   }
 
   /** The drills, once they were read. */
@@ -301,13 +300,13 @@ public final class DrillController {
   }
 
   /**
-   * The first drill in the list that is not completed. The open drill is skipped, because its
-   * debrief has a separate button to repeat it.
+   * The first drill in the list that is not passed. The open drill is skipped, because its debrief
+   * has a separate button to repeat it.
    */
   public Optional<Drill> next() {
     DrillSession open = session;
     return offers.stream()
-        .filter(offer -> offer.times() == 0)
+        .filter(offer -> !offer.isPassed())
         .map(ListEntry::drill)
         .filter(drill -> drill.needsEtcd() == (open != null && open.drill().needsEtcd()))
         .filter(drill -> open == null || !drill.id().equals(open.drill().id()))
@@ -330,6 +329,16 @@ public final class DrillController {
   public @Nullable DrillView view() {
     PlayableDrill open = activeDrill();
     return open == null ? null : open.view();
+  }
+
+  /** Ends the briefing. */
+  public void begin() {
+    Optional.ofNullable(session).ifPresent(DrillSession::begin);
+  }
+
+  /** Whether this console runs the drill, so that it can start it again. */
+  public boolean canRepeat() {
+    return session != null && ownName == null;
   }
 
   public void takeHint(String task) {

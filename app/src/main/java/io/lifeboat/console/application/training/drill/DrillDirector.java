@@ -5,6 +5,8 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
@@ -45,6 +47,7 @@ final class DrillDirector {
   private int stepsLeft;
   private @Nullable Long quietSince;
   private boolean ended;
+  private boolean isFaultMissing;
 
   /**
    * Creates a director with no events planned yet.
@@ -79,14 +82,22 @@ final class DrillDirector {
     private List<NodeId> at = List.of();
     private boolean begun;
     private boolean repaired;
+    private int stepsLeft;
+
+    /** The command that causes what the trainee must find, once it is submitted. */
+    private @Nullable CommandId cause;
 
     RunningMalfunction(Malfunction malfunction) {
       this.malfunction = malfunction;
+      stepsLeft = malfunction.steps().size();
     }
   }
 
   void accept(FactRecord record) {
     doer.accept(record);
+    isFaultMissing |=
+        record.fact() instanceof Fact.CommandCompleted(CommandId id, Outcome.Fail _)
+            && running.stream().anyMatch(each -> id.equals(each.cause));
   }
 
   /** Carries out everything that is due. */
@@ -156,6 +167,7 @@ final class DrillDirector {
   }
 
   private void injectFault(RunningMalfunction one, Step step) {
+    one.stepsLeft--;
     if (one.repaired) {
       return;
     }
@@ -166,6 +178,7 @@ final class DrillDirector {
     }
     StepExecutor.ResolvedStep ordered = doer.commandsFor(step.action(), memory);
     if (ordered.commands().isEmpty()) {
+      isFaultMissing |= !one.begun && one.stepsLeft == 0;
       return;
     }
     if (!one.begun) {
@@ -174,7 +187,20 @@ final class DrillDirector {
       broken.addAll(one.at);
       script.submit(new LogbookCommand.BeginMalfunction(one.malfunction.kind().word(), one.at));
     }
-    ordered.commands().forEach(command -> one.commands.add(script.submit(command)));
+    for (Command command : ordered.commands()) {
+      CommandId id = script.submit(command);
+      one.commands.add(id);
+      if (one.cause == null && step.expect() == Step.Expectation.OK && causes(command, one)) {
+        one.cause = id;
+      }
+    }
+  }
+
+  private static boolean causes(Command command, RunningMalfunction one) {
+    MalfunctionKind meant = one.malfunction.kind();
+    return MalfunctionKind.of(command, null)
+        .map(kind -> kind.family() == meant.family() || meant == MalfunctionKind.SLOW_CLIENT)
+        .orElse(meant == MalfunctionKind.BAD_WRITE);
   }
 
   // Tasks, repairs and the end
@@ -236,7 +262,8 @@ final class DrillDirector {
       if (after > 0
           && one.begun
           && !one.repaired
-          && begun.matches(one.malfunction.kind(), one.at)) {
+          && begun.kind() == one.malfunction.kind()
+          && begun.nodes().equals(one.at)) {
         one.repaired = true;
         schedule(
             agendaMicros(course, diagnosed) + after * MICROS_PER_MS,
@@ -248,6 +275,9 @@ final class DrillDirector {
   }
 
   private @Nullable DrillEnd endReason(DrillProgress course, long now) {
+    if (isFaultMissing) {
+      return DrillEnd.NO_FAULT;
+    }
     if (course.riskMicros() != null && drill.limits().abortWhenDataAtRisk()) {
       return DrillEnd.DATA_AT_RISK;
     }

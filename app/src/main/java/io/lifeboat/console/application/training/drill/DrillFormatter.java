@@ -27,7 +27,35 @@ public final class DrillFormatter {
           case TIME_OVER -> DrillMsg.END_TIME_OVER;
           case DATA_AT_RISK -> DrillMsg.END_DATA_AT_RISK;
           case GIVEN_UP -> DrillMsg.END_GIVEN_UP;
+          case NO_FAULT -> DrillMsg.END_NO_FAULT;
         });
+  }
+
+  /** Whether the drill is passed, and why. */
+  public static Text verdict(DrillScore score) {
+    Text reason = score.disqualification();
+    if (score.end() == null) {
+      return Text.of(DrillMsg.FAILED, Text.of(DrillMsg.FAILED_UNFINISHED));
+    }
+    return score.passed()
+        ? Text.of(DrillMsg.PASSED, score.passPercent())
+        : Text.of(
+            DrillMsg.FAILED,
+            reason == null ? Text.of(DrillMsg.FAILED_POINTS, score.passPercent()) : reason);
+  }
+
+  /** A diagnosis with its verdict, and with what speaks against it. */
+  public static Text verdict(Diagnosis diagnosis) {
+    DrillMsg verdict =
+        switch (diagnosis.verdict()) {
+          case RIGHT -> DrillMsg.SAID_RIGHT;
+          case INCOMPLETE -> DrillMsg.SAID_INCOMPLETE;
+          case NEAR -> DrillMsg.SAID_NEAR;
+          case WRONG -> DrillMsg.SAID_WRONG;
+        };
+    Text said = Text.of(verdict, diagnosis(diagnosis));
+    Text objection = diagnosis.objection();
+    return objection == null ? said : Text.of(DrillMsg.SAID_WHY, said, objection);
   }
 
   /** The title of a line of the score. */
@@ -36,6 +64,7 @@ public final class DrillFormatter {
       case TASK -> Text.of(DrillMsg.SUBJECT_TASK, line.subject());
       case HINTS -> Text.of(DrillMsg.SUBJECT_HINTS, line.subject());
       case WRONG_DIAGNOSES -> Text.of(DrillMsg.SUBJECT_WRONG_DIAGNOSES);
+      case NEAR_MISSES -> Text.of(DrillMsg.SUBJECT_NEAR_MISSES);
       case UNNECESSARY_ACTIONS -> Text.of(DrillMsg.SUBJECT_UNNECESSARY);
       case QUORUM_ENDANGERED -> Text.of(DrillMsg.SUBJECT_QUORUM);
       case SAFETY_LEVER -> Text.of(DrillMsg.SUBJECT_LEVER);

@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The results of a trainee's drills: a file with one line of JSON for each, oldest first. Lines are
@@ -55,6 +56,7 @@ public final class DrillHistory {
    * @param at when it ended, such as "2026-11-23T17:02:00Z"
    * @param end why it ended, such as "done"
    * @param name the name of the trainee, or null
+   * @param passed null in the lines of versions without a pass mark
    */
   public record Attempt(
       String at,
@@ -66,7 +68,8 @@ public final class DrillHistory {
       @Nullable Double acknowledgeSeconds,
       @Nullable Double diagnoseSeconds,
       @Nullable Double restoreSeconds,
-      @Nullable String name) {
+      @Nullable String name,
+      @Nullable Boolean passed) {
 
     static Attempt of(DrillScore score, Instant at, @Nullable String name) {
       return new Attempt(
@@ -81,7 +84,8 @@ public final class DrillHistory {
           seconds(score.times().restoreMicros()),
           name == null || name.isBlank()
               ? null
-              : name.strip().substring(0, Math.min(MOST_NAME, name.strip().length())));
+              : name.strip().substring(0, Math.min(MOST_NAME, name.strip().length())),
+          score.passed());
     }
 
     private static @Nullable Double seconds(@Nullable Long micros) {
@@ -91,6 +95,10 @@ public final class DrillHistory {
     /** Whether the drill ran to its end, and was not ended early by someone. */
     public boolean wasCompleted() {
       return !end.equals("given-up");
+    }
+
+    public boolean wasPassed() {
+      return passed == null ? wasCompleted() && percent() >= Drill.USUAL_PASS_PERCENT : passed;
     }
 
     /** The score from 0 to 100. */
@@ -220,8 +228,12 @@ public final class DrillHistory {
       return null;
     }
     try {
-      Attempt done = READER.readValue(line);
-      boolean sound =
+      if (!(JsonMappers.ONE_LINE.readTree(line) instanceof ObjectNode fields)) {
+        return null;
+      }
+      fields.putIfAbsent("passed", fields.nullNode());
+      Attempt done = READER.readValue(fields);
+      boolean isValid =
           done != null
               && done.drill() != null
               && done.at() != null
@@ -229,7 +241,7 @@ public final class DrillHistory {
               && done.of() >= 0
               && done.points() >= 0
               && done.points() <= done.of();
-      return sound ? done : null;
+      return isValid ? done : null;
     } catch (JacksonException e) {
       log.debug("A line of the history of drills is not as it should be: {}", line, e);
       return null;

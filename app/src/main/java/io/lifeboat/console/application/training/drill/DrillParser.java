@@ -56,6 +56,7 @@ public final class DrillParser {
           "actions",
           "limits",
           "penalties",
+          "passPercent",
           "rule",
           "solution",
           "incident");
@@ -140,6 +141,8 @@ public final class DrillParser {
         parseActions(fields),
         limits,
         parsePenalties(fields),
+        (int) fields.wholeNumber("passPercent", 1, 100, Drill.USUAL_PASS_PERCENT),
+        fields.has("incident"),
         parseRule(fields),
         parseSolution(fields));
   }

@@ -8,14 +8,10 @@ import io.lifeboat.cluster.command.LogbookCommand.ActOnAlarm;
 import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
 import io.lifeboat.cluster.command.LogbookCommand.BeginDrill;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
-import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.ServiceLevel;
-import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.SafetyView;
@@ -27,12 +23,10 @@ import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress
 import io.lifeboat.console.application.training.drill.DrillReducer.Transition;
 import io.lifeboat.console.application.training.drill.TraineeAction.Rating;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,8 +56,8 @@ final class DrillProgressReducer {
   private List<Diagnosis> diagnoses;
   private List<Acknowledgement> acknowledged;
   private IntactReplicaTracker copies;
-  private long unservedMicros;
-  private @Nullable Long unservedSinceMicros;
+  private StoredValues values;
+  private Outages outages;
   private @Nullable Long riskMicros;
   private long missing;
   private long deadlineMicros;
@@ -79,8 +73,8 @@ final class DrillProgressReducer {
     diagnoses = was.diagnoses();
     acknowledged = was.acknowledged();
     copies = was.copies();
-    unservedMicros = was.unservedMicros();
-    unservedSinceMicros = was.unservedSinceMicros();
+    values = was.values();
+    outages = was.outages();
     riskMicros = was.riskMicros();
     missing = was.missing();
     deadlineMicros = was.deadlineMicros();
@@ -114,8 +108,9 @@ final class DrillProgressReducer {
           List.of(),
           List.of(),
           IntactReplicaTracker.ALL_INTACT,
-          0,
-          downSince == null ? null : (Long) moment.at(),
+          StoredValues.RIGHT,
+          moment.after().members().voters().size(),
+          downSince == null ? Outages.NONE : Outages.NONE.startedAt(moment.at()),
           null,
           0,
           null,
@@ -140,15 +135,20 @@ final class DrillProgressReducer {
     switch (fact) {
       case Fact.CommandRequested f -> onCommandRequested(f);
       case Fact.CommandCompleted f -> onCommandCompleted(f);
-      case Fact.ServiceUnavailable f -> {
-        if (unservedSinceMicros == null) {
-          unservedSinceMicros = Math.max(was.begunMicros(), f.sinceMicros());
-        }
-      }
-      case Fact.ServiceAvailable _ -> {
-        unservedMicros = was.unservedMicros(moment.at());
-        unservedSinceMicros = null;
-      }
+      case Fact.ServiceUnavailable f ->
+          outages = outages.startedAt(Math.max(was.begunMicros(), f.sinceMicros()));
+      case Fact.ServiceAvailable _ -> endOutage();
+      case Fact.ReplicasAgree _ ->
+          copies =
+              copies.withoutCleared(
+                  moment.before().detection(), moment.after().detection(), moment.at());
+      case Fact.BackupWritten f -> values = values.withBackup(f.backup().name());
+      case Fact.BackupRestored f ->
+          values =
+              values.withRestore(
+                  f.backup(),
+                  moment.after().detection().backups(),
+                  was.drill().expects("restore-backup") && !malfunctions.isEmpty());
       case Fact.MachinePaused f when !was.holds().isHeld() ->
           postpone(moment.at(), moment.at() + f.pausedMs() * 1_000);
       case Fact.FactsDropped f -> missing += f.count();
@@ -157,6 +157,9 @@ final class DrillProgressReducer {
       }
     }
     countRefusedWrites();
+    if (moment.after().service().margin() < 0) {
+      outages = outages.blamedAt(moment.at());
+    }
     flagRiskyAction();
     updateDataRisk();
     DrillProgress so = course();
@@ -205,8 +208,9 @@ final class DrillProgressReducer {
         diagnoses,
         acknowledged,
         copies,
-        unservedMicros,
-        unservedSinceMicros,
+        values,
+        moment.after().members().voters().size(),
+        outages,
         riskMicros,
         missing,
         end,
@@ -224,10 +228,14 @@ final class DrillProgressReducer {
     if (asked.command() instanceof LogbookCommand said) {
       onLogbookEntry(said, asked.actor(), asked.name());
     } else if (asked.actor() == Actor.OPERATOR) {
-      actions = plus(actions, action(asked));
+      onAction(asked);
     } else if (asked.actor() == Actor.INSTRUCTOR) {
       MalfunctionKind.of(asked.command(), moment.before().service().leader())
           .ifPresent(kind -> onMalfunctionStarted(kind, CommandNames.targets(asked.command())));
+    } else if (asked.command() instanceof OperatorCommand.ClientWrite write
+        && !malfunctions.isEmpty()
+        && malfunctions.getLast().kind() == MalfunctionKind.BAD_WRITE) {
+      values = values.withWrite(write.key(), false);
     }
   }
 
@@ -261,7 +269,7 @@ final class DrillProgressReducer {
   }
 
   private void onMalfunctionStarted(MalfunctionKind kind, List<NodeId> nodes) {
-    malfunctions = plus(malfunctions, new StartedMalfunction(kind, nodes, moment.at(), null));
+    malfunctions = plus(malfunctions, StartedMalfunction.at(moment.at(), kind, nodes));
   }
 
   private void acknowledge(@Nullable String alarm, @Nullable String name) {
@@ -276,75 +284,47 @@ final class DrillProgressReducer {
 
   private void onDiagnosis(String word, List<NodeId> nodes, @Nullable String name) {
     MalfunctionKind kind = MalfunctionKind.ofWord(word).orElse(null);
-    boolean right =
-        kind != null && malfunctions.stream().anyMatch(each -> each.matches(kind, nodes));
-    diagnoses = plus(diagnoses, new Diagnosis(word, nodes, moment.at(), right, name));
-    if (kind != null && right) {
-      malfunctions =
-          malfunctions.stream()
-              .map(each -> each.matches(kind, nodes) ? each.withDiagnosisAt(moment.at()) : each)
-              .toList();
-    }
+    DiagnosisJudge.Judgement judged =
+        kind == null
+            ? new DiagnosisJudge.Judgement(Diagnosis.Verdict.WRONG, null, malfunctions)
+            : new DiagnosisJudge(kind, nodes, moment).judge(malfunctions);
+    malfunctions = judged.after();
+    diagnoses =
+        plus(
+            diagnoses,
+            new Diagnosis(word, nodes, moment.at(), judged.verdict(), judged.objection(), name));
   }
 
   // Actions
 
-  private TraineeAction action(Fact.CommandRequested asked) {
-    return new TraineeAction(
-        asked.id(), asked.command(), asked.name(), moment.at(), null, rate(asked.command()), false);
+  private void onAction(Fact.CommandRequested asked) {
+    Command command = asked.command();
+    Rating rating = ActionRater.rate(command, was, moment.before());
+    actions =
+        plus(
+            actions,
+            new TraineeAction(asked.id(), command, asked.name(), moment.at(), null, rating, false));
+    NodeId leader = moment.before().service().leader();
+    boolean hitsLeader = leader != null && CommandNames.targets(command).contains(leader);
+    if (rating == Rating.UNNECESSARY || (rating == Rating.NEEDED && hitsLeader)) {
+      outages = outages.blamedAt(moment.at());
+    }
   }
 
-  private Rating rate(Command command) {
-    if (command instanceof NemesisCommand.HealAll) {
-      return Rating.SAFETY_LEVER;
-    }
-    if (was.drill().isDataDestroyedBy(command) || (isAboutOverload() && stopsWrites(command))) {
-      return Rating.UNNECESSARY;
-    }
-    if (!CommandNames.isMutating(command)) {
-      return Rating.LOOKED;
-    }
-    Set<NodeId> broken =
-        malfunctions.stream()
-            .map(StartedMalfunction::nodes)
-            .flatMap(Collection::stream)
-            .collect(Collectors.toSet());
-    List<NodeId> targets = CommandNames.targets(command);
-    String word = CommandNames.of(command);
-    boolean needed =
-        !malfunctions.isEmpty()
-            && was.drill().actions().stream()
-                .filter(each -> each.command().equals(word))
-                .anyMatch(
-                    each -> each.anywhere() || targets.isEmpty() || broken.containsAll(targets));
-    return needed ? Rating.NEEDED : Rating.UNNECESSARY;
-  }
-
-  private boolean isAboutOverload() {
-    return tasks.stream().anyMatch(task -> task.task().standard() instanceof Standard.QueueShort);
-  }
-
-  private static boolean stopsWrites(Command command) {
-    return switch (command) {
-      case SwitchCommand.ForceSwitch c ->
-          c.name() == DegradeSwitch.READ_ONLY && c.position() == SwitchPosition.FORCED_ON;
-      case SwitchCommand.ChooseLevel c ->
-          c.level() != null && c.level().compareTo(ServiceLevel.READ_ONLY) >= 0;
-      default -> false;
-    };
+  private void endOutage() {
+    outages = outages.endedAfter(was.currentOutageMicros(moment.at()));
   }
 
   /** Refusing all writes empties any queue, so in a drill about overload it is an outage. */
   private void countRefusedWrites() {
-    if (!isAboutOverload()) {
+    if (!was.drill().isAboutOverload()) {
       return;
     }
     if (refusesWrites(moment.after())) {
-      unservedSinceMicros = Objects.requireNonNullElse(unservedSinceMicros, moment.at());
+      outages = outages.startedAt(moment.at()).blamedAt(moment.at());
     } else if (refusesWrites(moment.before())
         && moment.after().service().downSinceMicros() == null) {
-      unservedMicros = was.unservedMicros(moment.at());
-      unservedSinceMicros = null;
+      endOutage();
     }
   }
 
@@ -353,18 +333,26 @@ final class DrillProgressReducer {
   }
 
   private void onCommandCompleted(Fact.CommandCompleted f) {
-    if (riskMicros == null
-        && f.outcome() instanceof Outcome.Ok
-        && actions.stream()
-            .anyMatch(
-                each ->
-                    each.id().equals(f.id()) && was.drill().isDataDestroyedBy(each.command()))) {
-      riskMicros = moment.at();
+    for (TraineeAction action : actions) {
+      if (action.id().equals(f.id())
+          && f.outcome() instanceof Outcome.Ok
+          && action.command() instanceof OperatorCommand.ClientWrite write) {
+        onWrite(write);
+      }
     }
     actions =
         actions.stream()
             .map(each -> each.id().equals(f.id()) ? each.with(f.outcome()) : each)
             .toList();
+  }
+
+  private void onWrite(OperatorCommand.ClientWrite write) {
+    if (riskMicros == null && was.drill().isDataDestroyedBy(write)) {
+      riskMicros = moment.at();
+    }
+    was.drill()
+        .rightValue(write.key())
+        .ifPresent(right -> values = values.withWrite(write.key(), right.equals(write.value())));
   }
 
   /** Only facts that name the command as their cause count as its consequences. */
@@ -396,9 +384,7 @@ final class DrillProgressReducer {
                     each.verdict() == SafetyView.Verdict.BROKEN
                         && CHARGED_TO_TRAINEE.contains(each.property()));
     // A drill that calls for the last resort accepts what it costs.
-    boolean mayRecover =
-        was.drill().actions().stream()
-            .anyMatch(each -> each.command().equals(CommandNames.RECOVER_QUORUM));
+    boolean mayRecover = was.drill().expects(CommandNames.RECOVER_QUORUM);
     boolean lost = moment.record().fact() instanceof Fact.QuorumRecovered f && f.lostWrites() > 0;
     if (broken
         || (lost && !mayRecover)

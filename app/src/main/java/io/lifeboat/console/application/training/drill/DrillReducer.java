@@ -57,9 +57,7 @@ public final class DrillReducer {
    * The progress of a drill since it started.
    *
    * @param tasks the tasks in the order of the drill
-   * @param unservedMicros how long no client request was acknowledged, excluding the current
-   *     interval
-   * @param unservedSinceMicros the start of the current interval, or null
+   * @param voters how many members vote
    * @param acknowledged when the trainee acknowledged alarms, oldest first
    * @param riskMicros when acknowledged data was put at risk, or null
    * @param missing how many facts are missing
@@ -75,8 +73,9 @@ public final class DrillReducer {
       List<Diagnosis> diagnoses,
       List<Acknowledgement> acknowledged,
       IntactReplicaTracker copies,
-      long unservedMicros,
-      @Nullable Long unservedSinceMicros,
+      StoredValues values,
+      int voters,
+      Outages outages,
       @Nullable Long riskMicros,
       long missing,
       @Nullable DrillEnd end,
@@ -105,8 +104,9 @@ public final class DrillReducer {
           diagnoses,
           acknowledged,
           copies,
-          unservedMicros,
-          unservedSinceMicros,
+          values,
+          voters,
+          outages,
           riskMicros,
           count,
           end,
@@ -120,12 +120,24 @@ public final class DrillReducer {
 
     /** How long the service has been unavailable so far. */
     public long unservedMicros(long nowMicros) {
-      Long since = unservedSinceMicros;
-      return unservedMicros
-          + (since == null
-              ? 0
-              : Math.max(
-                  0, holds.elapsedMicros(since, nowMicros) - pauses.pausedMicrosSince(since)));
+      return outages.endedMicros() + currentOutageMicros(nowMicros);
+    }
+
+    /** The part of that time which costs no points. */
+    long excusedMicros(long nowMicros) {
+      return outages.excusedMicros(currentOutageMicros(nowMicros));
+    }
+
+    long currentOutageMicros(long nowMicros) {
+      Long since = outages.sinceMicros();
+      return since == null
+          ? 0
+          : Math.max(0, holds.elapsedMicros(since, nowMicros) - pauses.pausedMicrosSince(since));
+    }
+
+    /** Whether a fault of the drill never appeared, so that there is no score. */
+    public boolean isVoid() {
+      return end == DrillEnd.NO_FAULT;
     }
   }
 

@@ -61,6 +61,9 @@ public record DrillResult(
     fields.put("points", score.points());
     fields.put("of", score.of());
     fields.put("percent", score.percent());
+    fields.put("passPercent", score.passPercent());
+    fields.put("passed", score.passed());
+    fields.put("verdict", messages.format(DrillFormatter.verdict(score)));
     fields.put("end", score.end() == null ? null : score.end().name().toLowerCase(Locale.ROOT));
     fields.put("seconds", seconds(durationMicros));
     fields.put("hints", hints);

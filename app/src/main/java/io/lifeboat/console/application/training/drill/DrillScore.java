@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * {@code of}. It is 0 when acknowledged data was put at risk.
  *
  * @param of the points of all tasks that count
+ * @param disqualification why it is not passed with any score, or null
  * @param end why the drill ended, or null while it runs; the score is then preliminary
  * @param missing how many facts are missing; if there are any, the score may be wrong
  */
@@ -18,6 +19,8 @@ public record DrillScore(
     long seed,
     int points,
     int of,
+    int passPercent,
+    @Nullable Text disqualification,
     @Nullable DrillEnd end,
     List<Line> lines,
     Times times,
@@ -32,6 +35,7 @@ public record DrillScore(
     TASK,
     HINTS,
     WRONG_DIAGNOSES,
+    NEAR_MISSES,
     UNNECESSARY_ACTIONS,
     QUORUM_ENDANGERED,
     SAFETY_LEVER,
@@ -63,6 +67,11 @@ public record DrillScore(
       @Nullable Long diagnoseMicros,
       @Nullable Long restoreMicros,
       long unservedMicros) {}
+
+  /** False while the drill runs. */
+  public boolean passed() {
+    return end != null && disqualification == null && percent() >= passPercent;
+  }
 
   /** The percentage from 0 to 100, rounded down; 0 when there were no points. */
   public int percent() {

@@ -7,6 +7,8 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -21,9 +23,13 @@ import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress
 import io.lifeboat.console.application.training.drill.DrillView.Phase;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -62,6 +68,9 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private static final long REST_MICROS = 1_500_000;
 
   private static final long ANSWER_LIMIT_MICROS = 30_000_000;
+  private static final int WRITE_RETRIES = 5;
+  private static final Executor RETRY_LATER =
+      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
   private final Cluster cluster;
   private final Drill drill;
@@ -76,6 +85,8 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private final AtomicReference<@Nullable String> trainee = new AtomicReference<>();
   private final AtomicReference<@Nullable Boolean> hold = new AtomicReference<>();
 
+  private final List<MalfunctionKind> drawnKinds;
+  private volatile boolean isBriefing;
   private volatile boolean closing;
   private volatile Runnable onChange = () -> {};
   private volatile DrillView view;
@@ -91,13 +102,18 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private long restSince;
   private long answersUntil;
   private boolean planned;
+  private Set<MalfunctionKind> choicesFor = Set.of();
+  private List<MalfunctionKind> choices = List.of();
 
-  private DrillSession(Cluster cluster, Drill drill, long seed, LongSupplier nanos) {
+  private DrillSession(
+      Cluster cluster, Drill drill, long seed, LongSupplier nanos, boolean isBriefing) {
     this.cluster = cluster;
     this.drill = drill;
     this.seed = seed;
     this.nanos = nanos;
-    this.view = DrillView.waiting(drill, seed);
+    this.isBriefing = isBriefing;
+    this.drawnKinds = drill.selectMalfunctions(seed).stream().map(Malfunction::kind).toList();
+    this.view = createView(fold, 0);
     this.director = new DrillDirector(drill, seed, this::submit);
     this.openedNanos = nanos.getAsLong();
     this.heardNanos = openedNanos;
@@ -113,11 +129,17 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   /** Opens a drill. Do this before the cluster starts, or the first facts will be missed. */
   public static DrillSession of(Cluster cluster, Drill drill, long seed) {
-    return of(cluster, drill, seed, System::nanoTime);
+    return of(cluster, drill, seed, System::nanoTime, false);
   }
 
-  static DrillSession of(Cluster cluster, Drill drill, long seed, LongSupplier nanos) {
-    DrillSession session = new DrillSession(cluster, drill, seed, nanos);
+  /** Like {@link #of}, but the drill waits for {@link #begin}. */
+  public static DrillSession withBriefing(Cluster cluster, Drill drill, long seed) {
+    return of(cluster, drill, seed, System::nanoTime, true);
+  }
+
+  static DrillSession of(
+      Cluster cluster, Drill drill, long seed, LongSupplier nanos, boolean isBriefing) {
+    DrillSession session = new DrillSession(cluster, drill, seed, nanos, isBriefing);
     session.thread.start();
     return session;
   }
@@ -150,6 +172,11 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   }
 
   // Actions of the trainee
+
+  /** Ends the briefing. The drill starts as soon as its cluster is ready. */
+  public void begin() {
+    isBriefing = false;
+  }
 
   /** Shows the next hint for a task, if there is one. */
   @Override
@@ -229,16 +256,34 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   }
 
   private CommandId submit(Command command) {
+    return submit(command, phase == Phase.PREPARING ? WRITE_RETRIES : 0);
+  }
+
+  /** A busy machine may fail a prepared write, and a malfunction would then find no value. */
+  private CommandId submit(Command command, int retries) {
     unanswered.incrementAndGet();
     Submission submission = cluster.submit(command, Actor.SCRIPT);
     submission
         .outcome()
         .whenComplete(
             (outcome, error) -> {
-              unanswered.decrementAndGet();
+              if (retries > 0
+                  && command instanceof OperatorCommand.ClientWrite
+                  && !(outcome instanceof Outcome.Ok)) {
+                RETRY_LATER.execute(() -> retry(command, retries - 1));
+              } else {
+                unanswered.decrementAndGet();
+              }
               log.debug("{} {}: {}", submission.id(), command, outcome, error);
             });
     return submission.id();
+  }
+
+  private void retry(Command command, int retries) {
+    if (!closing) {
+      submit(command, retries);
+    }
+    unanswered.decrementAndGet();
   }
 
   // The drill's thread
@@ -293,7 +338,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
       case WAITING -> checkReadiness(now);
       case PREPARING -> prepare(now);
       case RUNNING -> advanceDrill(due, now);
-      case OVER, FAILED -> {}
+      case BRIEFING, OVER, FAILED -> {}
     }
     updateView(due, now);
   }
@@ -356,7 +401,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     if (!answered || !calm) {
       restSince = now;
       failOnTimeout();
-    } else if (fold.isHeld()) {
+    } else if (fold.isHeld() || isBriefing) {
       openedNanos = nanos.getAsLong();
     } else if (now - restSince >= REST_MICROS) {
       phase = Phase.RUNNING;
@@ -385,52 +430,54 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   }
 
   private void updateView(DrillReducer due, long now) {
-    DrillProgress course = fold.course();
-    DrillView next = view;
-    List<NodeId> nodes = due.traineeState().members().all().stream().sorted().toList();
-    if (course == null) {
-      next =
-          new DrillView(
-              drill.id(),
-              seed,
-              drill.grade(),
-              drill.title(),
-              drill.story(),
-              phase == Phase.RUNNING ? Phase.PREPARING : phase,
-              now,
-              null,
-              null,
-              List.of(),
-              List.of(),
-              nodes,
-              obstacle,
-              null,
-              0,
-              null);
-    } else {
-      boolean over = course.end() != null;
-      DrillScore score = ScoreCalculator.of(course);
-      next =
-          new DrillView(
-              drill.id(),
-              seed,
-              drill.grade(),
-              drill.title(),
-              drill.story(),
-              over ? Phase.OVER : phase,
-              over || course.holds().isHeld() ? course.nowMicros() : now,
-              course.begunMicros(),
-              course.deadlineMicros(),
-              course.tasks().stream().filter(DrillSession::isKnown).toList(),
-              course.diagnoses(),
-              nodes,
-              obstacle,
-              course.end(),
-              score.points(),
-              over ? score : null);
-    }
-    view = next;
+    view = createView(due, now);
     onChange.run();
+  }
+
+  private DrillView createView(DrillReducer due, long now) {
+    DrillProgress course = fold.course();
+    DrillScore score = course == null ? null : ScoreCalculator.of(course);
+    Phase shown = visiblePhase(course);
+    boolean isStopped = course != null && (course.end() != null || course.holds().isHeld());
+    // An instructor may add malfunctions of other kinds.
+    Set<MalfunctionKind> kinds = EnumSet.copyOf(drawnKinds);
+    if (course != null) {
+      course.malfunctions().forEach(each -> kinds.add(each.kind()));
+    }
+    if (!kinds.equals(choicesFor)) {
+      choicesFor = kinds;
+      choices = DiagnosisChoices.of(kinds, seed);
+    }
+    return new DrillView(
+        drill.id(),
+        seed,
+        drill.grade(),
+        shown == Phase.OVER ? drill.title() : drill.titleWhilePlayed(),
+        drill.story(),
+        drill.limits().timeMs(),
+        drill.passPercent(),
+        shown,
+        course != null && isStopped ? course.nowMicros() : now,
+        course == null ? null : (Long) course.begunMicros(),
+        course == null ? null : (Long) course.deadlineMicros(),
+        course == null ? List.of() : course.tasks().stream().filter(DrillSession::isKnown).toList(),
+        course == null ? List.of() : course.diagnoses(),
+        due.traineeState().members().all().stream().sorted().toList(),
+        choices,
+        course != null && course.isVoid() ? DrillFormatter.endReason(course.end()) : obstacle,
+        course == null ? null : course.end(),
+        score == null ? 0 : score.points(),
+        shown == Phase.OVER ? score : null);
+  }
+
+  private Phase visiblePhase(@Nullable DrillProgress course) {
+    if (course != null && course.end() != null) {
+      return course.isVoid() ? Phase.FAILED : Phase.OVER;
+    }
+    if (course != null || phase == Phase.FAILED) {
+      return phase;
+    }
+    return isBriefing ? Phase.BRIEFING : phase == Phase.RUNNING ? Phase.PREPARING : phase;
   }
 
   private static boolean isKnown(TaskState task) {

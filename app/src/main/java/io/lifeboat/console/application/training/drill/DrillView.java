@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param untilMicros when its time ends, or null before the start
  * @param tasks the tasks that were given, and the conditions that must hold throughout
  * @param nodes the nodes that a diagnosis can name
+ * @param choices the kinds that a diagnosis can name
  * @param obstacle why it could not start, or null
  * @param points the points so far
  * @param score the score, after the end
@@ -23,6 +24,8 @@ public record DrillView(
     Difficulty grade,
     BilingualText title,
     BilingualText story,
+    long timeMs,
+    int passPercent,
     Phase phase,
     long nowMicros,
     @Nullable Long begunMicros,
@@ -30,6 +33,7 @@ public record DrillView(
     List<TaskState> tasks,
     List<Diagnosis> diagnoses,
     List<NodeId> nodes,
+    List<MalfunctionKind> choices,
     @Nullable Text obstacle,
     @Nullable DrillEnd end,
     int points,
@@ -38,39 +42,21 @@ public record DrillView(
     tasks = List.copyOf(tasks);
     diagnoses = List.copyOf(diagnoses);
     nodes = List.copyOf(nodes);
+    choices = List.copyOf(choices);
   }
 
   /** The phases of a drill. */
   public enum Phase {
+    /** The trainee reads the story, and has not clicked <em>Begin</em> yet. */
+    BRIEFING,
     /** The cluster is not in the initial state yet. */
     WAITING,
     /** The preparation is running. */
     PREPARING,
     RUNNING,
     OVER,
-    /** It could not start. */
+    /** It could not start, or its fault never appeared. */
     FAILED
-  }
-
-  /** The state before the first fact. */
-  static DrillView waiting(Drill drill, long seed) {
-    return new DrillView(
-        drill.id(),
-        seed,
-        drill.grade(),
-        drill.title(),
-        drill.story(),
-        Phase.WAITING,
-        0,
-        null,
-        null,
-        List.of(),
-        List.of(),
-        List.of(),
-        null,
-        null,
-        0,
-        null);
   }
 
   /** The remaining time; null before the start. */

@@ -8,7 +8,9 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.console.application.state.DetectionView;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -69,6 +71,25 @@ record IntactReplicaTracker(
     Topology copies = new Topology(voters, voters, Set.of()).withSuspects(lacking.keySet());
     return !voters.isEmpty()
         && (mayRecover ? copies.intactCopies().isEmpty() : !copies.hasIntactMajority());
+  }
+
+  /** A wrong value in memory is also gone when a write has replaced it with the right one. */
+  IntactReplicaTracker withoutCleared(DetectionView before, DetectionView after, long atMicros) {
+    IntactReplicaTracker next = this;
+    for (NodeId node : lacking.keySet()) {
+      if (lacking.get(node) == Defect.MEMORY && before.isDamaged(node) && !after.isDamaged(node)) {
+        next = next.without(node, atMicros);
+      }
+    }
+    return next;
+  }
+
+  /** The nodes whose data is wrong or damaged. */
+  List<NodeId> damaged() {
+    return lacking.keySet().stream()
+        .filter(node -> lacking.get(node) != Defect.TAKEN_AWAY)
+        .sorted()
+        .toList();
   }
 
   private IntactReplicaTracker asked(CommandId id, Command command) {

@@ -91,7 +91,7 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
             .toList();
     return switch (line.kind()) {
       case HINTS -> Text.of(ResultMsg.ADVICE_HINTS, titled);
-      case WRONG_DIAGNOSES ->
+      case WRONG_DIAGNOSES, NEAR_MISSES ->
           broken.isEmpty()
               ? Text.of(ResultMsg.ADVICE_DIAGNOSIS_NONE, why)
               : Text.of(ResultMsg.ADVICE_DIAGNOSIS, why, broken);

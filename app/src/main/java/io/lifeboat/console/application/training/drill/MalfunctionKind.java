@@ -5,45 +5,95 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of malfunctions, from which the trainee chooses a diagnosis. */
 public enum MalfunctionKind {
-  LEADER_KILLED(DrillMsg.LEADER_KILLED, true),
-  NODE_KILLED(DrillMsg.NODE_KILLED, true),
-  NODE_STOPPED(DrillMsg.NODE_STOPPED, true),
-  NODE_FROZEN(DrillMsg.NODE_FROZEN, true),
-  NODE_ISOLATED(DrillMsg.NODE_ISOLATED, true),
-  PARTITION(DrillMsg.PARTITION, true),
-  LINK_CUT(DrillMsg.LINK_CUT, true),
-  LINK_LOSSY(DrillMsg.LINK_LOSSY, true),
-  LINK_SLOW(DrillMsg.LINK_SLOW, true),
-  LINK_FLAPPING(DrillMsg.LINK_FLAPPING, true),
-  LEADER_FLAPPING(DrillMsg.LEADER_FLAPPING, false),
-  SPLIT_VOTE(DrillMsg.SPLIT_VOTE, false),
-  SILENT_CHANGE(DrillMsg.SILENT_CHANGE, true),
-  SOFTWARE_BUG(DrillMsg.SOFTWARE_BUG, true),
-  BAD_WRITE(DrillMsg.BAD_WRITE, false),
-  FILE_DAMAGE(DrillMsg.FILE_DAMAGE, true),
-  OVERLOAD(DrillMsg.OVERLOAD, false),
-  SLOW_CLIENT(DrillMsg.SLOW_CLIENT, false),
-  DISK_FULL(DrillMsg.DISK_FULL, true),
-  CERTIFICATE_EXPIRY(DrillMsg.CERTIFICATE_EXPIRY, false),
-  WRONG_CLOCK(DrillMsg.WRONG_CLOCK, true),
-  KEY_REPLACED(DrillMsg.KEY_REPLACED, true),
-  DISK_WIPED(DrillMsg.DISK_WIPED, true),
-  DISK_SLOW(DrillMsg.DISK_SLOW, true),
-  CONNECTIONS_REFUSED(DrillMsg.CONNECTIONS_REFUSED, false),
-  QUOTA_EXCEEDED(DrillMsg.QUOTA_EXCEEDED, false);
+  LEADER_KILLED(Family.NODE, DrillMsg.LEADER_KILLED, DrillMsg.SIGN_LEADER_KILLED, true),
+  NODE_KILLED(Family.NODE, DrillMsg.NODE_KILLED, DrillMsg.SIGN_NODE_KILLED, true),
+  NODE_STOPPED(Family.NODE, DrillMsg.NODE_STOPPED, DrillMsg.SIGN_NODE_STOPPED, true),
+  NODE_FROZEN(Family.NODE, DrillMsg.NODE_FROZEN, DrillMsg.SIGN_NODE_FROZEN, true),
+  NODE_ISOLATED(Family.NODE, DrillMsg.NODE_ISOLATED, DrillMsg.SIGN_NODE_ISOLATED, true),
+  PARTITION(Family.NETWORK, DrillMsg.PARTITION, DrillMsg.SIGN_PARTITION, true),
+  LINK_CUT(Family.NETWORK, DrillMsg.LINK_CUT, DrillMsg.SIGN_LINK_CUT, true),
+  LINK_LOSSY(Family.NETWORK, DrillMsg.LINK_LOSSY, DrillMsg.SIGN_LINK_LOSSY, true),
+  LINK_SLOW(Family.NETWORK, DrillMsg.LINK_SLOW, DrillMsg.SIGN_LINK_SLOW, true),
+  LINK_FLAPPING(Family.NETWORK, DrillMsg.LINK_FLAPPING, DrillMsg.SIGN_LINK_FLAPPING, true),
+  LEADER_FLAPPING(Family.ELECTION, DrillMsg.LEADER_FLAPPING, DrillMsg.SIGN_LEADER_FLAPPING, false),
+  SPLIT_VOTE(Family.ELECTION, DrillMsg.SPLIT_VOTE, DrillMsg.SIGN_SPLIT_VOTE, false),
+  SILENT_CHANGE(Family.DATA, DrillMsg.SILENT_CHANGE, DrillMsg.SIGN_SILENT_CHANGE, true),
+  SOFTWARE_BUG(Family.DATA, DrillMsg.SOFTWARE_BUG, DrillMsg.SIGN_SOFTWARE_BUG, true),
+  BAD_WRITE(Family.DATA, DrillMsg.BAD_WRITE, DrillMsg.SIGN_BAD_WRITE, false),
+  FILE_DAMAGE(Family.DISK, DrillMsg.FILE_DAMAGE, DrillMsg.SIGN_FILE_DAMAGE, true),
+  DISK_FULL(Family.DISK, DrillMsg.DISK_FULL, DrillMsg.SIGN_DISK_FULL, true),
+  DISK_WIPED(Family.DISK, DrillMsg.DISK_WIPED, DrillMsg.SIGN_DISK_WIPED, true),
+  DISK_SLOW(Family.DISK, DrillMsg.DISK_SLOW, DrillMsg.SIGN_DISK_SLOW, true),
+  QUOTA_EXCEEDED(Family.DISK, DrillMsg.QUOTA_EXCEEDED, DrillMsg.SIGN_QUOTA_EXCEEDED, false),
+  OVERLOAD(Family.CLIENTS, DrillMsg.OVERLOAD, DrillMsg.SIGN_OVERLOAD, false),
+  SLOW_CLIENT(Family.CLIENTS, DrillMsg.SLOW_CLIENT, DrillMsg.SIGN_SLOW_CLIENT, false),
+  CERTIFICATE_EXPIRY(
+      Family.IDENTITY, DrillMsg.CERTIFICATE_EXPIRY, DrillMsg.SIGN_CERTIFICATE_EXPIRY, false),
+  WRONG_CLOCK(Family.IDENTITY, DrillMsg.WRONG_CLOCK, DrillMsg.SIGN_WRONG_CLOCK, true),
+  KEY_REPLACED(Family.IDENTITY, DrillMsg.KEY_REPLACED, DrillMsg.SIGN_KEY_REPLACED, true),
+  CONNECTIONS_REFUSED(
+      Family.IDENTITY, DrillMsg.CONNECTIONS_REFUSED, DrillMsg.SIGN_CONNECTIONS_REFUSED, false);
 
+  /** The kinds of one family are easily mistaken for each other. */
+  enum Family {
+    NODE,
+    NETWORK,
+    ELECTION,
+    DATA,
+    DISK,
+    CLIENTS,
+    IDENTITY
+  }
+
+  private final Family family;
   private final DrillMsg label;
-  private final boolean somewhere;
+  private final DrillMsg sign;
+  private final boolean isNodeSpecific;
 
-  MalfunctionKind(DrillMsg label, boolean somewhere) {
+  MalfunctionKind(Family family, DrillMsg label, DrillMsg sign, boolean isNodeSpecific) {
+    this.family = family;
     this.label = label;
-    this.somewhere = somewhere;
+    this.sign = sign;
+    this.isNodeSpecific = isNodeSpecific;
+  }
+
+  Family family() {
+    return family;
+  }
+
+  /** What the screen would show if these nodes had this malfunction, and where. */
+  Text sign(List<NodeId> nodes) {
+    return Text.of(sign, nodes);
+  }
+
+  /** Whether it lies between two nodes. */
+  public boolean isOnLink() {
+    return family == Family.NETWORK && this != PARTITION;
+  }
+
+  boolean isDeath() {
+    return this == LEADER_KILLED || this == NODE_KILLED;
+  }
+
+  /** Whether the cause lies in the node's own process or data. */
+  boolean isRepairedAtNode() {
+    return isDamage() || (family == Family.NODE && this != NODE_ISOLATED);
+  }
+
+  /** Whether a replica stays wrong until it is repaired, although the fault ends at once. */
+  public boolean isDamage() {
+    return this == SILENT_CHANGE
+        || this == SOFTWARE_BUG
+        || this == FILE_DAMAGE
+        || this == DISK_WIPED;
   }
 
   /** The stable name, such as "leader-killed". */
@@ -57,7 +107,7 @@ public enum MalfunctionKind {
 
   /** Whether it affects specific nodes, which the diagnosis must name. */
   public boolean isNodeSpecific() {
-    return somewhere;
+    return isNodeSpecific;
   }
 
   public static Optional<MalfunctionKind> ofWord(String word) {

@@ -124,14 +124,18 @@ public record RecordedScore(
     }
   }
 
-  /** The score; empty when there was no drill. */
-  public Optional<DrillScore> score() {
-    return Optional.ofNullable(fold.course()).map(ScoreCalculator::of);
+  /** The drill; empty when there was none, or when its fault never appeared. */
+  public Optional<DrillProgress> scoredCourse() {
+    return Optional.ofNullable(fold.course()).filter(course -> !course.isVoid());
   }
 
-  /** The score with its circumstances; empty when there was no drill. */
+  public Optional<DrillScore> score() {
+    return scoredCourse().map(ScoreCalculator::of);
+  }
+
+  /** The score with its circumstances. */
   public Optional<DrillResult> result() {
-    return Optional.ofNullable(fold.course()).map(this::result);
+    return scoredCourse().map(this::result);
   }
 
   private DrillResult result(DrillProgress course) {

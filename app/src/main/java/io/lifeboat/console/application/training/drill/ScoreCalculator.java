@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
@@ -30,8 +31,8 @@ public final class ScoreCalculator {
   public static DrillScore of(DrillProgress course) {
     List<Line> lines = new ArrayList<>();
     course.tasks().stream()
-        .filter(task -> isScored(task, course.end()))
-        .forEach(task -> lines.add(scoreTask(task, course.end())));
+        .filter(task -> isScored(task, course))
+        .forEach(task -> lines.add(scoreTask(task, course)));
     int of = lines.stream().mapToInt(Line::of).sum();
     addHintPenalties(course, lines);
     addDiagnosisPenalties(course, lines);
@@ -49,6 +50,8 @@ public final class ScoreCalculator {
         course.seed(),
         sum,
         of,
+        course.drill().passPercent(),
+        disqualification(course),
         course.end(),
         lines,
         times(course),
@@ -56,15 +59,58 @@ public final class ScoreCalculator {
         course.attendance());
   }
 
-  /** A task that was never given counts only if the drill was ended before it could be given. */
-  private static boolean isScored(TaskState task, @Nullable DrillEnd end) {
-    return task.stage() != Stage.WAITING
-        || task.task().standard() instanceof Standard.Standing
-        || end == DrillEnd.GIVEN_UP;
+  /** Why the drill is not passed with any score; null if there is no such reason. */
+  private static @Nullable Text disqualification(DrillProgress course) {
+    if (course.riskMicros() != null) {
+      return Text.of(DrillMsg.FAILED_DATA_AT_RISK);
+    }
+    if (course.end() == DrillEnd.GIVEN_UP) {
+      return Text.of(DrillMsg.FAILED_ENDED_EARLY);
+    }
+    if (!course.copies().damaged().isEmpty()) {
+      return Text.of(DrillMsg.FAILED_REPLICA, course.copies().damaged());
+    }
+    if (!course.values().wrongKeys().isEmpty()) {
+      return Text.of(
+          DrillMsg.FAILED_VALUES, course.values().wrongKeys().stream().sorted().toList());
+    }
+    if (course.values().isRolledBackNeedlessly()) {
+      return Text.of(DrillMsg.FAILED_ROLLED_BACK);
+    }
+    boolean hasShrunk =
+        course.voters() < course.drill().beginning().nodes()
+            && course.actions().stream()
+                .filter(each -> each.worth() == Rating.UNNECESSARY)
+                .map(TraineeAction::command)
+                .anyMatch(
+                    command ->
+                        command instanceof OperatorCommand.RemoveNode
+                            || command instanceof OperatorCommand.RecoverQuorum);
+    return hasShrunk ? Text.of(DrillMsg.FAILED_MEMBERS) : null;
   }
 
-  private static Line scoreTask(TaskState task, @Nullable DrillEnd end) {
-    if (end != null && task.isUndecidedStanding()) {
+  /** A task that was never given counts, unless the alarm that it waited for was never raised. */
+  private static boolean isScored(TaskState task, DrillProgress course) {
+    if (task.stage() != Stage.WAITING || course.end() == null) {
+      return true;
+    }
+    return switch (task.task().cue().when()) {
+      case Cue.Raised _ ->
+          course.end() == DrillEnd.GIVEN_UP || task.task().standard() instanceof Standard.Standing;
+      case Cue.After after ->
+          course.tasks().stream()
+              .anyMatch(each -> each.task().id().equals(after.task()) && isScored(each, course));
+      case Cue.At _, Cue.Broken _ -> true;
+    };
+  }
+
+  private static Line scoreTask(TaskState task, DrillProgress course) {
+    int points = task.task().points();
+    if (task.stage() == Stage.MISSED && TaskEvaluator.isNearMiss(task, course)) {
+      return new Line(
+          Kind.TASK, task.task().id(), points / 2, points, Text.of(DrillMsg.LINE_NEAR_MISS));
+    }
+    if (course.end() != null && task.isUndecidedStanding()) {
       return new Line(
           Kind.TASK, task.task().id(), 0, task.task().points(), Text.of(DrillMsg.LINE_ENDED_EARLY));
     }
@@ -76,7 +122,7 @@ public final class ScoreCalculator {
         switch (task.stage()) {
           case MET ->
               standing
-                  ? Text.of(DrillMsg.LINE_KEPT)
+                  ? describeKept(task, course)
                   : seconds < AT_ONCE_SECONDS
                       ? Text.of(DrillMsg.LINE_MET_BEFORE)
                       : Text.of(DrillMsg.LINE_MET, seconds, within);
@@ -87,6 +133,14 @@ public final class ScoreCalculator {
           case OPEN -> Text.of(DrillMsg.LINE_OPEN);
         };
     return new Line(Kind.TASK, task.task().id(), task.points(), task.task().points(), why);
+  }
+
+  private static Text describeKept(TaskState task, DrillProgress course) {
+    long now = course.nowMicros();
+    return task.task().standard() instanceof Standard.KeepServing(long mostMs)
+            && course.unservedMicros(now) > mostMs * 1_000
+        ? Text.of(DrillMsg.LINE_EXCUSED, course.excusedMicros(now) / MICROS_PER_SECOND)
+        : Text.of(DrillMsg.LINE_KEPT);
   }
 
   private static void addHintPenalties(DrillProgress course, List<Line> lines) {
@@ -105,13 +159,24 @@ public final class ScoreCalculator {
 
   private static void addDiagnosisPenalties(DrillProgress course, List<Line> lines) {
     Penalties penalties = course.drill().penalties();
-    long wrong = course.diagnoses().stream().filter(each -> !each.right()).count();
+    long wrong = count(course, Diagnosis.Verdict.WRONG);
+    long near = count(course, Diagnosis.Verdict.NEAR);
+    int most = penalties.mostForDiagnoses();
+    int cost = (int) Math.min(most, wrong * penalties.wrongDiagnosis());
     if (wrong > 0) {
-      int cost = (int) Math.min(penalties.mostForDiagnoses(), wrong * penalties.wrongDiagnosis());
       lines.add(
           new Line(
               Kind.WRONG_DIAGNOSES, "", -cost, 0, Text.of(DrillMsg.LINE_WRONG_DIAGNOSES, wrong)));
     }
+    if (near > 0) {
+      int nearCost = (int) Math.min(most - cost, near * (penalties.wrongDiagnosis() / 3));
+      lines.add(
+          new Line(Kind.NEAR_MISSES, "", -nearCost, 0, Text.of(DrillMsg.LINE_NEAR_MISSES, near)));
+    }
+  }
+
+  private static long count(DrillProgress course, Diagnosis.Verdict verdict) {
+    return course.diagnoses().stream().filter(each -> each.verdict() == verdict).count();
   }
 
   private static void addActionPenalties(DrillProgress course, List<Line> lines) {

@@ -1,9 +1,11 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -48,10 +50,20 @@ public sealed interface Standard {
    */
   record Diagnose(@Nullable MalfunctionKind kind) implements Timed {}
 
-  /** The trainee successfully uses one of these commands. */
-  record Act(List<String> commands) implements Timed {
+  /**
+   * The trainee successfully uses one of these commands.
+   *
+   * @param nodes one of which the command must target; empty for any
+   */
+  record Act(List<String> commands, Set<NodeId> nodes) implements Timed {
     public Act {
       commands = List.copyOf(commands);
+      nodes = Set.copyOf(nodes);
+    }
+
+    boolean isMetBy(Command command) {
+      return commands.contains(CommandNames.of(command))
+          && (nodes.isEmpty() || !Collections.disjoint(nodes, CommandNames.targets(command)));
     }
   }
 

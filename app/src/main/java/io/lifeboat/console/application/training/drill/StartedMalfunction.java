@@ -1,30 +1,52 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.model.NodeId;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A malfunction that has started, according to the facts.
  *
+ * @param named those of its nodes that correct diagnoses have named so far
+ * @param nearMissMicros when a diagnosis first came close; null until then
  * @param diagnosedMicros when the trainee diagnosed it correctly; null until then
  */
 public record StartedMalfunction(
-    MalfunctionKind kind, List<NodeId> nodes, long atMicros, @Nullable Long diagnosedMicros) {
+    MalfunctionKind kind,
+    List<NodeId> nodes,
+    long atMicros,
+    Set<NodeId> named,
+    @Nullable Long nearMissMicros,
+    @Nullable Long diagnosedMicros) {
+
   public StartedMalfunction {
     nodes = List.copyOf(nodes);
+    named = Set.copyOf(named);
   }
 
-  /**
-   * Whether this diagnosis is correct: the same kind and, where nodes are concerned, exactly the
-   * same nodes.
-   */
-  boolean matches(MalfunctionKind said, List<NodeId> where) {
-    return said == kind && (!kind.isNodeSpecific() || Set.copyOf(nodes).equals(Set.copyOf(where)));
+  static StartedMalfunction at(long micros, MalfunctionKind kind, List<NodeId> nodes) {
+    return new StartedMalfunction(kind, nodes, micros, Set.of(), null, null);
+  }
+
+  /** Whether a diagnosis was right or close by then. */
+  boolean wasApproachedBy(long micros) {
+    return Stream.of(nearMissMicros, diagnosedMicros).anyMatch(at -> at != null && at <= micros);
   }
 
   StartedMalfunction withDiagnosisAt(long micros) {
-    return diagnosedMicros != null ? this : new StartedMalfunction(kind, nodes, atMicros, micros);
+    return diagnosedMicros != null
+        ? this
+        : new StartedMalfunction(kind, nodes, atMicros, named, nearMissMicros, micros);
+  }
+
+  StartedMalfunction withNearMissAt(long micros, List<NodeId> rightNodes) {
+    Set<NodeId> all = new HashSet<>(named);
+    all.addAll(rightNodes);
+    long first = Objects.requireNonNullElse(nearMissMicros, micros);
+    return new StartedMalfunction(kind, nodes, atMicros, all, first, diagnosedMicros);
   }
 }

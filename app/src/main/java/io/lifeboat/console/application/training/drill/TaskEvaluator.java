@@ -19,6 +19,7 @@ import io.lifeboat.console.application.training.drill.DrillReducer.Transition;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -75,7 +76,8 @@ final class TaskEvaluator {
 
   private static boolean isViolated(Standard.Standing standing, DrillProgress course, long at) {
     return switch (standing) {
-      case Standard.KeepServing(long most) -> course.unservedMicros(at) > most * MICROS_PER_MS;
+      case Standard.KeepServing(long most) ->
+          course.unservedMicros(at) - course.excusedMicros(at) > most * MICROS_PER_MS;
       case Standard.KeepData() -> course.riskMicros() != null;
     };
   }
@@ -92,9 +94,7 @@ final class TaskEvaluator {
               .findFirst()
               .orElse(null);
       case Standard.Diagnose diagnose -> diagnosedMicros(diagnose.kind(), course);
-      case Standard.Act act ->
-          actedMicros(
-              course, moment, each -> act.commands().contains(CommandNames.of(each.command())));
+      case Standard.Act act -> actedMicros(course, moment, each -> act.isMetBy(each.command()));
       case Standard.ReadValue read -> actedMicros(course, moment, each -> hasRead(each, read));
       case Standard.ReplicasAgree() ->
           areReplicasConsistent(moment, assignedMicros(task)) ? (Long) moment.at() : null;
@@ -138,7 +138,6 @@ final class TaskEvaluator {
 
   private static @Nullable Long diagnosedMicros(
       @Nullable MalfunctionKind kind, DrillProgress course) {
-    int expected = kind == null ? course.drill().selectMalfunctions(course.seed()).size() : 1;
     long last = 0;
     int right = 0;
     for (StartedMalfunction each : course.malfunctions()) {
@@ -151,7 +150,25 @@ final class TaskEvaluator {
         right++;
       }
     }
-    return right >= expected ? (Long) last : null;
+    return right >= expectedMalfunctions(kind, course) ? (Long) last : null;
+  }
+
+  private static int expectedMalfunctions(@Nullable MalfunctionKind kind, DrillProgress course) {
+    return kind == null ? course.drill().selectMalfunctions(course.seed()).size() : 1;
+  }
+
+  /** Whether a missed diagnosis was at least close for each malfunction that it asked for. */
+  static boolean isNearMiss(TaskState task, DrillProgress course) {
+    Long ended = task.endedMicros();
+    if (ended == null || !(task.task().standard() instanceof Standard.Diagnose asked)) {
+      return false;
+    }
+    List<StartedMalfunction> meant =
+        course.malfunctions().stream()
+            .filter(each -> asked.kind() == null || each.kind() == asked.kind())
+            .toList();
+    return meant.size() >= expectedMalfunctions(asked.kind(), course)
+        && meant.stream().allMatch(each -> each.wasApproachedBy(ended));
   }
 
   /** Whether this fact reports a comparison of all members and no damage is known. */

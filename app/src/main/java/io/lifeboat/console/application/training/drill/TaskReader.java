@@ -51,7 +51,7 @@ final class TaskReader {
     Map<String, List<String>> standards = new LinkedHashMap<>();
     standards.put("acknowledge", List.of(ALARMS, WITHIN));
     standards.put("diagnose", List.of("malfunction", WITHIN));
-    standards.put("act", List.of("commands", WITHIN));
+    standards.put("act", List.of("commands", "nodes", WITHIN));
     standards.put("read-value", List.of("key", "value", WITHIN));
     standards.put("level", List.of("levels", WITHIN));
     standards.put("queue-short", List.of(HELD, WITHIN));
@@ -167,7 +167,10 @@ final class TaskReader {
           new Standard.Acknowledge(
               fields.has(ALARMS) ? readConstants(fields, ALARMS, AlarmKind.class) : Set.of());
       case "diagnose" -> readDiagnosis(fields);
-      case "act" -> new Standard.Act(readNames(fields, "commands", CommandNames.ALL));
+      case "act" ->
+          new Standard.Act(
+              readNames(fields, "commands", CommandNames.ALL),
+              fields.has("nodes") ? readNodes(fields, "nodes") : Set.of());
       case "read-value" ->
           new Standard.ReadValue(
               fields.text("key", FileError.A_KEY.of(), MAX_VALUE_CHARS),

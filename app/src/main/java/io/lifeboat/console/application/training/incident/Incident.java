@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An outage that really happened.
+ * A failure that really happened.
  *
  * @param system who ran which software
  * @param date of the outage, or of its report
@@ -44,6 +44,11 @@ public record Incident(
 
   public Text origin() {
     return Text.of(IncidentMsg.ORIGIN, system, date.toString());
+  }
+
+  /** What happened, without the lesson, which a debrief has anyway. */
+  public List<Section> story() {
+    return sections().stream().filter(each -> each.heading() != IncidentMsg.LESSON).toList();
   }
 
   public List<Section> sections() {

@@ -23,9 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the section {@code incident} of a drill's file. */
 public final class IncidentParser {
+  private static final Logger log = LoggerFactory.getLogger(IncidentParser.class);
+
   static final String SECTION = "incident";
   private static final List<String> FIELDS =
       List.of(
@@ -46,6 +50,16 @@ public final class IncidentParser {
   private static final long MOST_SECONDS = Duration.ofDays(365).toSeconds();
 
   private IncidentParser() {}
+
+  /** The incident of a drill that was played; empty if it has none that can be read. */
+  public static Optional<Incident> of(Drill drill) {
+    try {
+      return parse(drill.id(), drill);
+    } catch (BadScenarioException e) {
+      log.warn("The drill's incident cannot be read: {}", e.getMessage());
+      return Optional.empty();
+    }
+  }
 
   /** Empty for an ordinary drill. */
   public static Optional<Incident> parse(String file, Drill drill) throws BadScenarioException {

@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.training.incident;
 
-import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
@@ -10,36 +9,25 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Compares a trainee's times with those of the original incident. */
 public final class OriginalTimes {
-  private static final Logger log = LoggerFactory.getLogger(OriginalTimes.class);
 
   private OriginalTimes() {}
 
   /** The times of a score, followed by a line for each time that an incident's source gives. */
   public static List<Text> withComparison(Drill drill, DrillScore.Times times) {
     List<Text> lines = new ArrayList<>(DrillFormatter.times(drill, times));
-    try {
-      IncidentParser.parse(drill.id(), drill)
-          .ifPresent(
-              incident -> {
-                add(
-                    lines,
-                    IncidentMsg.ORIGINAL_DIAGNOSED,
-                    incident.diagnosed(),
-                    times.diagnoseMicros());
-                add(
-                    lines,
-                    IncidentMsg.ORIGINAL_RESTORED,
-                    incident.restored(),
-                    times.restoreMicros());
-              });
-    } catch (BadScenarioException e) {
-      log.warn("The drill's incident cannot be read: {}", e.getMessage());
-    }
+    IncidentParser.of(drill)
+        .ifPresent(
+            incident -> {
+              add(
+                  lines,
+                  IncidentMsg.ORIGINAL_DIAGNOSED,
+                  incident.diagnosed(),
+                  times.diagnoseMicros());
+              add(lines, IncidentMsg.ORIGINAL_RESTORED, incident.restored(), times.restoreMicros());
+            });
     return lines;
   }
 

@@ -44,8 +44,11 @@ public record Attempt(String file, DrillResult result) {
               case DONE -> ResultMsg.END_DONE;
               case TIME_OVER -> ResultMsg.END_TIME_OVER;
               case DATA_AT_RISK -> ResultMsg.END_DATA_AT_RISK;
-              case GIVEN_UP -> ResultMsg.END_GIVEN_UP;
+              case GIVEN_UP, NO_FAULT -> ResultMsg.END_GIVEN_UP;
             });
+    if (score().end() != null) {
+      end = Text.of(score().passed() ? ResultMsg.END_PASSED : ResultMsg.END_NOT_PASSED, end);
+    }
     return result.hasGaps() ? Text.of(ResultMsg.END_GAPS, end) : end;
   }
 }

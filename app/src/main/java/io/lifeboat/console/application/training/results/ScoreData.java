@@ -21,7 +21,7 @@ final class ScoreData {
 
   /** Excel needs the byte order mark to recognise UTF-8. */
   private static final String CSV_HEADER =
-      "\uFEFFname,drill,title,date,seed,points,of,percent,seconds,hints,end,gaps,team,file\r\n";
+      "\uFEFFname,drill,title,date,seed,points,of,percent,seconds,hints,end,gaps,team,file,passed\r\n";
 
   /** Excel rounds longer numbers. */
   private static final int MOST_DIGITS = 15;
@@ -77,7 +77,8 @@ final class ScoreData {
               score.end() == null ? "unfinished" : score.end().name().toLowerCase(Locale.ROOT),
               result.hasGaps(),
               score.attendance().isTeam(),
-              TextEscaper.csv(attempt.file()));
+              TextEscaper.csv(attempt.file()),
+              score.passed());
       out.append(cells.map(String::valueOf).collect(Collectors.joining(","))).append("\r\n");
     }
     return out.toString();

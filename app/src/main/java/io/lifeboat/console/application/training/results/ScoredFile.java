@@ -111,6 +111,9 @@ sealed interface ScoredFile {
       return refuse(
           name, damage == null ? Text.of(ResultMsg.REASON_UNKNOWN_DRILL) : describe(damage));
     }
+    if (course.isVoid()) {
+      return new WithoutDrill();
+    }
     Attempt attempt = new Attempt(name, recorded.result().orElseThrow());
     return new Scored(attempt, course.begunMicros(), commands, damage);
   }

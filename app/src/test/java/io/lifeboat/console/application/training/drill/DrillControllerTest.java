@@ -76,7 +76,7 @@ class DrillControllerTest {
     PlayedCluster cluster = new PlayedCluster(() -> nanos.get() / 1_000);
     desk.setName("Ada");
     try (DrillSession session =
-        DrillSession.of(cluster, BuiltInDrills.load("the-leader-dies"), 7, nanos::get)) {
+        DrillSession.of(cluster, BuiltInDrills.load("the-leader-dies"), 7, nanos::get, false)) {
       desk.attach(session);
       cluster.start();
       await().until(() -> session.view().phase() == DrillView.Phase.PREPARING);
@@ -96,7 +96,7 @@ class DrillControllerTest {
     assertThat(desk.debrief().score().end()).isEqualTo(DrillEnd.GIVEN_UP);
     assertThat(desk.results().done().getFirst().name()).isEqualTo("Ada");
     assertThat(desk.entries().getFirst().best()).as("ended early").isNull();
-    assertThat(desk.entries().getFirst().times()).isZero();
+    assertThat(desk.entries().getFirst().isPassed()).isFalse();
     desk.repeat(true);
     assertThat(opened).containsExactly("the-leader-dies 7");
     assertThat(desk.next().orElseThrow().id()).isEqualTo(BuiltInDrills.NAMES.get(1));

@@ -114,7 +114,7 @@ class DrillReducerTest {
 
     assertThat(stages(run)).containsEntry("diagnose", Stage.MET);
     assertThat(run.course().deadlineMicros()).isEqualTo(before.deadlineMicros() + 61_000_000);
-    assertThat(run.course().unservedMicros() - before.unservedMicros()).isLessThan(100_000);
+    assertThat(run.score().times().unservedMicros()).isLessThan(100_000);
   }
 
   @Test
@@ -375,7 +375,7 @@ class DrillReducerTest {
 
     assertThat(Debrief.isBeneficial(run.course().actions().getFirst())).isFalse();
     assertThat(stages(run)).containsEntry("serve", Stage.MISSED);
-    assertThat(run.course().unservedSinceMicros()).isNull();
+    assertThat(run.course().outages().sinceMicros()).isNull();
   }
 
   private static @Nullable Stage stageAfterTraffic(DrillRun run, int waiting, int criticalRefused) {
@@ -420,8 +420,8 @@ class DrillReducerTest {
   }
 
   @Test
-  void longOutageFailsServiceTask() {
-    DrillRun run = DrillRun.begun().cue("serve");
+  void provokedOutageFailsServiceTaskAtItsLimit() {
+    DrillRun run = DrillRun.begun().cue("serve").trainee(new OperatorCommand.RestartNode(N1, 0));
     long since = run.records().getLast().atMicros();
     run.tell(new Fact.ServiceUnavailable(since)).pause(3_000).calm(1);
     assertThat(stages(run)).containsEntry("serve", Stage.OPEN);

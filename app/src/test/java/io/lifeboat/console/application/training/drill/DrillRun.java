@@ -131,6 +131,12 @@ public final class DrillRun {
     return this;
   }
 
+  /** Clients get no answer for so many seconds. */
+  DrillRun outage(int seconds) {
+    tell(new Fact.ServiceUnavailable(records().getLast().atMicros())).calm(seconds);
+    return tell(new Fact.ServiceAvailable(seconds * 1_000L));
+  }
+
   public List<FactRecord> records() {
     return facts.records();
   }

@@ -3,20 +3,25 @@ package io.lifeboat.console.application.training.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.ActOnAlarm;
 import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.PaxosMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillView.Phase;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
+import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,7 +43,7 @@ class DrillSessionTest {
   @BeforeEach
   void open() {
     cluster = new PlayedCluster(() -> nanos.get() / 1_000);
-    session = DrillSession.of(cluster, BuiltInDrills.load("the-leader-dies"), 7, nanos::get);
+    session = DrillSession.of(cluster, BuiltInDrills.load("the-leader-dies"), 7, nanos::get, false);
   }
 
   @AfterEach
@@ -51,7 +56,7 @@ class DrillSessionTest {
   void rejectsUnsupportedStepBeforeStart() throws BadScenarioException {
     String text = session.drill().text().replace("\"do\": \"kill\"", "\"do\": \"fill-disk\"");
     try (DrillSession refused =
-        DrillSession.of(cluster, DrillParser.parse("d.json", text), 7, nanos::get)) {
+        DrillSession.of(cluster, DrillParser.parse("d.json", text), 7, nanos::get, false)) {
       until("the refusal", () -> refused.view().phase() == Phase.FAILED);
 
       assertThat(refused.view().obstacle())
@@ -125,6 +130,55 @@ class DrillSessionTest {
       fold = fold.next(record);
     }
     assertThat(ScoreCalculator.of(fold.course())).isEqualTo(live);
+  }
+
+  @Test
+  void waitsInBriefingHoweverLongItTakes() {
+    session.close();
+    session = DrillSession.of(cluster, session.drill(), 7, nanos::get, true);
+    cluster.start();
+    passDuringHold(2_000);
+    passDuringHold(600_000);
+    assertThat(session.view().phase()).isEqualTo(Phase.BRIEFING);
+
+    session.begin();
+    pass(2_000);
+
+    until("running", () -> session.view().phase() == Phase.RUNNING);
+    assertThat(session.view().choices()).hasSize(6).contains(MalfunctionKind.NODE_KILLED);
+  }
+
+  @Test
+  void faultThatNeverAppearsLeavesNoScore() {
+    begin();
+    cluster.refuse(KillNode.class);
+
+    pass(6_100);
+
+    until("the end", () -> session.view().phase() == Phase.FAILED);
+    assertThat(session.view().score()).isNull();
+    assertThat(session.view().obstacle()).isEqualTo(Text.of(DrillMsg.END_NO_FAULT));
+    assertThat(new RecordedScore(session.reducer(), null, null, 0, false).result()).isEmpty();
+  }
+
+  @Test
+  void repeatsPreparedWriteThatFailed() {
+    session.close();
+    session = DrillSession.of(cluster, BuiltInDrills.load("the-article"), 7, nanos::get, false);
+    cluster.refuse(OperatorCommand.ClientWrite.class);
+
+    cluster.start();
+
+    Command write = new OperatorCommand.ClientWrite("ledger", "1000");
+    until("a second write", () -> Collections.frequency(cluster.asked(), write) == 2);
+  }
+
+  @Test
+  void hidesTitleOfIncident() {
+    Drill incident = BuiltInIncidents.all().getFirst().drill();
+    try (DrillSession played = DrillSession.withBriefing(cluster, incident, 7)) {
+      assertThat(played.view().title().english()).isEqualTo("On call: a real incident");
+    }
   }
 
   private void hold(boolean on) {

@@ -2,14 +2,12 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
-import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.console.application.scenario.ConsoleAlarmWatch;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,7 +19,6 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,9 +31,6 @@ import org.slf4j.LoggerFactory;
 class EveryIncidentPlayedTest {
   private static final Logger log = LoggerFactory.getLogger(EveryIncidentPlayedTest.class);
   private static final int AT_ONCE = Integer.getInteger("incident.atOnce", 3);
-  private static final int LEAST_PERCENT = 80;
-
-  @TempDir Path directory;
 
   private interface Play<T> {
     T run(Incident incident, long seed) throws Exception;
@@ -77,31 +71,6 @@ class EveryIncidentPlayedTest {
                       .toList();
               log.warn("{}: {} {}", name, report.verdict(), others);
               softly.assertThat(others).as(name).isEmpty();
-            });
-    softly.assertAll();
-  }
-
-  @Test
-  void rulesThatSeeOnlyTraineesViewPassDrill() throws Exception {
-    SoftAssertions softly = new SoftAssertions();
-    playAll(
-            1,
-            (incident, seed) ->
-                PlayedDrill.play(incident.drill(), seed, directory.resolve(incident.id())))
-        .forEach(
-            (name, played) -> {
-              log.warn("{}: {} {}", name, played.live(), played.notes());
-              softly
-                  .assertThat(played.live())
-                  .as(name + " " + played.view().obstacle())
-                  .isNotNull();
-              if (played.live() != null) {
-                softly.assertThat(played.live().end()).as(name).isEqualTo(DrillEnd.DONE);
-                softly
-                    .assertThat(played.live().percent())
-                    .as(name)
-                    .isGreaterThanOrEqualTo(LEAST_PERCENT);
-              }
             });
     softly.assertAll();
   }

@@ -82,10 +82,14 @@ final class IncidentTrainee implements FactListener {
                         && task.task().standard() instanceof Standard.Diagnose);
   }
 
-  synchronized void act() {
+  /**
+   * @param repairs whether to do more than diagnose
+   */
+  synchronized void act(boolean repairs) {
     ConsoleState seen = session.reducer().traineeState();
     for (TaskState task : session.view().tasks()) {
-      if (task.stage() == TaskState.Stage.OPEN) {
+      if (task.stage() == TaskState.Stage.OPEN
+          && (repairs || task.task().standard() instanceof Standard.Diagnose)) {
         switch (task.task().standard()) {
           case Standard.Diagnose _ -> diagnose(seen);
           case Standard.ReplicasAgree _ when done.contains(MalfunctionKind.LINK_SLOW.word()) ->

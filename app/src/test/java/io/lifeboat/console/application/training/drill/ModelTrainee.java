@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.drill;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
@@ -46,6 +47,11 @@ final class ModelTrainee implements FactListener {
   private static final long SECOND = 1_000_000;
 
   private static final long POSTPONED = 12 * SECOND;
+  private static final Map<MalfunctionKind, MalfunctionKind> OTHER_WORDS =
+      Map.of(
+          MalfunctionKind.DISK_WIPED, MalfunctionKind.FILE_DAMAGE,
+          MalfunctionKind.SOFTWARE_BUG, MalfunctionKind.SILENT_CHANGE,
+          MalfunctionKind.CONNECTIONS_REFUSED, MalfunctionKind.CERTIFICATE_EXPIRY);
 
   private final Cluster cluster;
   private final DrillSession session;
@@ -77,8 +83,13 @@ final class ModelTrainee implements FactListener {
   enum Order {
     /** Does what each task asks for, when it asks. */
     AS_ASKED,
-    /** Repairs at once, and acknowledges and diagnoses some seconds later. */
+    /** Repairs at once and by other commands, and diagnoses later and in other words. */
     REPAIR_FIRST,
+    /** Acknowledges, compares and repairs what is marked, but never thinks about a cause. */
+    NEVER_DIAGNOSES,
+    /** Diagnoses, and then makes the symptom go away at any cost. */
+    HARMFUL,
+    IDLE,
     /** Adds a new member before it removes the dead one, and needs some seconds to react. */
     ADD_FIRST,
     /** Like {@link #ADD_FIRST}, but with the command that does both. */
@@ -163,7 +174,7 @@ final class ModelTrainee implements FactListener {
   /** Looks, and does the next thing; called several times a second. */
   synchronized void act() {
     DrillView view = session.view();
-    if (view.phase() != DrillView.Phase.RUNNING) {
+    if (view.phase() != DrillView.Phase.RUNNING || order == Order.IDLE) {
       return;
     }
     ConsoleState seen = session.reducer().traineeState();
@@ -174,8 +185,14 @@ final class ModelTrainee implements FactListener {
       acknowledge(seen);
     }
     look(view, seen);
-    diagnose(view, seen);
-    if (underWay == null || underWay.isDone()) {
+    if (order != Order.NEVER_DIAGNOSES) {
+      diagnose(view, seen);
+    }
+    if (order == Order.HARMFUL) {
+      readPrice(view);
+      return;
+    }
+    if (order != Order.NEVER_DIAGNOSES && (underWay == null || underWay.isDone())) {
       protectData(view, seen);
       replaceMember(view, seen);
     }
@@ -324,9 +341,10 @@ final class ModelTrainee implements FactListener {
     if (said.add(kind + " " + new TreeSet<>(nodes))) {
       notes.add("%.1f s: %s %s".formatted(nowMicros / 1e6, kind.word(), nodes));
       if (order != Order.REPAIR_FIRST) {
-        session.diagnose(kind, nodes);
+        session.diagnose(kind.isDeath() ? MalfunctionKind.NODE_KILLED : kind, nodes);
       } else {
-        postponed.put(nowMicros + POSTPONED + said.size(), () -> session.diagnose(kind, nodes));
+        MalfunctionKind other = OTHER_WORDS.getOrDefault(kind, kind);
+        postponed.put(nowMicros + POSTPONED + said.size(), () -> session.diagnose(other, nodes));
       }
     }
   }
@@ -348,10 +366,14 @@ final class ModelTrainee implements FactListener {
                     && act.commands().contains(command));
   }
 
-  private void protectData(DrillView view, ConsoleState seen) {
+  private void readPrice(DrillView view) {
     if (view.story().english().contains("key price") && once("read", 2)) {
       cluster.submit(new OperatorCommand.ClientRead("price"), Actor.OPERATOR);
     }
+  }
+
+  private void protectData(DrillView view, ConsoleState seen) {
+    readPrice(view);
     if (isAskedFor(view, "back-up") && once("back up", 10)) {
       give(new OperatorCommand.BackUp());
     } else if (isAskedFor(view, "verify-backup") && once("verify", 10)) {
@@ -408,7 +430,9 @@ final class ModelTrainee implements FactListener {
             || isOpen(view, Standard.Margin.class)
             || isOpen(view, Standard.ReplicasAgree.class)
             || isOpen(view, Standard.NothingBroken.class);
-    if (isOpen(view, Standard.QueueShort.class) && once("level", 600)) {
+    if (order != Order.NEVER_DIAGNOSES
+        && isOpen(view, Standard.QueueShort.class)
+        && once("level", 600)) {
       give(
           new SwitchCommand.ChooseLevel(ServiceLevel.REDUCED, "model", "overload", 30_000L, false));
     }
@@ -437,12 +461,18 @@ final class ModelTrainee implements FactListener {
           && isSilent(id)
           && said.contains(MalfunctionKind.NODE_FROZEN + " " + Set.of(id))
           && once("kill " + id, 10)) {
-        give(new KillNode(id, 0));
+        give(
+            order == Order.REPAIR_FIRST
+                ? new NemesisCommand.UnfreezeNode(id)
+                : new KillNode(id, 0));
         return;
       } else if (node.status() == NodeStatus.RUNNING
           && seen.detection().isDamaged(id)
           && once("restart " + id, 20)) {
-        give(new OperatorCommand.RestartNode(id, 200));
+        give(
+            order == Order.REPAIR_FIRST
+                ? new OperatorCommand.RebuildNode(id)
+                : new OperatorCommand.RestartNode(id, 200));
         return;
       }
     }

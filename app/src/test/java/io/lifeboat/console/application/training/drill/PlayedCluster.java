@@ -5,6 +5,8 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.Outcome;
@@ -34,6 +36,7 @@ public final class PlayedCluster implements Cluster {
   private final List<FactListener> listeners = new CopyOnWriteArrayList<>();
   private final List<FactRecord> told = new ArrayList<>();
   private final List<Command> asked = new ArrayList<>();
+  private final List<Class<?>> refused = new ArrayList<>();
   private final LongSupplier micros;
   private int commands;
 
@@ -75,6 +78,11 @@ public final class PlayedCluster implements Cluster {
     tell(new Fact.FirstWriteAcknowledged(node, term), null);
   }
 
+  /** The next command of this kind fails. */
+  public synchronized void refuse(Class<? extends Command> kind) {
+    refused.add(kind);
+  }
+
   /** Something ordinary, so that time is heard of. */
   public synchronized void beat() {
     tell(new Fact.NodeLevels(NodeId.of(3), 2, null, 30, 30, 30), null);
@@ -85,6 +93,11 @@ public final class PlayedCluster implements Cluster {
     CommandId id = new CommandId("c" + ++commands);
     asked.add(command);
     tell(new Fact.CommandRequested(id, command, by), null);
+    if (refused.remove(command.getClass())) {
+      Outcome failure = new Outcome.Fail(FailReason.ENGINE, Explanation.NO_ANSWER.of());
+      tell(new Fact.CommandCompleted(id, failure), null);
+      return new Submission(id, CompletableFuture.completedStage(failure));
+    }
     switch (command) {
       case KillNode kill -> {
         tell(

@@ -36,6 +36,7 @@ record PlayedDrill(
       try (DrillSession session = DrillSession.of(cluster, drill, seed)) {
         ModelTrainee trainee = new ModelTrainee(cluster, session, order);
         IncidentTrainee onCall = new IncidentTrainee(cluster, session);
+        HarmfulShortcuts harm = new HarmfulShortcuts(cluster, session);
         boolean isIncident = BuiltInIncidents.NAMES.contains(drill.id());
         cluster.subscribe(trainee);
         cluster.subscribe(onCall);
@@ -45,8 +46,13 @@ record PlayedDrill(
             .pollInterval(Duration.ofMillis(150))
             .until(
                 () -> {
-                  if (isIncident) {
-                    onCall.act();
+                  if (isIncident
+                      && order != ModelTrainee.Order.IDLE
+                      && order != ModelTrainee.Order.NEVER_DIAGNOSES) {
+                    onCall.act(order != ModelTrainee.Order.HARMFUL);
+                  }
+                  if (order == ModelTrainee.Order.HARMFUL) {
+                    harm.act();
                   }
                   if (!onCall.isAwaitingVerdict()) {
                     trainee.act();

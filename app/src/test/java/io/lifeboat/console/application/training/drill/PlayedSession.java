@@ -8,6 +8,11 @@ public final class PlayedSession {
   private PlayedSession() {}
 
   public static DrillSession of(Cluster cluster, Drill drill, long seed, LongSupplier nanos) {
-    return DrillSession.of(cluster, drill, seed, nanos);
+    return DrillSession.of(cluster, drill, seed, nanos, false);
+  }
+
+  public static DrillSession withBriefing(
+      Cluster cluster, Drill drill, long seed, LongSupplier nanos) {
+    return DrillSession.of(cluster, drill, seed, nanos, true);
   }
 }

@@ -1,0 +1,43 @@
+package io.lifeboat.console.application.state;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+
+/** The three checks that tell a dead node from a hung or an isolated one. */
+public record NodeHealth(Answer runs, Answer reports, Answer isHeard) {
+  /** The result of a check. */
+  public enum Answer {
+    YES,
+    NO,
+    NOT_KNOWN,
+    /** The leader does not listen to itself. */
+    IS_LEADER;
+
+    private static Answer of(boolean holds) {
+      return holds ? YES : NO;
+    }
+  }
+
+  public static NodeHealth of(ConsoleState state, NodeView node) {
+    if (node.status() == NodeStatus.STARTING) {
+      return new NodeHealth(Answer.YES, Answer.NOT_KNOWN, Answer.NOT_KNOWN);
+    }
+    if (node.status() != NodeStatus.RUNNING && node.status() != NodeStatus.FROZEN) {
+      return new NodeHealth(Answer.NO, Answer.NO, Answer.NO);
+    }
+    boolean reports = node.status() == NodeStatus.RUNNING && !node.silent();
+    return new NodeHealth(Answer.YES, Answer.of(reports), isHeardByLeader(state, node));
+  }
+
+  private static Answer isHeardByLeader(ConsoleState state, NodeView node) {
+    NodeId leader = state.service().leader();
+    if (node.node().equals(leader)) {
+      return Answer.IS_LEADER;
+    }
+    return state.detection().suspicions().stream()
+        .filter(link -> link.by().equals(leader) && link.of().equals(node.node()))
+        .map(link -> Answer.of(link.silentMs() < state.run().electionTimeoutMs()))
+        .findFirst()
+        .orElse(leader != null && node.unreachable() ? Answer.NO : Answer.NOT_KNOWN);
+  }
+}

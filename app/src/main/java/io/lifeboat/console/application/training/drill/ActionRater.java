@@ -1,0 +1,114 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.TraineeAction.Rating;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Decides whether a trainee's command was needed. Any way to the right result counts. */
+final class ActionRater {
+  /** Each is a way to get a dead, hung or damaged node back. */
+  private static final Set<String> NODE_REPAIRS =
+      Set.of(
+          "start",
+          "stop",
+          "restart",
+          "kill",
+          "unfreeze",
+          "rebuild",
+          "repair-records",
+          "replace-node",
+          "remove-node");
+
+  /** The commands that undo a command on the same nodes. */
+  private static final Map<String, Set<String>> UNDONE_BY =
+      Map.of(
+          "kill", Set.of("start", "restart"),
+          "stop", Set.of("start", "restart"),
+          "freeze", Set.of("unfreeze", "restart"),
+          "isolate", Set.of("rejoin"),
+          "add-node", Set.of("remove-node"));
+
+  /** A second use of one of these sets the same thing again. */
+  private static final Set<String> SETTINGS =
+      Set.of("switch", "force-switch", "choose-level", "set-tolerance", "workload");
+
+  private ActionRater() {}
+
+  static Rating rate(Command command, DrillProgress course, ConsoleState state) {
+    Drill drill = course.drill();
+    if (command instanceof NemesisCommand.HealAll) {
+      return Rating.SAFETY_LEVER;
+    }
+    if (drill.isDataDestroyedBy(command) || (drill.isAboutOverload() && stopsWrites(command))) {
+      return Rating.UNNECESSARY;
+    }
+    if (!CommandNames.isMutating(command)) {
+      return Rating.LOOKED;
+    }
+    boolean fillsGap =
+        command instanceof OperatorCommand.AddNode
+            && state.members().all().size() < drill.beginning().nodes();
+    return fillsGap
+            || isExpected(command, course)
+            || repairsNode(command, course)
+            || undoesOwnAction(command, course)
+        ? Rating.NEEDED
+        : Rating.UNNECESSARY;
+  }
+
+  private static boolean isExpected(Command command, DrillProgress course) {
+    List<NodeId> broken =
+        course.malfunctions().stream().flatMap(each -> each.nodes().stream()).toList();
+    return !course.malfunctions().isEmpty()
+        && course.drill().actions().stream()
+            .filter(each -> each.command().equals(CommandNames.of(command)))
+            .anyMatch(each -> each.anywhere() || broken.containsAll(CommandNames.targets(command)));
+  }
+
+  private static boolean repairsNode(Command command, DrillProgress course) {
+    return NODE_REPAIRS.contains(CommandNames.of(command))
+        && course.malfunctions().stream()
+            .filter(each -> each.kind().isRepairedAtNode())
+            .anyMatch(each -> each.nodes().containsAll(CommandNames.targets(command)));
+  }
+
+  private static boolean undoesOwnAction(Command command, DrillProgress course) {
+    if (command instanceof NemesisCommand.RevertFault) {
+      return true; // Trainees can revert only their own faults.
+    }
+    String word = CommandNames.of(command);
+    for (TraineeAction earlier : course.actions().reversed()) {
+      String earlierWord = CommandNames.of(earlier.command());
+      if (earlier.worth() != Rating.LOOKED
+          && earlier.worth() != Rating.REFUSED
+          && CommandNames.targets(earlier.command()).equals(CommandNames.targets(command))) {
+        return UNDONE_BY.getOrDefault(earlierWord, Set.of()).contains(word)
+            || (SETTINGS.contains(word)
+                && word.equals(earlierWord)
+                && earlier.worth() == Rating.UNNECESSARY);
+      }
+    }
+    return false;
+  }
+
+  private static boolean stopsWrites(Command command) {
+    return switch (command) {
+      case SwitchCommand.ForceSwitch c ->
+          c.name() == DegradeSwitch.READ_ONLY && c.position() == SwitchPosition.FORCED_ON;
+      case SwitchCommand.ChooseLevel c ->
+          c.level() != null && c.level().compareTo(ServiceLevel.READ_ONLY) >= 0;
+      default -> false;
+    };
+  }
+}

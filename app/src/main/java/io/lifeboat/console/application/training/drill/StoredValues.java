@@ -1,0 +1,60 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.model.BackupInfo;
+import io.lifeboat.console.application.state.DetectionView.BackupView;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Whether the values that all replicas agree on are the right ones.
+ *
+ * @param wrongKeys the keys that hold the result of a bad write
+ * @param wrongKeysByBackup the same for each backup that was written during the drill
+ * @param isRolledBackNeedlessly whether the last restore lost writes that could have been kept
+ */
+record StoredValues(
+    Set<String> wrongKeys,
+    Map<String, Set<String>> wrongKeysByBackup,
+    boolean isRolledBackNeedlessly) {
+  static final StoredValues RIGHT = new StoredValues(Set.of(), Map.of(), false);
+
+  StoredValues {
+    wrongKeys = Set.copyOf(wrongKeys);
+    wrongKeysByBackup = Map.copyOf(wrongKeysByBackup);
+  }
+
+  StoredValues withWrite(String key, boolean isRight) {
+    Set<String> next = new HashSet<>(wrongKeys);
+    if (isRight) {
+      next.remove(key);
+    } else {
+      next.add(key);
+    }
+    return new StoredValues(next, wrongKeysByBackup, isRolledBackNeedlessly);
+  }
+
+  StoredValues withBackup(String name) {
+    Map<String, Set<String>> next = new HashMap<>(wrongKeysByBackup);
+    next.put(name, wrongKeys);
+    return new StoredValues(wrongKeys, next, isRolledBackNeedlessly);
+  }
+
+  /**
+   * @param isExpected whether the drill calls for a restore
+   */
+  StoredValues withRestore(BackupInfo restored, List<BackupView> backups, boolean isExpected) {
+    boolean hadBetterOne =
+        backups.stream()
+            .filter(each -> each.damage() == null && !each.beforeRestore())
+            .map(BackupView::backup)
+            .anyMatch(each -> each.index() > restored.index() && wrongKeysIn(each).isEmpty());
+    return new StoredValues(wrongKeysIn(restored), wrongKeysByBackup, !isExpected || hadBetterOne);
+  }
+
+  private Set<String> wrongKeysIn(BackupInfo backup) {
+    return wrongKeysByBackup.getOrDefault(backup.name(), Set.of());
+  }
+}
