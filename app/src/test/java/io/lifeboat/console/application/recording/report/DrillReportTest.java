@@ -47,10 +47,11 @@ class DrillReportTest {
             "What happened",
             "0:06",
             "Malfunction: the leader’s process has died (n1)",
-            "Wrong diagnosis: a node is hung",
-            "Correct diagnosis:",
+            "✕ Wrong: a node is hung",
+            "✓ Correct:",
             "Start n1 (was needed)",
             "</section>",
+            "<details><summary>Full report",
             "<h1>Run report</h1>")
         .doesNotContain("<b>Ann", "Team score");
   }
@@ -91,7 +92,7 @@ class DrillReportTest {
 
     assertThat(html(finish(held)))
         .contains("stops the clock for 60 s")
-        .containsPattern("0:10</td><td></td><td[^>]*>Correct diagnosis");
+        .containsPattern("0:10</td><td></td><td[^>]*>✓ Correct");
   }
 
   @Test

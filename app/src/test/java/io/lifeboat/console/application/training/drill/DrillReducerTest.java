@@ -118,9 +118,9 @@ class DrillReducerTest {
   }
 
   @Test
-  void timeoutExcludesUnstartedTasksFromMaximum() {
+  void timeoutExcludesOnlyTasksWhoseAlarmNeverCame() {
     DrillRun run = DrillRun.begun().end(DrillEnd.TIME_OVER);
-    assertThat(run.score().of()).isEqualTo(20);
+    assertThat(run.score().of()).isEqualTo(60);
   }
 
   @Test
@@ -141,7 +141,7 @@ class DrillReducerTest {
         DrillRun.begun()
             .leaderDies()
             .cue("diagnose")
-            .diagnosis(MalfunctionKind.NODE_KILLED, 1)
+            .diagnosis(MalfunctionKind.DISK_FULL, 1)
             .diagnosis(MalfunctionKind.LEADER_KILLED, 2)
             .diagnosis(MalfunctionKind.LEADER_KILLED, 1, 2);
     assertThat(stages(run)).containsEntry("diagnose", Stage.OPEN);

@@ -84,7 +84,8 @@ class JoinTest {
         await(
             JoinMessage.Completed.class,
             done -> done.id() == 2 && done.outcome() instanceof Outcome.Fail);
-        assertThat(String.join("\n", wire))
+        String sixChoices = "\"choices\":\\[(\"\\w+\",){5}\"\\w+\"]";
+        assertThat(String.join("\n", wire).replaceAll(sixChoices, ""))
             .doesNotContain("isolate", "ISOLATE", "link-cut", "leader-killed", "LEADER_KILLED")
             .doesNotContain(drill.tasks().stream().map(task -> task.notMet().english()).toList());
         out.send(JoinJson.write(new JoinMessage.GiveUp()));

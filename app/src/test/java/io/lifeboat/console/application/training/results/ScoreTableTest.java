@@ -129,7 +129,7 @@ class ScoreTableTest {
 
     assertThat(table.attempts())
         .map(each -> ENGLISH.format(each.ending()))
-        .containsExactly("unfinished", "finished, gaps", "unfinished");
+        .containsExactly("unfinished", "finished, passed, gaps", "unfinished");
     assertThat(ScoreFormat.TEXT.render(table, ENGLISH))
         .contains(
             "(100 %)",
