@@ -207,10 +207,10 @@ public final class DebriefView extends BorderPane {
     Incident real = IncidentParser.of(drill).orElse(null);
     incident.getChildren().clear();
     if (real != null) {
-      addParagraph(i18n.text(real.origin()), real.source().title() + "\n" + real.source().url());
       real.story()
           .forEach(
               each -> addParagraph(i18n.text(each.heading()), each.words().in(i18n.language())));
+      addParagraph(i18n.text(real.origin()), real.source().title() + "\n" + real.source().url());
     }
     setTab(INCIDENT, IncidentMsg.TAB, incidentTab, real != null);
   }
@@ -250,7 +250,7 @@ public final class DebriefView extends BorderPane {
     }
     card.getStyleClass().addAll("lesson", lesson.kind().name().toLowerCase(Locale.ROOT));
     card.setMinWidth(0);
-    card.setPrefWidth(isRule ? 1_500 : 1_000);
+    card.setPrefWidth(isRule ? 360 : 240);
     HBox.setHgrow(card, Priority.ALWAYS);
     return card;
   }

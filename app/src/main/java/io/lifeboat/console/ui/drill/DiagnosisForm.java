@@ -12,10 +12,10 @@ import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListCell;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
@@ -47,27 +47,24 @@ final class DiagnosisForm extends VBox {
     kinds.setId("drill-kind");
     kinds.setMaxWidth(Double.MAX_VALUE);
     kinds.setConverter(new MalfunctionConverter());
+    kinds.promptTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS));
+    kinds.setButtonCell(new ChosenKindCell());
     kinds.accessibleTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS_KIND));
     kinds.valueProperty().addListener((o, was, is) -> validateForm());
     nodes.getStyleClass().add("drill-tools");
     nodes.accessibleTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS_NODES));
     say = new ActionButton("drill-say", this::submitDiagnosis);
-    Label question = Labels.bound(i18n.bind(DrillMsg.DIAGNOSIS), "column-head");
-    question.setMinWidth(USE_PREF_SIZE);
     say.setMinWidth(USE_PREF_SIZE);
     kinds.setMinWidth(0);
     kinds.setPrefWidth(0);
-    HBox.setHgrow(kinds, Priority.ALWAYS);
 
     HBox.setHgrow(nodes, Priority.ALWAYS);
     note.setId("drill-diagnosis-note");
     note.setWrapText(true);
     note.getStyleClass().add("diagnosis-note");
     note.setMinHeight(USE_PREF_SIZE);
-    HBox what = new HBox(6, question, kinds);
-    what.setAlignment(Pos.CENTER_LEFT);
     // The note may grow, so it stands above the controls, which must not move.
-    getChildren().addAll(note, what, new HBox(6, nodes, say));
+    getChildren().addAll(note, kinds, new HBox(6, nodes, say));
     validateForm();
   }
 
@@ -80,6 +77,15 @@ final class DiagnosisForm extends VBox {
     @Override
     public @Nullable MalfunctionKind fromString(String words) {
       return null; // The box is not editable.
+    }
+  }
+
+  /** A combo box does not show its prompt again after its value is cleared. */
+  private final class ChosenKindCell extends ListCell<MalfunctionKind> {
+    @Override
+    protected void updateItem(@Nullable MalfunctionKind kind, boolean empty) {
+      super.updateItem(kind, empty);
+      setText(i18n.text(empty || kind == null ? DrillMsg.DIAGNOSIS : kind.label()));
     }
   }
 

@@ -46,7 +46,7 @@ final class HtmlDebrief {
       .happened .good{color:#005b91}.happened .bad{color:#b34a00}
       details>summary{font-size:1.15em;font-weight:600;cursor:pointer;margin-bottom:1em}
       @media print{@page{size:A4}.debrief{border:0;margin:0;padding:0;\
-      font-size:9pt;line-height:1.25}.debrief .owner{display:block}.debrief h2{margin-top:.9em}\
+      font-size:9pt;line-height:1.25}.debrief .owner{display:table-row}.debrief h2{margin-top:.9em}\
       details{break-before:page}details:not([open]){display:none}}
       """;
 
@@ -212,9 +212,9 @@ final class HtmlDebrief {
   private void appendTimeline() {
     out.append("<div class=\"timeline\">")
         .append(tag("h2", messages.get(ReportMsg.DEBRIEF_HAPPENED)));
-    // On paper this usually starts a new page, which must not get mixed up in a class.
-    out.append(tag("small", "owner", title(report, messages)));
-    out.append("<table class=\"happened\">\n<thead><tr>");
+    // The head is repeated on the second page, which must not get mixed up in a class.
+    out.append("<table class=\"happened\">\n<thead><tr class=\"owner\"><td colspan=\"3\">");
+    out.append(tag("small", title(report, messages))).append("</td></tr><tr>");
     out.append(tag("th", messages.get(ReportMsg.COLUMN_AT)));
     out.append(tag("th", messages.get(DrillMsg.BAND_TRUTH)));
     out.append(tag("th", messages.get(DrillMsg.BAND_SEEN))).append("</tr></thead>\n");

@@ -148,7 +148,14 @@ class FourTraineesTest {
         SEED,
         score == null
             ? played.view().obstacle()
-            : score.percent() + " %. " + ENGLISH.format(DrillFormatter.verdict(score)));
+            : "%d %%. %s Lost: %s"
+                .formatted(
+                    score.percent(),
+                    ENGLISH.format(DrillFormatter.verdict(score)),
+                    score.lines().stream()
+                        .filter(line -> line.points() < line.of())
+                        .map(line -> line.subject() + " " + ENGLISH.format(line.why()))
+                        .toList()));
     return played;
   }
 
