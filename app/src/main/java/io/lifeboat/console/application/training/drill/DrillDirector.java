@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,22 +83,34 @@ final class DrillDirector {
     private List<NodeId> at = List.of();
     private boolean begun;
     private boolean repaired;
-    private int stepsLeft;
+    private final Set<CommandId> unanswered = new HashSet<>();
+    private int stepsDone;
 
     /** The command that causes what the trainee must find, once it is submitted. */
     private @Nullable CommandId cause;
 
     RunningMalfunction(Malfunction malfunction) {
       this.malfunction = malfunction;
-      stepsLeft = malfunction.steps().size();
+    }
+
+    /** A late step may need the result of an earlier one, such as the node that it killed. */
+    boolean isTurnOf(int index) {
+      List<Step> steps = malfunction.steps();
+      return stepsDone >= index
+          && (unanswered.isEmpty()
+              || index == 0
+              || steps.get(index - 1).atMs() == steps.get(index).atMs());
     }
   }
 
   void accept(FactRecord record) {
     doer.accept(record);
-    isFaultMissing |=
-        record.fact() instanceof Fact.CommandCompleted(CommandId id, Outcome.Fail _)
-            && running.stream().anyMatch(each -> id.equals(each.cause));
+    if (record.fact() instanceof Fact.CommandCompleted(CommandId id, Outcome outcome)) {
+      for (RunningMalfunction each : running) {
+        each.unanswered.remove(id);
+        isFaultMissing |= outcome instanceof Outcome.Fail && id.equals(each.cause);
+      }
+    }
   }
 
   /** Carries out everything that is due. */
@@ -127,7 +140,7 @@ final class DrillDirector {
     for (Step step : drill.preparation()) {
       scheduleStep(
           fromMicros + step.atMs() * MICROS_PER_MS,
-          step,
+          () -> doer.isReady(step.action()),
           () -> doer.commandsFor(step.action(), memory).commands().forEach(script::submit));
     }
   }
@@ -142,24 +155,29 @@ final class DrillDirector {
     for (Malfunction malfunction : drawn) {
       RunningMalfunction one = new RunningMalfunction(malfunction);
       running.add(one);
-      for (Step step : malfunction.steps()) {
-        scheduleStep(fromMicros + step.atMs() * MICROS_PER_MS, step, () -> injectFault(one, step));
+      for (int i = 0; i < malfunction.steps().size(); i++) {
+        int index = i;
+        Step step = malfunction.steps().get(i);
+        scheduleStep(
+            fromMicros + step.atMs() * MICROS_PER_MS,
+            () -> one.isTurnOf(index) && doer.isReady(step.action()),
+            () -> injectFault(one, step));
       }
     }
   }
 
-  private void scheduleStep(long atMicros, Step step, Runnable deed) {
+  private void scheduleStep(long atMicros, BooleanSupplier isReady, Runnable deed) {
     stepsLeft++;
-    schedule(atMicros, () -> executeStep(atMicros, atMicros + PATIENCE_MICROS, step, deed));
+    schedule(atMicros, () -> executeStep(atMicros, atMicros + PATIENCE_MICROS, isReady, deed));
   }
 
   /**
    * Carries out a step. If it must wait for a leader or an earlier command, it is tried again soon.
    */
-  private void executeStep(long nowMicros, long deadline, Step step, Runnable deed) {
-    if (!doer.isReady(step.action()) && nowMicros < deadline) {
+  private void executeStep(long nowMicros, long deadline, BooleanSupplier isReady, Runnable deed) {
+    if (!isReady.getAsBoolean() && nowMicros < deadline) {
       long again = nowMicros + RETRY_MICROS;
-      schedule(again, () -> executeStep(again, deadline, step, deed));
+      schedule(again, () -> executeStep(again, deadline, isReady, deed));
       return;
     }
     stepsLeft--;
@@ -167,7 +185,7 @@ final class DrillDirector {
   }
 
   private void injectFault(RunningMalfunction one, Step step) {
-    one.stepsLeft--;
+    one.stepsDone++;
     if (one.repaired) {
       return;
     }
@@ -178,7 +196,7 @@ final class DrillDirector {
     }
     StepExecutor.ResolvedStep ordered = doer.commandsFor(step.action(), memory);
     if (ordered.commands().isEmpty()) {
-      isFaultMissing |= !one.begun && one.stepsLeft == 0;
+      isFaultMissing |= !one.begun && one.stepsDone == one.malfunction.steps().size();
       return;
     }
     if (!one.begun) {
@@ -190,6 +208,7 @@ final class DrillDirector {
     for (Command command : ordered.commands()) {
       CommandId id = script.submit(command);
       one.commands.add(id);
+      one.unanswered.add(id);
       if (one.cause == null && step.expect() == Step.Expectation.OK && causes(command, one)) {
         one.cause = id;
       }
@@ -284,7 +303,16 @@ final class DrillDirector {
     if (now >= course.deadlineMicros()) {
       return DrillEnd.TIME_OVER;
     }
-    return isDone(course, now) ? DrillEnd.DONE : null;
+    if (!isDone(course, now)) {
+      return null;
+    }
+    boolean wasAnythingAsked =
+        course.tasks().stream()
+            .anyMatch(
+                task ->
+                    task.task().standard() instanceof Standard.Timed
+                        && task.stage() != Stage.WAITING);
+    return wasAnythingAsked ? DrillEnd.DONE : DrillEnd.NO_FAULT;
   }
 
   private boolean isDone(DrillProgress course, long now) {

@@ -137,8 +137,8 @@ class DrillSessionTest {
     session.close();
     session = DrillSession.of(cluster, session.drill(), 7, nanos::get, true);
     cluster.start();
-    passDuringHold(2_000);
-    passDuringHold(600_000);
+    passAndAwait(2_000);
+    passAndAwait(600_000);
     assertThat(session.view().phase()).isEqualTo(Phase.BRIEFING);
 
     session.begin();
@@ -159,6 +159,27 @@ class DrillSessionTest {
     assertThat(session.view().score()).isNull();
     assertThat(session.view().obstacle()).isEqualTo(Text.of(DrillMsg.END_NO_FAULT));
     assertThat(new RecordedScore(session.reducer(), null, null, 0, false).result()).isEmpty();
+  }
+
+  @Test
+  void stepWaitsForSlowKillAndAlarmThatNeverComesLeavesNoScore() {
+    session.close();
+    session =
+        DrillSession.of(
+            cluster, BuiltInDrills.load("after-the-power-failure"), 7, nanos::get, false);
+    begin();
+    cluster.delay(KillNode.class);
+    passAndAwait(9_000);
+
+    cluster.catchUp();
+    passAndAwait(100);
+
+    until("the start", () -> cluster.asked().stream().anyMatch(StartNode.class::isInstance));
+    assertThat(cluster.asked().stream().map(CommandNames::of))
+        .containsSubsequence("kill", "damage-files", "start");
+    passAndAwait(100);
+    pass(16_000);
+    until("the end", () -> session.view().phase() == Phase.FAILED);
   }
 
   @Test
@@ -187,7 +208,7 @@ class DrillSessionTest {
   }
 
   /** Returns when the session has acted on the new time. */
-  private void passDuringHold(long ms) {
+  private void passAndAwait(long ms) {
     for (long step : List.of(ms - 1, 1L)) {
       long target = session.view().nowMicros() + step * 1_000;
       pass(step);
@@ -201,12 +222,12 @@ class DrillSessionTest {
     long left = session.view().remainingMicros();
     hold(true);
 
-    passDuringHold(600_000);
+    passAndAwait(600_000);
 
     assertThat(cluster.asked()).noneMatch(KillNode.class::isInstance);
     assertThat(session.view().remainingMicros()).isBetween(left - 1_000, left);
     hold(false);
-    passDuringHold(5_000);
+    passAndAwait(5_000);
     assertThat(cluster.asked()).noneMatch(KillNode.class::isInstance);
     pass(1_100);
     until("the leader is killed", () -> asked(new KillNode(N1, 0)));
@@ -218,7 +239,7 @@ class DrillSessionTest {
     breakIt();
     until("alarm and diagnosis are asked for", () -> openTasks() == 4);
     hold(true);
-    passDuringHold(600_000);
+    passAndAwait(600_000);
     hold(false);
 
     cluster.submit(new ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0));
@@ -226,7 +247,7 @@ class DrillSessionTest {
     until("the cue to start it", () -> asked(new LogbookCommand.GiveCue("restore")));
     cluster.submit(new StartNode(N1));
     hold(true);
-    passDuringHold(600_000);
+    passAndAwait(600_000);
     hold(false);
     until("the end", () -> session.view().phase() == Phase.OVER);
 
@@ -242,7 +263,7 @@ class DrillSessionTest {
     cluster.start();
     until("the hold", () -> session.reducer().isHeld());
 
-    passDuringHold(600_000);
+    passAndAwait(600_000);
 
     assertThat(session.view().phase()).isEqualTo(Phase.PREPARING);
     hold(false);

@@ -432,7 +432,7 @@ final class ModelTrainee implements FactListener {
             || isOpen(view, Standard.NothingBroken.class);
     if (order != Order.NEVER_DIAGNOSES
         && isOpen(view, Standard.QueueShort.class)
-        && once("level", 600)) {
+        && once("level", 8)) {
       give(
           new SwitchCommand.ChooseLevel(ServiceLevel.REDUCED, "model", "overload", 30_000L, false));
     }

@@ -39,6 +39,8 @@ public final class PlayedCluster implements Cluster {
   private final List<Class<?>> refused = new ArrayList<>();
   private final LongSupplier micros;
   private int commands;
+  private Class<?> delayedKind;
+  private Runnable delayed;
 
   public PlayedCluster(LongSupplier micros) {
     this.micros = micros;
@@ -98,6 +100,23 @@ public final class PlayedCluster implements Cluster {
       tell(new Fact.CommandCompleted(id, failure), null);
       return new Submission(id, CompletableFuture.completedStage(failure));
     }
+    if (command.getClass().equals(delayedKind)) {
+      delayed = () -> carryOut(command, id);
+      return new Submission(id, new CompletableFuture<>());
+    }
+    return carryOut(command, id);
+  }
+
+  /** A command of this kind has no effect until {@link #catchUp}. */
+  synchronized void delay(Class<? extends Command> kind) {
+    delayedKind = kind;
+  }
+
+  synchronized void catchUp() {
+    delayed.run();
+  }
+
+  private Submission carryOut(Command command, CommandId id) {
     switch (command) {
       case KillNode kill -> {
         tell(
