@@ -24,6 +24,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Data page in the real window. */
 class DataPageTest extends GuiTest {
@@ -80,6 +82,27 @@ class DataPageTest extends GuiTest {
     await("the other copy", () -> cluster.asked().contains(new InspectRecords(N1, 1_912, 1)));
     await("the byte", () -> textOf("record-facts").contains("One byte differs"));
     shot("data-record-en-light-1440x900");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1000, 1280})
+  void recordFitsIntoSmallWindow(int width) throws Exception {
+    cluster.submit(new DamageFiles(N2, FileDamage.FLIP_BITS, 1_912, 1, false));
+    cluster.submit(new ScrubNode(N2));
+    await("found", () -> isThere("stored-n2"));
+    click("files-inspect-n2");
+    click("look-1912");
+    await("read", () -> textOf("record-facts").contains("Damaged."));
+
+    size(width, 640);
+
+    for (Language language : Language.values()) {
+      language(language);
+      awaitFrames();
+      reveal("hex-dump");
+      shot("data-record-" + language + "-" + width);
+      assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
+    }
   }
 
   @Test

@@ -130,6 +130,25 @@ class NemesisViewTest extends GuiTest {
   }
 
   @Test
+  void buttonShowsLongNameOfFaultWhole() throws Exception {
+    closeWindow();
+    open(new ScriptedCluster(9, true), 1280, 640);
+    awaitLeader(N1);
+    click("show-faults");
+    click("family-links");
+    choose("fault-type", "Partition");
+    for (int node = 1; node <= 9; node++) {
+      String id = (node < 5 ? "group-A-n" : "group-B-n") + node;
+      reveal(id);
+      click(id);
+    }
+
+    await("the name", () -> textOf("inject").contains("n9"));
+    shot("inject-long");
+    assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
+  }
+
+  @Test
   void ledgerShowsAndRevertsSingleFault() {
     cluster.submit(new KillNode(N2, 0));
     cluster.submit(new PartitionNodes(Set.of(N1), Set.of(N3), 0));

@@ -16,13 +16,12 @@ import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import javafx.geometry.VPos;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -76,9 +75,11 @@ final class RecordInspector extends VBox {
     list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> showRecord());
     facts.setId("record-facts");
     VBox right = new VBox(facts, dump);
-    HBox.setHgrow(right, Priority.ALWAYS);
     right.getStyleClass().add("record-bytes");
-    getChildren().addAll(bar, new HBox(12, list, right));
+    // A line of the dump cannot wrap, so in a narrow page the dump goes below the list.
+    FlowPane records = new FlowPane(12, 6, list, right);
+    records.setRowValignment(VPos.TOP);
+    getChildren().addAll(bar, records);
   }
 
   private void read() {

@@ -111,6 +111,7 @@ final class FaultFormView extends BorderPane {
     preview.setMinHeight(Region.USE_PREF_SIZE);
     inject.button().getStyleClass().add("inject");
     inject.button().setDefaultButton(false);
+    inject.button().setMinHeight(Region.USE_PREF_SIZE);
     VBox foot = new VBox(preview, confirm, inject);
     foot.getStyleClass().add("fault-foot");
     return foot;
