@@ -54,8 +54,7 @@ final class Clipping {
                   && drawn.getStyleClass().contains("text")
                   && label.getText() != null
                   && !label.getText().isBlank()
-                  && !GuiTest.isInACell(label)
-                  && !"banner-news".equals(label.getId())) { // whole once acknowledged
+                  && !GuiTest.isInACell(label)) {
                 String name = nameOf(label) + " “" + label.getText() + "”";
                 if (isCut(label, drawn)) {
                   found.add(name + " is cut to “" + drawn.getText() + "”");

@@ -15,7 +15,9 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.ui.status.Healed;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -93,6 +95,26 @@ class StatusBandTest extends GuiTest {
   }
 
   @Test
+  void secondLineOfAlarmShowsOnlyWholeSentences() throws Exception {
+    ScriptedCluster scripted = new ScriptedCluster(5, true);
+    open(scripted, 1920, 1080);
+    awaitLeader(NodeId.of(1));
+    scripted.submit(new NemesisCommand.KillNode(NodeId.of(5), 0));
+    scripted.submit(new NemesisCommand.IsolateNode(NodeId.of(4), 0));
+    scripted.calm(6);
+    await("all sentences", () -> isThere("alarm-banner") && textOf("banner-news").contains(". "));
+    String all = textOf("banner-news");
+
+    size(1000, 640);
+
+    await("fewer sentences", () -> textOf("banner-news").length() < all.length());
+    assertThat(all).startsWith(textOf("banner-news"));
+    assertThat(textOf("banner-news")).endsWith(".");
+    assertThat(onFx(() -> find("alarm-banner").getAccessibleHelp())).endsWith(all);
+    assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
+  }
+
+  @Test
   void healAllOffersWayBackFromPolicy() throws Exception {
     String script = "function decide(r, h) return r.kind == 'WRITE' and 'SHED' or 'FULL' end";
     cluster.submit(
@@ -105,6 +127,35 @@ class StatusBandTest extends GuiTest {
     click("headline-offer");
     awaitUp();
     await("the end", () -> largeSentence().equals("Back to normal."));
+  }
+
+  @Test
+  void bandNamesRestoreAfterHealAll() throws Exception {
+    closeWindow();
+    cluster =
+        new EmbeddedCluster(ClusterConfig.defaults(7).withDataDirectory(folder.resolve("cluster")));
+    open(cluster, 1280, 640);
+    awaitUp();
+    click("show-data");
+    click("show-backups");
+    click("backups-back-up");
+    await("the backup", () -> restoreButton().isPresent());
+    click(onFx(() -> restoreButton().orElseThrow()));
+    click("restore-confirm");
+    await("the restore", () -> textOf("status-writes").endsWith("backup restored"));
+
+    click("heal-all");
+
+    await("health", () -> Healed.problems(state(), textOf("headline")).isEmpty());
+    assertThat(textOf("status-writes")).endsWith("backup restored");
+  }
+
+  private Optional<String> restoreButton() {
+    return Clipping.shownIn(stage().getScene().getRoot())
+        .filter(node -> !node.isDisabled())
+        .map(node -> String.valueOf(node.getId()))
+        .filter(id -> id.matches("restore-\\d.*"))
+        .findFirst();
   }
 
   private void awaitUp() {

@@ -15,6 +15,10 @@ import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Fonts;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
@@ -36,6 +40,8 @@ public final class AlarmBanner extends HBox {
   /** For this long after the alarm changes, a click may have been meant for the previous one. */
   private static final long GRACE_NANOS = 500_000_000L;
 
+  private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.)(?= )|(?<=。)");
+
   private final Display display;
   private final AlarmOperator operator;
   private final I18n i18n;
@@ -45,6 +51,7 @@ public final class AlarmBanner extends HBox {
   private final Label since = new Label();
   private final Label flood = new Label();
   private final Label news = new Label();
+  private final StringProperty allNews = new SimpleStringProperty("");
   private final VBox words = new VBox();
   private final Button more = new Button();
   private final ToggleButton whatToDo = new ToggleButton();
@@ -67,7 +74,6 @@ public final class AlarmBanner extends HBox {
     priority.setId("banner-priority");
     title.getStyleClass().add("alarm-title");
     title.setId("banner-title");
-    title.setTooltip(whole);
     title.setMinWidth(0);
     since.getStyleClass().add("alarm-since");
     since.setId("banner-since");
@@ -86,6 +92,16 @@ public final class AlarmBanner extends HBox {
     news.setId("banner-news");
     news.getStyleClass().add("alarm-news");
     news.setMinWidth(0);
+    news.setPrefWidth(0);
+    news.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(news, Priority.ALWAYS);
+    news.textProperty()
+        .bind(
+            Bindings.createStringBinding(
+                this::fittingNews, allNews, news.widthProperty(), news.fontProperty()));
+    whole.setWrapText(true);
+    whole.setMaxWidth(520);
+    Tooltip.install(words, whole);
     more.setMinWidth(USE_PREF_SIZE);
     words.getChildren().addAll(title, new HBox(8, priority, since, flood, news));
     words.getStyleClass().add("alarm-words");
@@ -132,8 +148,9 @@ public final class AlarmBanner extends HBox {
     Optional<Text> related = headline.gistAbove(model.line());
     Optional<Text> gist = related.filter(this::fitsAsTitle);
     title.setText(i18n.text(gist.orElse(alarm)));
-    news.setText(i18n.text(gist.isPresent() ? alarm : headline.sentence()));
-    whole.setText(title.getText() + "\n" + news.getText());
+    allNews.set(i18n.text(gist.isPresent() ? alarm : headline.sentence()));
+    whole.setText(title.getText() + "\n" + allNews.get());
+    setAccessibleHelp(whole.getText());
     // Good news, such as an election, does not take the colour of the alarm below it.
     boolean isRed = model.line().priority() == AlarmPriority.CRITICAL && gist.isEmpty();
     if (!isRed) {
@@ -142,6 +159,18 @@ public final class AlarmBanner extends HBox {
       getStyleClass().add("critical");
     }
     return related.isPresent();
+  }
+
+  /** As many whole sentences as the second line has room for. The tooltip has all of them. */
+  private String fittingNews() {
+    String fitting = "";
+    for (String sentence : SENTENCE_END.split(allNews.get(), -1)) {
+      if (Fonts.width(fitting + sentence, news.getFont()) >= news.getWidth()) {
+        break;
+      }
+      fitting += sentence;
+    }
+    return fitting;
   }
 
   private boolean fitsAsTitle(Text sentence) {
