@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.status;
 
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
@@ -17,7 +18,8 @@ public final class Healed {
 
   /**
    * Only two alarms may remain, and only if the report names them, because they are about the past:
-   * frequent elections, and wrong answers of a leader that applied a write wrongly.
+   * frequent elections, and wrong answers of a leader that applied a write wrongly. The number of
+   * lost writes is known, or the band names the restore that replaced them.
    */
   public static List<String> problems(ConsoleState state, String report) {
     List<String> problems = new ArrayList<>();
@@ -39,7 +41,13 @@ public final class Healed {
     if (!band.equals(answeredWrongly ? "At risk" : "Up")) {
       problems.add("band " + band);
     }
-    if (!answeredWrongly && WriteCount.of(state).map(WriteCount::lost).isEmpty()) {
+    boolean namesRestore =
+        Messages.of(Language.ENGLISH)
+                .format(StatusModel.of(state).writes())
+                .endsWith("backup restored")
+            && state.commands().stream()
+                .anyMatch(each -> each.command() instanceof OperatorCommand.RestoreBackup);
+    if (!answeredWrongly && !namesRestore && WriteCount.of(state).map(WriteCount::lost).isEmpty()) {
       problems.add("lost writes not known");
     }
     List<NodeView> members =
