@@ -3,6 +3,7 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.palette.ButtonEntries;
 import io.lifeboat.console.ui.palette.PaletteEntry;
@@ -52,6 +53,26 @@ class PaletteButtonsTest extends WholeWindowTest {
     press(KeyCode.CONTROL, KeyCode.K);
 
     assertThat(onFx(() -> labels.stream().filter(label -> !isFirstFor(label)).toList())).isEmpty();
+  }
+
+  @Test
+  void openPaletteOffersFaultsOnceTheyAreUnlocked() throws Exception {
+    cluster.tell(new Fact.FaultsBlocked(""));
+    await("the lock", () -> state().areFaultsLocked());
+    awaitFrames();
+    press(KeyCode.CONTROL, KeyCode.K);
+    type("kill n3");
+    assertThat(onFx(this::firstEntry).line())
+        .isEqualTo("Fault injection is locked. Unlock faults first.");
+
+    cluster.tell(new Fact.FaultsRearmed());
+
+    await("the fault", () -> firstEntry().possible());
+    assertThat(onFx(this::firstEntry).name()).isEqualTo("Kill n3");
+  }
+
+  private PaletteEntry firstEntry() {
+    return (PaletteEntry) ((ListView<?>) find("palette-list")).getItems().getFirst();
   }
 
   private boolean isFirstFor(String label) {

@@ -57,8 +57,9 @@ final class CommandCheck {
       NemesisCommand.Inject command, ConsoleState state) {
     String blocked = state.lockReason();
     if (blocked != null) {
-      Object reason = blocked.isBlank() ? Text.of(FactsMsg.NO_REASON) : blocked;
-      return refused(FailReason.FAULTS_BLOCKED, FactsMsg.CANNOT_BLOCKED, reason);
+      return blocked.isBlank()
+          ? refused(FailReason.FAULTS_BLOCKED, FactsMsg.CANNOT_BLOCKED)
+          : refused(FailReason.FAULTS_BLOCKED, FactsMsg.CANNOT_BLOCKED_BECAUSE, blocked);
     }
     return command.durationMs() < 0
         ? refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_NEGATIVE_DURATION)

@@ -41,6 +41,7 @@ public final class PaletteView extends StackPane {
   /** Whether the user has chosen an entry by moving to it. */
   private boolean chosen;
 
+  private boolean wasLocked;
   private @Nullable Node focusBefore;
 
   /**
@@ -113,6 +114,21 @@ public final class PaletteView extends StackPane {
     filter();
     setVisible(true);
     field.requestFocus();
+  }
+
+  /** Reads the entries again when the lock changes, because Heal all holds it only briefly. */
+  public void showLock(boolean locked) {
+    if (locked != wasLocked && isOpen()) {
+      PaletteEntry before = list.getSelectionModel().getSelectedItem();
+      boolean hadChosen = chosen;
+      all = source.get();
+      hasButtons = false;
+      filter();
+      if (hadChosen && before != null) {
+        moveSelection(shown.stream().map(PaletteEntry::name).toList().indexOf(before.name()));
+      }
+    }
+    wasLocked = locked;
   }
 
   public boolean isOpen() {

@@ -534,6 +534,7 @@ public final class ConsoleWindow {
     presentation.show(shown, headline, now);
     footer.show(shown);
     overlays.tour().show(display.latest());
+    overlays.palette().showLock(display.latest().areFaultsLocked());
     side.show(shown);
     user.show();
     panels.show(shown, now, frames.hasRecentEvent(now), frames.shouldSkipCostlyPanels());

@@ -110,6 +110,11 @@ class CommandServiceTest {
             FailReason.FAULTS_BLOCKED,
             "Fault injection is locked: lunch. Unlock faults first."),
         Arguments.of(
+            Facts.healthy(3).add(new Fact.FaultsBlocked("")),
+            new KillNode(N2, 0),
+            FailReason.FAULTS_BLOCKED,
+            "Fault injection is locked. Unlock faults first."),
+        Arguments.of(
             Facts.healthy(3),
             new KillNode(N2, -1),
             FailReason.BAD_ARGUMENT,
