@@ -6,6 +6,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.theme.Theme;
 import java.util.List;
@@ -88,6 +89,28 @@ class TallyTest extends GuiTest {
   }
 
   @Test
+  void talliesAvoidClientsQueueWithoutQuorum() throws Exception {
+    open(cluster, 1280, 640);
+    awaitLeader(NodeId.of(1));
+    cluster.tell(new Fact.NodeKilled(NodeId.of(2)));
+    cluster.tell(new Fact.NodeKilled(NodeId.of(5)));
+    asked(3, 4);
+    await("the votes", () -> isThere("tally-n3") && isThere("tally-n4"));
+
+    await(
+        "the queue",
+        () -> {
+          cluster.tell(Degradations.figures(0, 40));
+          return isThere("client-lost");
+        });
+    awaitFrames();
+
+    shot("tally-no-quorum");
+    assertThat(onFx(() -> isThere("tally-n3") && isThere("tally-n4"))).isTrue();
+    assertThat(onFx(this::covered)).isEmpty();
+  }
+
+  @Test
   void tallyDoesNotBlockMouseFromNode() throws Exception {
     open(cluster, 1000, 700);
     awaitLeader(NodeId.of(1));
@@ -104,7 +127,7 @@ class TallyTest extends GuiTest {
   private List<Node> covered() {
     Node ring = find("overview");
     List<Node> parts =
-        Stream.of(".role-mark", ".card-note", ".client-mark")
+        Stream.of(".role-mark", ".card-note", ".client-mark", ".client-gauge")
             .flatMap(part -> ring.lookupAll(part).stream())
             .filter(GuiTest::isShown)
             .toList();

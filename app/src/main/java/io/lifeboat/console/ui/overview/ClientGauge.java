@@ -32,6 +32,8 @@ final class ClientGauge {
     gauge.getStyleClass().add("client-gauge");
     gauge.setMouseTransparent(true);
     gauge.setVisible(false);
+    // The votes must move when the gauge appears.
+    gauge.managedProperty().bind(gauge.visibleProperty());
     waiting.setId("client-waiting");
     lost.setId("client-lost");
     chips.setId("ring-switches");
@@ -89,12 +91,17 @@ final class ClientGauge {
     }
   }
 
-  /** Puts the gauge below the client, and the chips into the corner below this height. */
-  void place(Bounds client, double top) {
+  /**
+   * Puts the gauge below the client, and the chips into the corner below this height.
+   *
+   * @return the places of those that are shown
+   */
+  List<Bounds> place(Bounds client, double top) {
     gauge.autosize();
     gauge.relocate(
         Math.rint(client.getCenterX() - gauge.getWidth() / 2), Math.rint(client.getMaxY() + 2));
     chips.autosize();
     chips.relocate(12, top);
+    return nodes().stream().filter(Node::isVisible).map(Node::getBoundsInParent).toList();
   }
 }

@@ -451,11 +451,13 @@ public final class OverviewView extends Region {
     taken.add(client.getBoundsInParent());
     // A side of a partition may have its name in the same corner.
     boolean isSplit = last != null && !last.sides().equals(PartitionSides.NONE);
-    gauge.place(
-        client.getBoundsInParent(),
-        (notice.isVisible() ? notice.getHeight() + 14 : 10) + (isSplit ? h : 0));
+    List<Bounds> figures =
+        gauge.place(
+            client.getBoundsInParent(),
+            (notice.isVisible() ? notice.getHeight() + 14 : 10) + (isSplit ? h : 0));
     Bounds area = new BoundingBox(0, 0, width, room);
     drawRegions(area, taken);
+    taken.addAll(figures);
     electionLayer.setRingLayout(layout, area, taken);
   }
 
