@@ -117,7 +117,7 @@ record OverviewViewModel(
         LinkView forth = state.links().link(a, b);
         LinkView back = state.links().link(b, a);
         LinkUsage use =
-            forth.cut() && back.cut() && sides.areSeparated(a, b)
+            forth.cut() && back.cut() && sides.explainsCut(a, b)
                 ? LinkUsage.SEPARATED
                 : linkUsage(a, b, state);
         edges.add(new Edge(a, b, LinkMark.of(forth), LinkMark.of(back), use));

@@ -53,10 +53,19 @@ record PartitionSides(List<Group> groups, int voters) {
     }
     List<Group> groups = new ArrayList<>();
     Set<NodeId> left = new TreeSet<>(topology.voters());
+    Set<NodeId> down = new TreeSet<>();
     while (!left.isEmpty()) {
       Set<NodeId> members = removeConnectedGroup(left, topology);
       int running = (int) members.stream().filter(topology.running()::contains).count();
-      groups.add(new Group(members, running, running >= topology.quorum()));
+      if (running == 0) {
+        down.addAll(members);
+      } else {
+        groups.add(new Group(members, running, running >= topology.quorum()));
+      }
+    }
+    // A border between nodes that do not run separates nothing.
+    if (!down.isEmpty()) {
+      groups.add(new Group(down, 0, false));
     }
     if (groups.size() < 2) {
       return NONE;
@@ -96,6 +105,11 @@ record PartitionSides(List<Group> groups, int voters) {
   /** Whether a partition leaves this node without a quorum. */
   boolean isCutOffFromQuorum(NodeId node) {
     return groups.size() > 1 && groupOf(node).filter(group -> !group.hasQuorum).isPresent();
+  }
+
+  /** Whether the regions already show that the two cannot reach each other. */
+  boolean explainsCut(NodeId a, NodeId b) {
+    return areSeparated(a, b) || groupOf(a).filter(group -> group.running == 0).isPresent();
   }
 
   /** Whether a border runs between the two. */

@@ -170,6 +170,19 @@ class OverviewViewModelTest {
   }
 
   @Test
+  void isolatedDeadNodesShareOneRegion() {
+    Facts facts = Facts.healthy(5).killed(1).killed(2).killed(3);
+    split(facts, List.of(1), List.of(2, 3, 4, 5));
+    split(facts, List.of(2), List.of(3, 4, 5));
+    ConsoleState state = split(facts, List.of(3), List.of(4, 5)).state();
+
+    assertThat(OverviewViewModel.of(state).sides().groups())
+        .map(PartitionSides.Group::running)
+        .containsExactly(2, 0);
+    assertThat(edge(state, NodeId.of(1), NodeId.of(2)).isDrawn()).isFalse();
+  }
+
+  @Test
   void lostQuorumShowsOneRegion() {
     PartitionSides sides =
         OverviewViewModel.of(Facts.healthy(5).killed(2).killed(3).killed(4).state()).sides();
