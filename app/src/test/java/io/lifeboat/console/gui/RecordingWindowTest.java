@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.scene.Scene;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TableView;
@@ -31,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxToolkit;
 
 /** A recording in the console's window: played, scrubbed, jumped in, marked, never commanded. */
@@ -139,8 +140,9 @@ class RecordingWindowTest extends GuiTest {
         .containsExactly("Trainee Ada", "TRAINEE");
   }
 
-  @Test
-  void leavesLiveConsoleInSightAndReturnsToIt() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void leavesLiveConsoleInSightAndReturnsToIt(boolean byEscape) throws Exception {
     Stage console =
         onFx(
             () -> {
@@ -170,13 +172,18 @@ class RecordingWindowTest extends GuiTest {
                           recording.getHeight())))
           .isEqualTo(new BoundingBox(56, 56, 1384, 844));
 
-      onFx(
-          () -> {
-            ((Button) recording.getScene().lookup("#back-to-live")).fire();
-            return null;
-          });
+      adopt(recording);
+      await("the focus", recording::isFocused);
+      if (byEscape) {
+        press(KeyCode.F1);
+        press(KeyCode.ESCAPE);
+        assertThat(onFx(recording::isShowing)).as("Escape closes the glossary first").isTrue();
+        press(KeyCode.ESCAPE);
+      } else {
+        click("back-to-live");
+      }
 
-      assertThat(onFx(recording::isShowing)).isFalse();
+      await("no recording", () -> !recording.isShowing());
       await("the live console", console::isFocused);
     } finally {
       onFx(

@@ -5,7 +5,9 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Objects;
+import java.util.stream.Stream;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
@@ -46,6 +48,12 @@ public final class Confirmation extends VBox {
           }
         });
     Labels.setShown(this, false);
+  }
+
+  /** Whether a question has the keyboard, so that Escape cancels it. */
+  public static boolean hasFocusIn(Scene scene) {
+    return Stream.iterate(scene.getFocusOwner(), Objects::nonNull, Node::getParent)
+        .anyMatch(node -> node instanceof Confirmation && node.isVisible());
   }
 
   /** Sets what is done when the question goes away, whatever the answer. */

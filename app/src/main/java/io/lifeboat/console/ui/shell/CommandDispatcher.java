@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.alarm.AlarmBanner;
+import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.frame.WorkspaceLayout;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
@@ -162,7 +163,11 @@ final class CommandDispatcher {
       boolean ring = parts.panels.registry().isOnScreen(ConsolePanels.CLUSTER);
       (ring ? parts.panels.overview() : parts.arrangement.pane()).requestFocus();
     } else if (!parts.panels.closeDetail() && !parts.banner.closeAdvice()) {
-      parts.overlays.message().clear();
+      if (parts.overlays.message().isVisible()) {
+        parts.overlays.message().clear();
+      } else if (!Confirmation.hasFocusIn(parts.scene)) {
+        parts.user.leaveRecording();
+      }
     }
   }
 

@@ -141,6 +141,13 @@ final class WindowRoleController {
     panels.cluster().hideReplay();
   }
 
+  /** Does what <i>Back to live</i> does, if the window has that button. */
+  void leaveRecording() {
+    if (backToLive != null) {
+      backToLive.run();
+    }
+  }
+
   /**
    * Adds the Drills panel, and the task tab for users who take part in a drill.
    *
