@@ -3,54 +3,29 @@ package io.lifeboat.console.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.Algorithm;
-import io.lifeboat.cluster.runtime.EmbeddedCluster;
-import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.cli.common.ConsoleOptions;
-import io.lifeboat.console.cli.common.Terminal;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class PresentCommandTest {
+class PresentCommandTest extends ConsoleCommandTest {
   private static final String OWN =
       "{\"title\": \"我的\\u001b[2J talk\", \"nodes\": 3,\n\"parts\": [{\"say\": \"Hello\"}]}";
 
-  @TempDir Path directory;
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
-  private final List<ConsoleOptions> opened = new ArrayList<>();
-
-  private int execute(String... arguments) {
-    return new LifeboatCommand(
-            options -> {
-              opened.add(options);
-              return 0;
-            },
-            EmbeddedCluster::new,
-            RunLimits.DEFAULT,
-            new Terminal(new PrintWriter(out, true), new PrintWriter(err, true)))
-        .execute(List.of(arguments));
-  }
-
   private Demo present(String... arguments) {
-    assertThat(execute(arguments)).as(err.toString()).isZero();
+    assertThat(execute(arguments)).as(err.toString()).isEqualTo(OPENED);
     return Objects.requireNonNull(Objects.requireNonNull(opened.getLast().talk()).demo());
   }
 
   @Test
   void withoutNameOpensChooser() {
-    assertThat(execute("present")).isZero();
+    assertThat(execute("present")).isEqualTo(OPENED);
     assertThat(opened.getLast().talk()).isEqualTo(new ConsoleOptions.Talk(null));
   }
 

@@ -2,56 +2,28 @@ package io.lifeboat.console.cli.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.history.HistoryWriter;
-import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.DrillRecordings;
 import io.lifeboat.console.application.training.drill.DrillRun;
 import io.lifeboat.console.application.training.drill.MalfunctionKind;
-import io.lifeboat.console.cli.FakeAuditedCluster;
-import io.lifeboat.console.cli.LifeboatCommand;
+import io.lifeboat.console.cli.ConsoleCommandTest;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.Terminal;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @Timeout(300)
-class DrillCommandTest {
-  @TempDir Path directory;
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
-  private final List<ConsoleOptions> opened = new ArrayList<>();
-
-  private int execute(String... arguments) {
-    return new LifeboatCommand(
-            options -> {
-              opened.add(options);
-              return 7;
-            },
-            config ->
-                new FakeAuditedCluster(
-                    config,
-                    CompletableFuture.completedFuture(new WriteAudit(0, 0, 0, 0, 0, List.of()))),
-            RunLimits.DEFAULT,
-            new Terminal(new PrintWriter(out, true), new PrintWriter(err, true)))
-        .execute(List.of(arguments));
-  }
-
+class DrillCommandTest extends ConsoleCommandTest {
   private Path record(DrillRun run) throws IOException {
     Path file = directory.resolve("drill.jsonl");
     try (HistoryWriter writer = HistoryWriter.open(file, 10_000_000)) {
@@ -62,18 +34,19 @@ class DrillCommandTest {
 
   @Test
   void instructOpensExerciseWithOrWithoutDrill() {
-    assertThat(execute("instruct", "--seed", "8", "--theme", "dark", "--lang", "en")).isEqualTo(7);
+    assertThat(execute("instruct", "--seed", "8", "--theme", "dark", "--lang", "en"))
+        .isEqualTo(OPENED);
     assertThat(opened.getLast().led()).isTrue();
     assertThat(opened.getLast().drill()).isNull();
     assertThat(opened.getLast().cluster().seed()).isEqualTo(8);
     assertThat(opened.getLast().theme()).isEqualTo(ConsoleOptions.ThemeChoice.DARK);
 
-    assertThat(execute("instruct", "the-storm", "--seed", "9")).isEqualTo(7);
+    assertThat(execute("instruct", "the-storm", "--seed", "9")).isEqualTo(OPENED);
     assertThat(opened.getLast().led()).isTrue();
     assertThat(opened.getLast().drill().drill().id()).isEqualTo("the-storm");
     assertThat(opened.getLast().drill().seed()).isEqualTo(9);
 
-    assertThat(execute("drill", "the-storm")).isEqualTo(7);
+    assertThat(execute("drill", "the-storm")).isEqualTo(OPENED);
     assertThat(opened.getLast().led()).as("for one person").isFalse();
 
     assertThat(execute("instruct", "nope", "--lang", "en")).isEqualTo(ExitCode.USAGE);
@@ -97,9 +70,9 @@ class DrillCommandTest {
   @Test
   void openLaunchesDrillFileOrPlainConsole() throws IOException {
     Path file = Files.writeString(directory.resolve("mine.drill.json"), DrillRun.text());
-    assertThat(execute("open", file.toString())).isEqualTo(7);
+    assertThat(execute("open", file.toString())).isEqualTo(OPENED);
     assertThat(opened.getFirst().drill().drill().id()).isEqualTo("the-leader-dies");
-    assertThat(execute("open")).isEqualTo(7);
+    assertThat(execute("open")).isEqualTo(OPENED);
     assertThat(opened.getLast().drill()).isNull();
     assertThat(opened.getLast().file()).isNull();
     Files.writeString(file, "{}");
@@ -131,7 +104,7 @@ class DrillCommandTest {
 
   @Test
   void opensConsoleWithDrillCluster() {
-    assertThat(execute("drill", "the-campaign", "--seed", "5", "--lang", "zh")).isEqualTo(7);
+    assertThat(execute("drill", "the-campaign", "--seed", "5", "--lang", "zh")).isEqualTo(OPENED);
     ConsoleOptions options = opened.getFirst();
     assertThat(options.drill().drill().id()).isEqualTo("the-campaign");
     assertThat(options.drill().seed()).isEqualTo(5);
@@ -143,7 +116,7 @@ class DrillCommandTest {
   @Test
   void opensDrillFromFile() throws IOException {
     Path file = Files.writeString(directory.resolve("mine.json"), DrillRun.text());
-    assertThat(execute("drill", file.toString())).isEqualTo(7);
+    assertThat(execute("drill", file.toString())).isEqualTo(OPENED);
     assertThat(opened.getFirst().drill().drill().id()).isEqualTo("the-leader-dies");
   }
 

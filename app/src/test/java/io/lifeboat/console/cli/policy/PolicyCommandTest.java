@@ -2,42 +2,18 @@ package io.lifeboat.console.cli.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.checker.WriteAudit;
-import io.lifeboat.cluster.scenario.RunLimits;
-import io.lifeboat.console.cli.FakeAuditedCluster;
-import io.lifeboat.console.cli.LifeboatCommand;
-import io.lifeboat.console.cli.common.Terminal;
+import io.lifeboat.console.cli.ConsoleCommandTest;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @Timeout(300)
-class PolicyCommandTest {
-  @TempDir Path directory;
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
-
-  private int execute(String... arguments) {
-    return new LifeboatCommand(
-            options -> 7,
-            config ->
-                new FakeAuditedCluster(
-                    config,
-                    CompletableFuture.completedFuture(new WriteAudit(0, 0, 0, 0, 0, List.of()))),
-            RunLimits.DEFAULT,
-            new Terminal(new PrintWriter(out, true), new PrintWriter(err, true)))
-        .execute(List.of(arguments));
-  }
-
+class PolicyCommandTest extends ConsoleCommandTest {
   private String file(String name, String... lines) throws IOException {
     return Files.write(directory.resolve(name), List.of(lines)).toString();
   }
