@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.NemesisCommand.ActOnMessage;
 import io.lifeboat.cluster.command.NemesisCommand.CatchMessage;
 import io.lifeboat.cluster.command.NemesisCommand.DisturbLinks;
 import io.lifeboat.cluster.command.NemesisCommand.HoldMessages;
+import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.InFlightMessage;
@@ -14,12 +15,16 @@ import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.text.Language;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import javafx.geometry.Bounds;
+import javafx.geometry.Orientation;
 import javafx.geometry.Point2D;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollBar;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +74,31 @@ class LinksPaneTest extends GuiTest {
   private Point2D centreOf(String id) {
     Bounds bounds = find(id).localToScreen(find(id).getLayoutBounds());
     return new Point2D(bounds.getCenterX(), bounds.getCenterY());
+  }
+
+  @Test
+  void matrixOfFiveNodesNeedsNoSidewaysScrollingAt1280() throws Exception {
+    size(1280, 640);
+    cluster.submit(new IsolateNode(NodeId.of(4), 0));
+    cluster.calm(4);
+    await(
+        "the cut",
+        () -> find("cell-n4-n1").getAccessibleText().toLowerCase(Locale.ROOT).contains("cut"));
+    for (Language language : Language.values()) {
+      language(language);
+      awaitFrames();
+      shot("links-" + language + "-1280");
+      assertThat(
+              onFx(
+                  () ->
+                      Clipping.shownIn(find("links"))
+                          .filter(
+                              node ->
+                                  node instanceof ScrollBar bar
+                                      && bar.getOrientation() == Orientation.HORIZONTAL)
+                          .toList()))
+          .isEmpty();
+    }
   }
 
   @Test

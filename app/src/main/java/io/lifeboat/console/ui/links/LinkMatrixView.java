@@ -285,7 +285,7 @@ final class LinkMatrixView extends GridPane {
 
     private String formatRoundTrip(Cell cell) {
       Double rtt = cell.rttMs();
-      return rtt == null ? "–" : i18n.text(NemesisMsg.CELL_RTT, i18n.number(rtt, rtt < 10 ? 1 : 0));
+      return rtt == null ? "–" : i18n.number(rtt, rtt < 10 ? 1 : 0);
     }
 
     private String formatCounts(Cell cell) {
@@ -301,7 +301,10 @@ final class LinkMatrixView extends GridPane {
       List<String> said = new ArrayList<>();
       said.add(i18n.text(LinkDescriptions.name(link)));
       cell.marks().stream().sorted().forEach(mark -> said.add(i18n.text(mark.message())));
-      said.add(cell.rttMs() == null ? i18n.text(NemesisMsg.RTT_NOT_KNOWN) : formatRoundTrip(cell));
+      said.add(
+          cell.rttMs() == null
+              ? i18n.text(NemesisMsg.RTT_NOT_KNOWN)
+              : i18n.text(NemesisMsg.CELL_RTT, formatRoundTrip(cell)));
       said.add(formatCounts(cell));
       return String.join(", ", said);
     }

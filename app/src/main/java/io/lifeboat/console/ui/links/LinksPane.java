@@ -61,7 +61,10 @@ public final class LinksPane extends BorderPane {
     selectionScroll.setFitToWidth(true);
     selectionScroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     selectionScroll.setMinWidth(196);
-    selectionScroll.setPrefWidth(270);
+    // The selection grows only when the matrix has all the width that it needs.
+    selectionScroll.setPrefWidth(0);
+    selectionScroll.setMaxWidth(270);
+    HBox.setHgrow(selectionScroll, Priority.ALWAYS);
     HBox.setHgrow(matrixScroll, Priority.ALWAYS);
     HBox upper = new HBox(matrixScroll, selectionScroll);
     upper.setMinHeight(UPPER_HEIGHT);
