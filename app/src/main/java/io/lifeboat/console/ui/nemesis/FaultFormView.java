@@ -93,7 +93,7 @@ final class FaultFormView extends BorderPane {
     scroll.setFitToWidth(true);
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     scroll.getStyleClass().add("fault-scroll");
-    scroll.setMinHeight(90);
+    scroll.setMinHeight(48);
     setCenter(scroll);
     inject = new ActionButton("inject", this::confirmOrInject);
     confirm = new Confirmation("fault", i18n);
