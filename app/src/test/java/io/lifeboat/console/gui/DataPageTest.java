@@ -94,6 +94,8 @@ class DataPageTest extends GuiTest {
     click("look-1912");
     await("read", () -> textOf("record-facts").contains("Damaged."));
 
+    press(KeyCode.CONTROL, KeyCode.B);
+    await("the side panel", () -> isThere("show-faults"));
     size(width, 640);
 
     for (Language language : Language.values()) {
