@@ -40,6 +40,7 @@ public final class LogTailsView extends Region {
     getChildren().add(canvas);
     setMinHeight(USE_PREF_SIZE);
     widthProperty().addListener((o, was, is) -> paint());
+    i18n.languageProperty().addListener((o, was, is) -> paint());
     look.themeProperty().addListener((o, was, is) -> paint());
     look.textScaleProperty().addListener((o, was, is) -> paint());
   }
