@@ -178,8 +178,21 @@ class LogsTest extends GuiTest {
   }
 
   @Test
+  void buttonOfCurrentZoomLevelIsDisabled() throws Exception {
+    openOnLogs(1440, 900);
+    await("single entries", () -> find("log-cells").isDisabled());
+
+    click("log-whole");
+
+    await("the whole log", () -> find("log-whole").isDisabled() && !find("log-cells").isDisabled());
+    assertThat(focused()).isEqualTo("log-canvas");
+  }
+
+  @Test
   void tabKeyReachesEveryControl() throws Exception {
     openOnLogs(1440, 900);
+    focus("log-canvas");
+    press(KeyCode.MINUS); // Between the two zoom levels, both of their buttons are enabled.
     focus("log-difference");
     for (String next :
         List.of(

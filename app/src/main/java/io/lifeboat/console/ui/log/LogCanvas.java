@@ -38,6 +38,7 @@ final class LogCanvas extends Region {
   private final Canvas canvas = new Canvas();
   private final BooleanProperty follow = new SimpleBooleanProperty(this, "follow", true);
   private Runnable onChosen = () -> {};
+  private Runnable onPaint = () -> {};
   private LogViewModel picture = LogViewModel.NONE;
   private LogViewport window = LogViewport.initial(1);
   private @Nullable NodeId chosen;
@@ -98,6 +99,7 @@ final class LogCanvas extends Region {
   }
 
   void paint() {
+    onPaint.run();
     LogLayout layout = geometry();
     if (getWidth() < 100 || getHeight() < 40) {
       return;
@@ -141,7 +143,7 @@ final class LogCanvas extends Region {
 
   // Navigation
 
-  private void setViewport(LogViewport next) {
+  void setViewport(LogViewport next) {
     window = next;
     paint();
   }
@@ -160,19 +162,27 @@ final class LogCanvas extends Region {
     setViewport(follow.get() ? next.atEnd(picture.bounds()) : next);
   }
 
-  /** Zooms out to the whole log. */
-  void zoomToFit() {
-    setViewport(window.zoomedToFit(picture.bounds()));
+  /** The viewport on the whole log. */
+  LogViewport whole() {
+    return window.zoomedToFit(picture.bounds());
   }
 
-  /** Zooms in to single entries around the selection or the centre. */
-  void zoomToEntries() {
+  /** The viewport on single entries around the selection or the centre. */
+  LogViewport entries() {
     long about = selected > 0 ? selected : window.indexAt(window.width() / 2);
     LogViewport next = new LogViewport(window.left(), LogViewport.CELL, window.width());
-    setViewport(
-        follow.get()
-            ? next.atEnd(picture.bounds())
-            : next.centredOn(picture.bounds().clamp(about), picture.bounds()));
+    return follow.get()
+        ? next.atEnd(picture.bounds())
+        : next.centredOn(picture.bounds().clamp(about), picture.bounds());
+  }
+
+  boolean isShowing(LogViewport viewport) {
+    return !window.differsVisiblyFrom(viewport);
+  }
+
+  /** Sets a listener that is called whenever the viewport may have changed. */
+  void setOnPaint(Runnable listener) {
+    onPaint = listener;
   }
 
   /** Scrolls to an index and selects it in the current row. */

@@ -82,14 +82,21 @@ final class LogPanel extends Sheet {
     index.promptTextProperty().bind(i18n.bind(LogMsg.JUMP_TO));
     index.accessibleTextProperty().bind(i18n.bind(LogMsg.JUMP_TO));
     index.setOnAction(e -> jumpToTypedIndex());
-    return new FlowPane(
-        8,
-        4,
-        tool(new Button(), "log-cells", LogMsg.ZOOM_CELLS, canvas::zoomToEntries),
-        tool(new Button(), "log-whole", LogMsg.ZOOM_WHOLE, canvas::zoomToFit),
-        index,
-        compact,
-        follow);
+    Button cells =
+        tool(new Button(), "log-cells", LogMsg.ZOOM_CELLS, () -> zoomTo(canvas.entries()));
+    Button whole = tool(new Button(), "log-whole", LogMsg.ZOOM_WHOLE, () -> zoomTo(canvas.whole()));
+    canvas.setOnPaint(
+        () -> {
+          cells.setDisable(canvas.isShowing(canvas.entries()));
+          whole.setDisable(canvas.isShowing(canvas.whole()));
+        });
+    return new FlowPane(8, 4, cells, whole, index, compact, follow);
+  }
+
+  /** The canvas takes the focus, because the button is disabled once it has done its work. */
+  private void zoomTo(LogViewport viewport) {
+    canvas.requestFocus();
+    canvas.setViewport(viewport);
   }
 
   private Button tool(Button button, String id, LogMsg name, Runnable action) {

@@ -68,6 +68,11 @@ record LogViewport(double left, double cell, double width) {
     return step;
   }
 
+  /** Whether the other viewport moves an edge of this one by a pixel or more. */
+  boolean differsVisiblyFrom(LogViewport other) {
+    return Math.abs(other.x(left)) >= 1 || Math.abs(other.x(left + width / cell) - width) >= 1;
+  }
+
   boolean hasVisibleCells() {
     return cell >= CELLED;
   }
