@@ -108,6 +108,21 @@ class DataPageTest extends GuiTest {
   }
 
   @Test
+  void widestChecksumIsWholeAtEveryWidth() throws Exception {
+    click("show-replicas");
+    for (int node = 1; node <= 5; node++) {
+      cluster.tell(new Fact.ReplicaDigest(NodeId.of(node), 9_000, "b".repeat(16)));
+    }
+    await("the checksum", () -> textOf("checksum-n5").equals("bbbb"));
+
+    for (int width = 1280; width <= 1520; width += 20) {
+      size(width, 900);
+      awaitFrames();
+      assertThat(onFx(() -> Clipping.in(stage().getScene()))).as("at %d", width).isEmpty();
+    }
+  }
+
+  @Test
   void oldPageNamesInPreferencesOpenTheirTabs() throws Exception {
     WindowLayout layout = console().window().layout();
     for (var name : Map.of("detection", "replicas", "logs", "log").entrySet()) {
