@@ -20,6 +20,7 @@ import javafx.scene.shape.Circle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Presentation mode, by keys and by a clicker. */
 class PresentationTest extends GuiTest {
@@ -71,6 +72,30 @@ class PresentationTest extends GuiTest {
     await(
         "the dividers where they were",
         () -> Math.abs(console().window().layout().dockDivider() - main) < 0.02);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 9})
+  void picturesFitLowProjectorInChinese(int nodes) throws Exception {
+    open(new ScriptedCluster(nodes, true), 1280, 640);
+    awaitLeader(N1);
+    language(Language.CHINESE);
+    press(KeyCode.CONTROL, KeyCode.P);
+    await("the stage", () -> isThere("stage-logs") && stage().isFullScreen());
+    press(KeyCode.F11);
+    await("a window", () -> !stage().isFullScreen());
+    size(1280, 640);
+
+    for (String picture : List.of("stage-replicas", "stage-traffic", "stage-logs")) {
+      press(KeyCode.TAB);
+      await(picture, () -> isThere(picture));
+      awaitFrames();
+      awaitFrames();
+      shot(picture + "-" + nodes);
+      assertThat(onFx(() -> Clipping.in(stage().getScene()))).as(picture).isEmpty();
+    }
+    assertThat(onFx(() -> find("stage-logs").getBoundsInParent().getMaxY()))
+        .isLessThanOrEqualTo(onFx(() -> find("stage-figures").getLayoutBounds().getHeight()));
   }
 
   @Test
