@@ -2,7 +2,9 @@ package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.command.SwitchCommand.SetTolerance;
 import io.lifeboat.cluster.fact.Fact;
@@ -18,13 +20,17 @@ import io.lifeboat.console.application.training.drill.StepExecutor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.stream.Stream;
 
 /**
  * Runs a demonstration's actions in order, each after the previous one has finished. Roles are
  * resolved when an action runs.
  */
 final class DemoActions {
+  private static final long REPEAT_MICROS = 1_000_000;
+
   private final long seed;
   private final Queue<Step> due = new ArrayDeque<>();
   private final List<PendingCommand> given = new ArrayList<>();
@@ -35,15 +41,21 @@ final class DemoActions {
     this.seed = seed;
   }
 
-  /** A command that has not finished yet. */
-  private record PendingCommand(Command command, long givenMicros) {
-    boolean hasEnded(ConsoleState state) {
+  /**
+   * A command that has not finished yet.
+   *
+   * @param isRepeated whether it is given until it succeeds
+   */
+  private record PendingCommand(Command command, long givenMicros, boolean isRepeated) {
+    Optional<Outcome> outcome(ConsoleState state) {
       return state.commands().stream()
-          .anyMatch(
-              each ->
-                  each.command().equals(command)
-                      && each.requestedAtMicros() >= givenMicros
-                      && each.outcome() != null);
+          .filter(each -> each.command().equals(command) && each.requestedAtMicros() >= givenMicros)
+          .flatMap(each -> Stream.ofNullable(each.outcome()))
+          .findFirst();
+    }
+
+    boolean hasEnded(ConsoleState state) {
+      return outcome(state).filter(it -> !isRepeated || it instanceof Outcome.Ok).isPresent();
     }
   }
 
@@ -69,7 +81,16 @@ final class DemoActions {
   List<Command> next(ConsoleState state, long passedMs) {
     given.removeIf(each -> each.hasEnded(state));
     List<Command> now = new ArrayList<>();
-    while (given.isEmpty() && now.isEmpty() && !due.isEmpty()) {
+    given.replaceAll(
+        each -> {
+          if (each.outcome(state).isEmpty()
+              || state.nowMicros() - each.givenMicros < REPEAT_MICROS) {
+            return each;
+          }
+          now.add(each.command);
+          return new PendingCommand(each.command, state.nowMicros(), true);
+        });
+    while (given.isEmpty() && !due.isEmpty()) {
       StepExecutor executor = createExecutor(state);
       StepAction action = due.element().action();
       if (passedMs < due.element().atMs() || !executor.isReady(action)) {
@@ -80,14 +101,16 @@ final class DemoActions {
           && commands.stream().anyMatch(NemesisCommand.Inject.class::isInstance)) {
         break;
       }
-      due.remove();
+      boolean mustSucceed = due.remove().expect() == Step.Expectation.OK;
       // A command that the console refuses leaves no fact, so its end would be awaited in vain.
       commands.stream()
           .filter(each -> !isNoOp(each, state) && CommandService.isPossible(each, state))
           .forEach(now::add);
-    }
-    for (Command command : now) {
-      given.add(new PendingCommand(command, state.nowMicros()));
+      for (Command command : now) {
+        // A busy machine may refuse a write on which the later parts depend.
+        boolean isRepeated = mustSucceed && command instanceof ClientWrite;
+        given.add(new PendingCommand(command, state.nowMicros(), isRepeated));
+      }
     }
     return now;
   }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
@@ -64,6 +66,30 @@ class DemoTest {
     assertThat(after(run, healthy, 7_200)).isEmpty();
     assertThat(after(run, healthy, 7_200)).isEmpty();
     assertThat(run.number()).isEqualTo(1);
+  }
+
+  @Test
+  void refusedWriteIsRepeatedUntilItSucceeds() {
+    DemoRun run =
+        new DemoRun(
+            SampleDemo.parse(
+                """
+                {"title": "T", "parts": [{"say": "Hello.",
+                  "do": [{"atMs": 0, "do": "client-write", "key": "price", "value": "100"}]}]}
+                """),
+            7);
+    Command write = new ClientWrite("price", "100");
+    Facts facts = Facts.healthy(5);
+    assertThat(after(run, picture(facts), 0)).containsExactly(write);
+
+    facts.requested("w1", write).completed("w1", new Outcome.Fail(FailReason.SHED, "busy"));
+    assertThat(after(run, picture(facts), 0.1)).isEmpty();
+    assertThat(after(run, picture(facts.pause(1_000).digest(1, 9, "aaaa")), 1))
+        .containsExactly(write);
+
+    facts.requested("w2", write).completed("w2", Outcome.Ok.PLAIN);
+    assertThat(after(run, picture(facts.pause(1_000).digest(1, 10, "aaaa")), 1)).isEmpty();
+    assertThat(run.isWaiting()).isFalse();
   }
 
   @Test
