@@ -93,7 +93,7 @@ final class FaultFormView extends BorderPane {
     scroll.setFitToWidth(true);
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     scroll.getStyleClass().add("fault-scroll");
-    scroll.setMinHeight(90);
+    scroll.setMinHeight(48);
     setCenter(scroll);
     inject = new ActionButton("inject", this::confirmOrInject);
     confirm = new Confirmation("fault", i18n);
@@ -111,6 +111,7 @@ final class FaultFormView extends BorderPane {
     preview.setMinHeight(Region.USE_PREF_SIZE);
     inject.button().getStyleClass().add("inject");
     inject.button().setDefaultButton(false);
+    inject.button().setMinHeight(Region.USE_PREF_SIZE);
     VBox foot = new VBox(preview, confirm, inject);
     foot.getStyleClass().add("fault-foot");
     return foot;
