@@ -1,11 +1,14 @@
 package io.lifeboat.console.ui.frame;
 
 import io.lifeboat.console.ui.control.Deck;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import java.util.HashSet;
 import java.util.Set;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.SplitPane;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 
 /**
@@ -21,6 +24,8 @@ public final class WorkspaceLayout {
   private static final double LINKS_HEIGHT = 384;
 
   private final Deck pages;
+  private final BorderPane pagePlace;
+  private final ScrollPane crowded = new LiveScrollPane();
   private final Region side;
   private final Region dock;
   private final StableSplitPane withDock;
@@ -33,7 +38,12 @@ public final class WorkspaceLayout {
     this.pages = pages;
     this.side = side;
     this.dock = dock;
-    withDock = new StableSplitPane(Orientation.VERTICAL, pages, dock, WorkspaceLayout::pageHeight);
+    pagePlace = new BorderPane(pages);
+    crowded.setId("crowded-page");
+    crowded.setFitToWidth(true);
+    crowded.setFitToHeight(true);
+    withDock =
+        new StableSplitPane(Orientation.VERTICAL, pagePlace, dock, WorkspaceLayout::pageHeight);
     withSide =
         new StableSplitPane(Orientation.HORIZONTAL, withDock, side, WorkspaceLayout::pageWidth);
     // In a low window the panels give way, or the footer would be pushed out.
@@ -90,6 +100,17 @@ public final class WorkspaceLayout {
   private void arrange() {
     show(withSide, side, pagesWithSide);
     show(withDock, dock, pagesWithDock);
+    boolean hasPanel = withSide.getItems().size() > 1 || withDock.getItems().size() > 1;
+    setCrowded(hasPanel && !WITH_FAULTS.contains(pages.selected()));
+  }
+
+  /** A page that is made for the whole window scrolls when the panels leave it too little room. */
+  private void setCrowded(boolean isCrowded) {
+    if (isCrowded != crowded.equals(pagePlace.getCenter())) {
+      pagePlace.setCenter(null);
+      crowded.setContent(isCrowded ? new BorderPane(pages) : null);
+      pagePlace.setCenter(isCrowded ? crowded : pages);
+    }
   }
 
   private void show(SplitPane pane, Node panel, Set<String> showing) {
