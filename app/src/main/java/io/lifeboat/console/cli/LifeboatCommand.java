@@ -16,6 +16,7 @@ import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.Terminal;
+import io.lifeboat.console.cli.common.TerminalWriter;
 import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.common.UserErrorPrinter;
 import io.lifeboat.console.cli.installation.Versions;
@@ -69,7 +70,8 @@ public final class LifeboatCommand {
     line.getCommandSpec().versionProvider(Versions::lines);
     List<String> complete = withImplicitOpen(arguments);
     Subcommands.addTo(line, context, complete);
-    line.setOut(terminal.out());
+    // Picocli prints only the help and the version here, and the help has colours.
+    line.setOut(TerminalWriter.unfiltered(terminal.out()));
     line.setErr(terminal.err());
     line.setParameterExceptionHandler(
         (e, args) -> UserErrorPrinter.print(terminal, messages, e, Subcommands.names()));

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.text;
 
+import java.util.HexFormat;
+
 /**
  * Shows untrusted text on one line without side effects: no escape sequence reaches the terminal,
  * no line break starts a new line, and no mark changes the reading direction.
@@ -36,6 +38,23 @@ public final class PlainLine {
               }
             });
     return line.toString();
+  }
+
+  /**
+   * Keeps lines and tabs, and writes every other control character as JSON would escape it. A JSON
+   * document therefore keeps its meaning.
+   */
+  public static String escapeControls(String text) {
+    StringBuilder safe = new StringBuilder(text.length());
+    for (int i = 0; i < text.length(); i++) {
+      char each = text.charAt(i);
+      if (!isControlCharacter(each) || each == '\n' || each == '\t' || text.startsWith("\r\n", i)) {
+        safe.append(each);
+      } else {
+        safe.append("\\u").append(HexFormat.of().toHexDigits(each));
+      }
+    }
+    return safe.toString();
   }
 
   /** A value for a message, shortened to its start. */

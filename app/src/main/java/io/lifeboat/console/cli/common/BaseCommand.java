@@ -110,7 +110,7 @@ public abstract class BaseCommand implements Callable<Integer> {
 
   /** Prints the help when there is nothing to do. */
   protected final int usage() {
-    spec.commandLine().usage(terminal.out());
+    spec.commandLine().usage(TerminalWriter.unfiltered(terminal.out()));
     return ExitCode.USAGE;
   }
 

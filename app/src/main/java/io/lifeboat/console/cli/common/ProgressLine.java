@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli.common;
 
+import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.text.Columns;
 import java.io.Console;
 import java.io.PrintWriter;
@@ -17,7 +18,7 @@ public final class ProgressLine {
   private int width;
 
   public ProgressLine(PrintWriter out) {
-    this.out = out;
+    this.out = TerminalWriter.unfiltered(out);
     this.shown = Optional.ofNullable(System.console()).map(Console::isTerminal).orElse(false);
   }
 
@@ -37,8 +38,9 @@ public final class ProgressLine {
       return;
     }
     told = now;
-    out.print('\r' + Columns.padRight(isOver ? "" : line, width) + (isOver ? "\r" : ""));
+    String plain = PlainLine.of(line);
+    out.print('\r' + Columns.padRight(isOver ? "" : plain, width) + (isOver ? "\r" : ""));
     out.flush();
-    width = isOver ? 0 : Columns.width(line);
+    width = isOver ? 0 : Columns.width(plain);
   }
 }

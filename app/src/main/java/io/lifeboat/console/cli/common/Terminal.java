@@ -13,8 +13,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
 import org.jspecify.annotations.Nullable;
 
-/** The output streams of the command line. */
+/** The output streams of the command line. Both are {@link TerminalWriter}s. */
 public record Terminal(PrintWriter out, PrintWriter err) {
+  public Terminal {
+    out = new TerminalWriter(out);
+    err = new TerminalWriter(err);
+  }
 
   /** The process's standard streams. */
   public static Terminal system() {
@@ -32,7 +36,8 @@ public record Terminal(PrintWriter out, PrintWriter err) {
     if (exitCode != ExitCode.HOLDS || !out.checkError()) {
       return exitCode;
     }
-    IOException failure = out instanceof SystemWriter system ? system.failure() : null;
+    IOException failure =
+        TerminalWriter.unfiltered(out) instanceof SystemWriter system ? system.failure() : null;
     if (failure != null && String.valueOf(failure.getMessage()).contains("Broken pipe")) {
       return exitCode;
     }

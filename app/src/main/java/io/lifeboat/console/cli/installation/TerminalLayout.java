@@ -5,6 +5,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.Context;
+import io.lifeboat.cluster.text.PlainLine;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -25,6 +26,10 @@ final class TerminalLayout extends PatternLayout {
 
   @Override
   public String doLayout(ILoggingEvent event) {
+    return PlainLine.escapeControls(withException(event));
+  }
+
+  private String withException(ILoggingEvent event) {
     String line = super.doLayout(event);
     IThrowableProxy error = event.getThrowableProxy();
     if (error == null) {
