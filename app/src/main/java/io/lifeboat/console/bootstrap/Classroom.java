@@ -2,6 +2,9 @@ package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.settings.Preferences;
+import io.lifeboat.console.application.text.ClassMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.classroom.ClassFolder;
 import io.lifeboat.console.application.training.classroom.InstructorClassController;
 import io.lifeboat.console.application.training.classroom.TraineeClassController;
 import io.lifeboat.console.application.training.drill.Drill;
@@ -38,7 +41,7 @@ final class Classroom implements AutoCloseable {
    */
   Classroom(Path data, BiPredicate<Drill, Long> openDrill) {
     Executor work = task -> Thread.ofPlatform().daemon().name("class").start(task);
-    Path folder = InstructorClassController.folderIn(data);
+    Path folder = ClassFolder.parentIn(data);
     consoles =
         new RecordingWindows(
             new Recordings(folder),
@@ -90,12 +93,26 @@ final class Classroom implements AutoCloseable {
     attending.join(line, name);
   }
 
+  /** Puts the last class on its page if it was interrupted, and returns whether it was. */
+  boolean showInterrupted() {
+    return teaching.viewInterrupted();
+  }
+
+  /** Closes the console, but asks first while trainees can be connected to it. */
+  void confirmQuit(Runnable quit) {
+    if (teaching.isOpen() && console != null) {
+      console.window().confirm(Text.of(ClassMsg.QUIT_ASK), ClassMsg.QUIT, quit);
+    } else {
+      quit.run();
+    }
+  }
+
   /** Closes the windows that show trainees' consoles. */
   void closeWindows() {
     consoles.close();
   }
 
-  /** Ends or leaves the class, which may take seconds. Safe to call twice. */
+  /** Interrupts or leaves the class, which may take seconds. Safe to call twice. */
   @Override
   public void close() {
     attending.close();

@@ -235,12 +235,14 @@ public final class ConsoleApplication {
       stage.setOnCloseRequest(
           e -> {
             e.consume();
-            quit();
+            room.confirmQuit(this::quit);
           });
       OpenSession first = show(session, stage, loaded.preferences());
       String line = classLine;
       if (line != null) {
         room.join(line, desk.name());
+        first.console().window().openPage(Page.CLASS);
+      } else if (session.isUserCluster() && !opensChooser && room.showInterrupted()) {
         first.console().window().openPage(Page.CLASS);
       }
       if (opensChooser) {

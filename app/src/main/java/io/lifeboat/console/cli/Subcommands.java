@@ -5,6 +5,7 @@ import io.lifeboat.console.cli.bench.BenchCommands;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.drill.ClassCommand;
+import io.lifeboat.console.cli.drill.ClassesCommand;
 import io.lifeboat.console.cli.drill.DrillCommands;
 import io.lifeboat.console.cli.drill.DrillsCommand;
 import io.lifeboat.console.cli.drill.IncidentsCommand;
@@ -65,6 +66,7 @@ final class Subcommands {
     ALL.put("drill", DrillCommands.Play::new);
     ALL.put("instruct", DrillCommands.Instruct::new);
     ALL.put("class", ClassCommand::new);
+    ALL.put("classes", ClassesCommand::new);
     ALL.put("score", ScoreCommand::new);
     ALL.put("env", EtcdCommands.Env::new);
     ALL.put("member", EtcdCommands.Member::new);

@@ -10,6 +10,7 @@ import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.settings.PreferencesStore;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -66,6 +67,25 @@ class ThirdReleaseFilesTest {
     assertThat(output("score", file("class-results")))
         .contains("=1+1 <b>x</b> 张伟", "One recording contains no drill.")
         .containsPattern("67\\D+70");
+  }
+
+  @Test
+  void classIsListedAndSavedWithDebriefs() {
+    String name = "class_2026-12-28_08-17-30";
+    assertThat(output("classes", "--folder", file("class-results")))
+        .contains(name, "2026-12-28 08:17")
+        .doesNotContain("not ended");
+
+    output("classes", name, "--folder", file("class-results"), "--save", file("saved"));
+
+    Path saved = directory.resolve("saved").resolve(name);
+    assertThat(saved.resolve("scores.csv")).content(StandardCharsets.UTF_8).contains(",67,70,");
+    assertThat(saved.resolve("debriefs").toFile().listFiles())
+        .isNotEmpty()
+        .anySatisfy(
+            debrief ->
+                assertThat(debrief).content(StandardCharsets.UTF_8).containsPattern("67\\D+70"));
+    assertThat(output("score", saved.toString())).doesNotContain("debriefs");
   }
 
   @Test

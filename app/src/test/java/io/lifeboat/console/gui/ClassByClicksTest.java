@@ -3,12 +3,14 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.console.application.training.classroom.ClassClient;
+import io.lifeboat.console.application.training.classroom.ClassPlan;
 import io.lifeboat.console.application.training.classroom.ClassServer;
 import io.lifeboat.console.application.training.classroom.ClassStatus;
 import io.lifeboat.console.application.training.classroom.JoinLine;
 import io.lifeboat.console.application.training.classroom.Roster;
 import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.RecordedScore;
+import io.lifeboat.console.bootstrap.ConsoleApplication;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import javafx.stage.WindowEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,6 +32,8 @@ class ClassByClicksTest extends ClassConsoleTest {
     JoinLine line = openClass();
     assertThat(line.host()).isEqualTo("127.0.0.1");
     try (ClassClient ada = trainee(line, "=Ada")) {
+      await("the name", () -> textOf("class-names").equals("=Ada"));
+      click("show-class-progress");
       await("the row", () -> cells().contains("=Ada"));
       assertThat(find("class-watch").isDisabled()).isTrue();
 
@@ -50,8 +55,81 @@ class ClassByClicksTest extends ClassConsoleTest {
     }
     await("the list stays", () -> textOf("class-state").startsWith("The class has ended"));
     assertThat(cells()).contains("=Ada");
-    click("class-end");
-    await("the forms", () -> isThere("class-open"));
+    click("class-back");
+    await("the forms", () -> isThere("class-open") && isThere("class-past"));
+    click("class-past-view");
+    await("the past class", () -> cells().contains("=Ada"));
+    assertThat(isThere("class-resume")).isFalse();
+  }
+
+  @Test
+  void closingAsksFirstAndNextConsoleResumesClass() throws Exception {
+    JoinLine line = openClass();
+    try (ClassClient ada = trainee(line, "Ada")) {
+      await("the name", () -> textOf("class-names").equals("Ada"));
+      click("show-cluster");
+      requestClose();
+      press(KeyCode.ESCAPE);
+      await("the window", () -> !isThere("window-question"));
+      requestClose();
+      click("window-confirm");
+      assertThat(console.quit()).isEqualTo(ConsoleApplication.ENDED);
+      await("the loss", () -> ada.status() == ClassStatus.LOST);
+
+      openConsole();
+      await("the offer", () -> isThere("class-resume") && !find("class-resume").isDisabled());
+      click("class-resume");
+
+      await("the trainee", () -> textOf("class-summary").startsWith("1 of 1"));
+      assertThat(JoinLine.parse(textOf("class-line"))).contains(line);
+    }
+  }
+
+  private void requestClose() throws Exception {
+    onFx(
+        () -> {
+          stage().fireEvent(new WindowEvent(stage(), WindowEvent.WINDOW_CLOSE_REQUEST));
+          return null;
+        });
+    await("the question", () -> isThere("window-question"));
+  }
+
+  @Test
+  void instructorStartsForSelectedByKeyboardAndEndsForAll() throws Exception {
+    JoinLine line = openClass();
+    size(1280, 640);
+    try (var _ = trainee(line, "Ada")) {
+      await("the first", () -> textOf("class-names").equals("Ada"));
+      try (var _ = trainee(line, "Bob")) {
+        await("the second", () -> textOf("class-names").endsWith("Bob"));
+        click("show-class-progress");
+        await("the rows", () -> cells().contains("Bob"));
+        assertThat(find("class-start-selected").isDisabled()).isTrue();
+        focus("class-table");
+        press(KeyCode.END);
+        await("the selection", () -> !find("class-start-selected").isDisabled());
+        focus("class-start-selected");
+        press(KeyCode.SPACE);
+
+        await("the drill", () -> orders.contains("the-leader-dies"));
+        await("the round", () -> textOf("class-state").endsWith("for one trainee"));
+        assertThat(textOf("class-state")).startsWith("1. Respond to your first alarm");
+        assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
+        click("class-end-drill");
+        await("the end", () -> textOf("class-state").endsWith("ended"));
+        assertThat(orders).containsExactly("the-leader-dies");
+        click("show-class-scores");
+        await("the scores", () -> textOf("class-legend").contains("Respond to your first alarm"));
+      }
+    }
+  }
+
+  private void focus(String id) throws Exception {
+    onFx(
+        () -> {
+          find(id).requestFocus();
+          return null;
+        });
   }
 
   private List<String> cells() {
@@ -68,7 +146,7 @@ class ClassByClicksTest extends ClassConsoleTest {
             folder.resolve("seats"),
             new ClassClient.Listener() {
               @Override
-              public void onRound(Roster.Round round) {
+              public void onRound(ClassPlan.Round round) {
                 orders.add(round.drill().id());
               }
 
@@ -120,6 +198,7 @@ class ClassByClicksTest extends ClassConsoleTest {
       assertThat(Files.readAllLines(roster.rows().getFirst().recording()).getLast())
           .contains("closed");
       assertThat(received.score().orElseThrow().attendance().trainees()).containsExactly("ada");
+      server.end();
     }
     await("the end", () -> textOf("class-banner-words").startsWith("The class has ended"));
     assertThat(isThere("debrief-total")).isTrue();

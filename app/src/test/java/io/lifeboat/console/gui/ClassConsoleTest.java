@@ -17,12 +17,16 @@ abstract class ClassConsoleTest extends GuiTest {
   void openClassPage() throws Exception {
     FxToolkit.registerPrimaryStage();
     before = Thread.getDefaultUncaughtExceptionHandler();
+    openConsole();
+    click("show-class");
+    await("the addresses", () -> !find("class-open").isDisabled());
+  }
+
+  void openConsole() throws Exception {
     console = VisitedConsole.open(ClusterConfig.defaults(7).withSize(3), folder);
     adopt(console.stage());
     size(1440, 900);
     await("the window", () -> isThere("show-class"));
-    click("show-class");
-    await("the addresses", () -> !find("class-open").isDisabled());
   }
 
   JoinLine openClass() throws Exception {

@@ -102,8 +102,10 @@ abstract class WholeWindowTest extends GuiTest {
     page.addEventFilter(
         ActionEvent.ACTION,
         e -> {
-          if (e.getTarget() instanceof Node button && "class-open".equals(button.getId())) {
-            ((ComboBox<InetAddress>) page.lookup("#class-address"))
+          if (e.getTarget() instanceof Node button
+              && String.valueOf(button.getId()).matches("class-(open|resume)")) {
+            String choice = button.getId().equals("class-open") ? "address" : "new-address";
+            ((ComboBox<InetAddress>) page.lookup("#class-" + choice))
                 .setValue(InetAddress.getLoopbackAddress());
           }
         });

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.history.FactJson;
 import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.console.application.files.OwnerOnly;
 import io.lifeboat.console.application.state.ConsoleState;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -18,7 +19,6 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -71,9 +71,7 @@ public final class TerminalSocket implements AutoCloseable {
     this.cluster = cluster;
     this.latest = latest;
     Path folder = Files.createDirectories(folderIn(data));
-    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-    }
+    OwnerOnly.restrict(folder);
     for (Path old : newestFirst(data)) {
       try (SocketChannel other = connect(old)) {
         if (other == null) {

@@ -1,16 +1,16 @@
 package io.lifeboat.console.cli.drill;
 
 import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.console.application.files.FileErrorText;
-import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.classroom.ClassDrills;
+import io.lifeboat.console.application.training.classroom.ClassFolder;
 import io.lifeboat.console.application.training.classroom.ClassFormatter;
+import io.lifeboat.console.application.training.classroom.ClassResults;
 import io.lifeboat.console.application.training.classroom.ClassRow;
 import io.lifeboat.console.application.training.classroom.ClassServer;
-import io.lifeboat.console.application.training.classroom.InstructorClassController;
+import io.lifeboat.console.application.training.classroom.Roster;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.results.ScoreFormat;
 import io.lifeboat.console.application.training.results.ScoreTable;
@@ -23,12 +23,14 @@ import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs one drill for a class without a window, and prints the table of scores. */
+/** Teaches a class without a window, and prints the table of scores. */
 @Command(
     description = "${classroom.class-about}",
     exitCodeList = {
@@ -49,11 +51,11 @@ import picocli.CommandLine.Parameters;
 public final class ClassCommand extends BaseCommand {
   private static final Duration POLL = Duration.ofMillis(200);
 
-  @Parameters(paramLabel = "DRILL", description = "${cli.parameter-drill}")
+  @Parameters(paramLabel = "DRILL", arity = "0..1", description = "${cli.parameter-drill}")
   private String asked = "";
 
   @Option(names = "--address", paramLabel = "IP", description = "${classroom.option-address}")
-  private String address = "127.0.0.1";
+  private @Nullable String address;
 
   @Option(names = "--port", paramLabel = "N", description = "${classroom.option-port}")
   @Range(min = 1, max = 65_535)
@@ -69,40 +71,57 @@ public final class ClassCommand extends BaseCommand {
   @Option(names = "--folder", paramLabel = "DIR", description = "${classroom.option-folder}")
   private @Nullable String folder;
 
+  @Option(names = "--resume", description = "${classroom.option-resume}")
+  private boolean resume;
+
+  @Option(names = "--save", paramLabel = "DIR", description = "${classroom.option-save}")
+  private @Nullable String save;
+
   public ClassCommand(CommandContext context) {
     super(context);
   }
 
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
-    Drill drill = DrillFinder.find(asked);
-    Text refusal = ClassDrills.refusalReason(drill, seed);
+    if (asked.isEmpty() && !resume) {
+      throw new UserErrorException(ClassMsg.NO_DRILL);
+    }
+    Drill drill = asked.isEmpty() ? null : DrillFinder.find(asked);
+    Text refusal = drill == null ? null : ClassDrills.refusalReason(drill, seed);
     if (refusal != null) {
       throw new UserErrorException(SurroundingsMsg.PLAIN, refusal);
     }
-    ClassServer server;
-    try {
-      server =
-          ClassServer.open(
-              parseAddress(),
-              port,
-              folder == null
-                  ? InstructorClassController.folderIn(UserDirectories.ofCurrentUser().data())
-                  : PathArgument.of(folder));
+    Path target = save == null ? null : PathArgument.of(save);
+    try (ClassServer server = listen()) {
+      if (drill != null) {
+        server.roster().start(drill, seed);
+      }
+      return InterruptHandler.runInterruptibly(() -> teach(server, target));
+    } catch (BindException e) {
+      return fail(Text.of(ClassMsg.NOT_LISTENING, ClassFormatter.reason(e), addresses().toList()));
     } catch (IOException e) {
-      return fail(Text.of(ClassMsg.NOT_OPENED, address, FileErrorText.of(e)));
-    }
-    server.roster().start(drill, seed);
-    try {
-      return InterruptHandler.runInterruptibly(() -> teach(server));
+      return fail(Text.of(ClassMsg.CLI_NOT_OPENED, ClassFormatter.reason(e)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return ExitCode.INTERRUPTED;
     }
   }
 
+  private ClassServer listen() throws UserErrorException, IOException {
+    Path parent = ClassesCommand.parent(folder);
+    if (!resume) {
+      return ClassServer.open(parseAddress(address == null ? "127.0.0.1" : address), port, parent);
+    }
+    ClassFolder interrupted =
+        ClassFolder.listIn(parent).stream()
+            .filter(each -> !each.hasEnded())
+            .findFirst()
+            .orElseThrow(() -> new UserErrorException(ClassMsg.NONE_TO_RESUME, parent));
+    return ClassServer.resume(interrupted, address == null ? null : parseAddress(address), port);
+  }
+
   /** Only a literal, because the line must name one machine without a lookup. */
-  private InetAddress parseAddress() throws UserErrorException {
+  private static InetAddress parseAddress(String address) throws UserErrorException {
     UserErrorException mistake =
         new UserErrorException(ClassMsg.BAD_ADDRESS, address, addresses().toList());
     try {
@@ -120,26 +139,36 @@ public final class ClassCommand extends BaseCommand {
     return ClassServer.localAddresses().stream().map(InetAddress::getHostAddress);
   }
 
-  private int teach(ClassServer server) {
-    try (server) {
-      printInvitation(server);
-      printChanges(server);
-    }
+  /** A signal does not end a class whose results are outstanding, because they would be lost. */
+  private int teach(ClassServer server, @Nullable Path target) {
+    Roster roster = server.roster();
+    printInvitation(server);
+    List<String> outstanding = printChanges(server) ? List.of() : roster.outstanding();
     terminal.out().println();
-    print(Text.of(ClassMsg.ENDED, server.folder().toString()));
     try {
+      if (outstanding.isEmpty()) {
+        server.end();
+        print(Text.of(ClassMsg.ENDED, server.folder().toString()));
+      } else {
+        server.close();
+        print(Text.of(ClassMsg.CLI_INTERRUPTED, outstanding));
+      }
+      ClassFormatter.wrongAnswer(roster.rows(), roster.plan()).ifPresent(this::print);
       terminal
           .out()
           .print(ScoreFormat.TEXT.render(ScoreTable.read(List.of(server.folder())), messages));
       terminal.out().flush();
+      if (target != null) {
+        print(Text.of(ClassMsg.SAVED, ClassResults.save(roster.folder(), target, messages)));
+      }
       return ExitCode.HOLDS;
     } catch (IOException e) {
-      return fail(FileErrorText.of(e));
+      return fail(ClassFormatter.reason(e));
     }
   }
 
   private void printInvitation(ClassServer server) {
-    print(ClassFormatter.round(Objects.requireNonNull(server.roster().currentRound())));
+    server.roster().plan().latest().map(ClassFormatter::round).ifPresent(this::print);
     List<String> others = addresses().skip(1).toList();
     if (server.isLocal() && !others.isEmpty()) {
       print(Text.of(ClassMsg.CLI_OTHER_ADDRESSES, String.join(", ", others)));
@@ -148,12 +177,16 @@ public final class ClassCommand extends BaseCommand {
     terminal.out().printf("%n  %s%n%n", server.line().command()).flush();
   }
 
-  /** Returns when enough trainees have finished, or on Ctrl+C. */
-  private void printChanges(ClassServer server) {
+  /** Returns true when enough trainees have finished, and false on Ctrl+C or another signal. */
+  private boolean printChanges(ClassServer server) {
     Map<Integer, Text> shown = new HashMap<>();
     int refused = 0;
+    boolean unsaved = false;
     List<ClassRow> rows = List.of();
-    while (rows.stream().filter(ClassRow::isDone).count() < trainees && !Thread.interrupted()) {
+    while (rows.stream().filter(ClassRow::isDone).count() < trainees) {
+      if (Thread.interrupted()) {
+        return false;
+      }
       LockSupport.parkNanos(POLL.toNanos());
       rows = server.roster().rows();
       for (ClassRow row : rows) {
@@ -162,11 +195,17 @@ public final class ClassCommand extends BaseCommand {
           print(now);
         }
       }
+      Optional<IOException> failure = server.roster().saveFailure();
+      if (failure.isPresent() && !unsaved) {
+        unsaved = true;
+        print(Text.of(ClassMsg.NOT_STORED, ClassFormatter.reason(failure.get())));
+      }
       if (server.wrongSecrets() > refused) {
         refused = server.wrongSecrets();
         print(Text.of(ClassMsg.WRONG_SECRETS, refused));
       }
     }
+    return true;
   }
 
   private static Text describe(ClassRow row) {

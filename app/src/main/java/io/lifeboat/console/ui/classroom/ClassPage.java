@@ -1,23 +1,25 @@
 package io.lifeboat.console.ui.classroom;
 
-import io.lifeboat.console.application.training.classroom.ClassServer;
 import io.lifeboat.console.application.training.classroom.InstructorClassController;
 import io.lifeboat.console.application.training.classroom.TraineeClassController;
 import io.lifeboat.console.application.training.drill.DrillController;
-import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
+import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.StackPane;
+import org.jspecify.annotations.Nullable;
 
 /** The Class page: how to open or join a class, or the class that this console teaches. */
 public final class ClassPage extends StackPane {
   private final InstructorClassController teaching;
   private final ClassStartView start;
-  private final Lazy<ClassRosterView> roster;
+  private final Supplier<ClassRosterView> newRoster;
   private final ScrollPane rosterPlace = new LiveScrollPane();
+
+  private @Nullable ClassRosterView roster;
 
   public ClassPage(
       InstructorClassController teaching,
@@ -29,7 +31,7 @@ public final class ClassPage extends StackPane {
     setId("class-page");
     setMinSize(280, 150);
     start = new ClassStartView(teaching, attending, drills, i18n);
-    roster = new Lazy<>(() -> new ClassRosterView(teaching, drills, files, i18n));
+    newRoster = () -> new ClassRosterView(teaching, drills, files, i18n);
     rosterPlace.getStyleClass().add("on-ground");
     rosterPlace.setFitToWidth(true);
     rosterPlace.setFitToHeight(true);
@@ -39,16 +41,21 @@ public final class ClassPage extends StackPane {
 
   /** Updates the page several times a second while it is visible. */
   public void show() {
-    ClassServer server = teaching.server();
-    Node shown = server == null ? start : rosterPlace;
-    if (!getChildren().contains(shown)) {
-      getChildren().setAll(shown);
+    teaching.refresh();
+    InstructorClassController.Shown shown = teaching.shown();
+    Node view = shown == null ? start : rosterPlace;
+    if (!getChildren().contains(view)) {
+      getChildren().setAll(view);
     }
-    if (server == null) {
+    if (shown == null) {
+      roster = null;
       start.show();
-    } else {
-      rosterPlace.setContent(roster.get());
-      roster.get().show(server);
+      return;
     }
+    if (roster == null) {
+      roster = newRoster.get();
+      rosterPlace.setContent(roster);
+    }
+    roster.show(shown);
   }
 }

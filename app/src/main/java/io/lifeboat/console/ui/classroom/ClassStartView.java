@@ -9,9 +9,7 @@ import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.i18n.I18n;
-import java.net.InetAddress;
 import javafx.scene.Node;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.Control;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -20,10 +18,9 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
-/** Two forms: one opens a class, and one joins a class. */
+/** The forms that open and join a class, and the list of past classes. */
 final class ClassStartView extends BorderPane {
   private static final double LEAST_COLUMN = 320;
 
@@ -32,7 +29,8 @@ final class ClassStartView extends BorderPane {
   private final DrillController drills;
   private final I18n i18n;
 
-  private final ComboBox<InetAddress> address = new ComboBox<>();
+  private final AddressChoice address;
+  private final PastClassList past;
   private final ActionButton open;
   private final Label openNote = Labels.wrapping("drill-wrong");
   private final TextField line = new TextField();
@@ -50,12 +48,16 @@ final class ClassStartView extends BorderPane {
     this.attending = attending;
     this.drills = drills;
     this.i18n = i18n;
+    address = new AddressChoice("class-address", i18n);
+    past = new PastClassList(teaching, i18n);
     open = new ActionButton("class-open", () -> teaching.open(address.getValue()));
     join = new ActionButton("class-join", this::join);
     leave = new ActionButton("class-leave", attending::leave);
     HBox head = new HBox(Labels.bound(i18n.bind(ClassMsg.PAGE), "page-title"));
     head.getStyleClass().add("page-head");
-    Region forms = new ResponsiveColumns(LEAST_COLUMN, createJoinForm(), createOpenForm());
+    VBox teach = new VBox(createOpenForm(), past);
+    teach.getStyleClass().add("class-column");
+    Region forms = new ResponsiveColumns(LEAST_COLUMN, createJoinForm(), teach);
     forms.getStyleClass().add("drill-columns");
     ScrollPane scroll = new ScrollPane(forms);
     scroll.getStyleClass().add("on-ground");
@@ -63,14 +65,10 @@ final class ClassStartView extends BorderPane {
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     setTop(head);
     setCenter(scroll);
-    teaching.refreshAddresses();
   }
 
   private Region createOpenForm() {
-    address.setId("class-address");
     address.setMaxWidth(Double.MAX_VALUE);
-    address.setOnShowing(e -> teaching.refreshAddresses());
-    i18n.languageProperty().subscribe(language -> address.setConverter(new AddressConverter()));
     openNote.setId("class-open-note");
     return card(
         ClassMsg.TEACH,
@@ -94,7 +92,7 @@ final class ClassStartView extends BorderPane {
         ClassMsg.JOIN_ABOUT,
         field(ClassMsg.JOIN_LINE, line),
         field(ClassMsg.JOIN_NAME, name),
-        new HBox(join, leave),
+        new HBox(8, join, leave),
         joinNote);
   }
 
@@ -119,6 +117,7 @@ final class ClassStartView extends BorderPane {
 
   private void join() {
     attending.join(line.getText(), name.getText());
+    line.setText(attending.typedLine());
     if (attending.isJoined()) {
       drills.setName(name.getText());
     } else {
@@ -128,22 +127,23 @@ final class ClassStartView extends BorderPane {
   }
 
   void show() {
-    if (!address.getItems().equals(teaching.addresses())) {
-      InetAddress chosen = address.getValue();
-      address.getItems().setAll(teaching.addresses());
-      address.getSelectionModel().select(Math.max(0, teaching.addresses().indexOf(chosen)));
-    }
+    address.show(teaching.addresses(), null);
     boolean joined = attending.isJoined();
     open.show(
         i18n.text(ClassMsg.OPEN),
         i18n.text(ClassMsg.OPEN_MEANS),
         address.getValue() != null && !teaching.isBusy() && !joined);
-    line.setEditable(!joined);
+    boolean connected = attending.isConnected();
+    past.show(!joined);
+    line.setEditable(!connected);
     name.setEditable(!joined);
-    join.show(i18n.text(ClassMsg.JOIN), i18n.text(ClassMsg.JOIN_MEANS), !joined);
+    join.show(
+        i18n.text(joined ? ClassMsg.REJOIN : ClassMsg.JOIN),
+        i18n.text(joined ? ClassMsg.REJOIN_MEANS : ClassMsg.JOIN_MEANS),
+        !connected);
     leave.show(i18n.text(ClassMsg.LEAVE), i18n.text(ClassMsg.LEAVE_MEANS), joined);
     Labels.setShown(leave, joined);
-    Labels.setShown(join, !joined);
+    Labels.setShown(join, !connected);
     showNote(openNote, teaching.statusMessage());
     showNote(joinNote, attending.statusMessage());
   }
@@ -151,22 +151,5 @@ final class ClassStartView extends BorderPane {
   private void showNote(Label label, @Nullable Text note) {
     label.setText(note == null ? "" : i18n.text(note));
     Labels.setShown(label, note != null);
-  }
-
-  private final class AddressConverter extends StringConverter<InetAddress> {
-    @Override
-    public String toString(@Nullable InetAddress one) {
-      if (one == null) {
-        return "";
-      }
-      return one.isLoopbackAddress()
-          ? i18n.text(ClassMsg.ADDRESS_LOCAL, one.getHostAddress())
-          : one.getHostAddress();
-    }
-
-    @Override
-    public InetAddress fromString(String text) {
-      return InetAddress.ofLiteral(text);
-    }
   }
 }

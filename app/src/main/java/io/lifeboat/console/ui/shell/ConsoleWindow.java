@@ -9,7 +9,9 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
@@ -22,6 +24,7 @@ import io.lifeboat.console.ui.action.Actions.Refusal;
 import io.lifeboat.console.ui.alarm.AlarmBanner;
 import io.lifeboat.console.ui.classroom.ClassBanner;
 import io.lifeboat.console.ui.classroom.ClassPage;
+import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.frame.FooterView;
 import io.lifeboat.console.ui.frame.MessageLine;
@@ -71,6 +74,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignO;
  */
 public final class ConsoleWindow {
   private final I18n i18n;
+  private final WindowBody body;
   private final Appearance look;
   private final Display display;
   private final Actions actions;
@@ -161,7 +165,7 @@ public final class ConsoleWindow {
             handlers);
     arrangement = new WorkspaceLayout(panels.centre(), side.pane(), panels.dock());
     NavigationRail rail = new NavigationRail(panels.centre(), i18n, this::run);
-    WindowBody body =
+    body =
         new WindowBody(
             new WindowBody.Parts(rail, status, alarmBanner.advice(), arrangement, foot, footer),
             all,
@@ -394,6 +398,13 @@ public final class ConsoleWindow {
   public void setClassroom(Supplier<ClassPage> page, ClassBanner banner) {
     user.setClassroom(page, banner);
     overlays.repeatOnCover(banner.text());
+  }
+
+  /** Asks a question that concerns the whole window. It is visible in a presentation too. */
+  public void confirm(Text words, MessageKey verb, Runnable action) {
+    Confirmation question = new Confirmation("window", i18n);
+    body.setTop(question);
+    question.ask(words, verb, action);
   }
 
   /** Adds the Incidents page. Both actions replace the cluster in the window. */

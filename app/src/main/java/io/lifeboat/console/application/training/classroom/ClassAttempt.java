@@ -20,12 +20,17 @@ final class ClassAttempt {
     this.stopRecording = stopRecording;
   }
 
+  int round() {
+    return round;
+  }
+
   synchronized TraineeProgress progress() {
+    if (session.view().phase() == DrillView.Phase.FAILED) {
+      return TraineeProgress.at(round, TraineeProgress.Stage.FAILED);
+    }
     DrillReducer.DrillProgress course = session.reducer().course();
     if (course == null) {
-      boolean failed = session.view().phase() == DrillView.Phase.FAILED;
-      return TraineeProgress.at(
-          round, failed ? TraineeProgress.Stage.FAILED : TraineeProgress.Stage.PREPARING);
+      return TraineeProgress.at(round, TraineeProgress.Stage.PREPARING);
     }
     long done =
         course.actions().size()
@@ -38,6 +43,11 @@ final class ClassAttempt {
     }
     return TraineeProgress.of(
         round, course, course.holds().elapsedMicros(activeMicros, course.nowMicros()));
+  }
+
+  /** Ends the drill with the points so far, unless it has ended. */
+  void endEarly() {
+    session.giveUp();
   }
 
   /** The instructor gets the drill, and nothing that the trainee does afterwards. */

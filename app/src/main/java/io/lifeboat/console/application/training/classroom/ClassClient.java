@@ -12,10 +12,14 @@ import java.net.ProtocolException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +35,6 @@ public final class ClassClient implements AutoCloseable {
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(4);
   private static final Duration FAREWELL = Duration.ofSeconds(2);
 
-  private final JoinLine line;
   private final String askedName;
   private final Path seats;
   private final Listener listener;
@@ -39,23 +42,27 @@ public final class ClassClient implements AutoCloseable {
   private final BlockingQueue<RecordingOutbox.Entry> newRecordings =
       new ArrayBlockingQueue<>(ClassLimits.DEFAULT.recordingsPerTrainee());
 
+  private final BlockingQueue<TraineeProgress> newResults =
+      new ArrayBlockingQueue<>(ClassLimits.DEFAULT.recordingsPerTrainee());
+
+  private volatile JoinLine line;
   private volatile ClassStatus status = ClassStatus.CONNECTING;
   private volatile String name;
   private volatile ClassMessage.Notice notice = ClassMessage.Notice.NONE;
   private volatile @Nullable ClassAttempt attempt;
-  private volatile @Nullable TraineeProgress progress;
   private volatile boolean uploaded = true;
   private volatile @Nullable Socket socket;
   private volatile boolean leaving;
 
   // Used on the client's thread
   private int round;
+  private @Nullable TraineeProgress lastResult;
   private boolean held;
 
   /** Receives the instructor's orders, on the client's thread. It must not block. */
   public interface Listener {
     /** Start this drill, and pass its session to {@link #play}. */
-    void onRound(Roster.Round round);
+    void onRound(ClassPlan.Round round);
 
     void onHold(boolean held);
   }
@@ -80,6 +87,20 @@ public final class ClassClient implements AutoCloseable {
 
   public JoinLine line() {
     return line;
+  }
+
+  /** Whether this line and name mean the same seat, possibly at another address. */
+  boolean isFor(JoinLine other, String otherName) {
+    return other.at(line.host(), line.port()).equals(line) && otherName.equals(askedName);
+  }
+
+  /** Follows the class to another address. A running drill stays part of the class. */
+  void moveTo(JoinLine moved) {
+    line = moved;
+    if (status == ClassStatus.LOST) {
+      Optional.ofNullable(socket).ifPresent(ClassChannel::close);
+    }
+    LockSupport.unpark(thread);
   }
 
   public ClassStatus status() {
@@ -122,14 +143,13 @@ public final class ClassClient implements AutoCloseable {
     ClassAttempt last = attempt;
     if (last != null) {
       attempt = null;
-      progress = last.progress().left();
+      var _ = newResults.offer(last.progress().left());
     }
   }
 
   /** Reports that a round's drill could not be started. */
   public synchronized void fail(int round) {
-    attempt = null;
-    progress = TraineeProgress.at(round, TraineeProgress.Stage.FAILED);
+    var _ = newResults.offer(TraineeProgress.at(round, TraineeProgress.Stage.FAILED));
   }
 
   private void run() {
@@ -138,8 +158,9 @@ public final class ClassClient implements AutoCloseable {
     while (!leaving && !status.isFinal()) {
       try (Socket plain = new Socket()) {
         socket = plain;
+        JoinLine now = line;
         plain.connect(
-            new InetSocketAddress(line.host(), line.port()), (int) CONNECT_LIMIT.toMillis());
+            new InetSocketAddress(now.host(), now.port()), (int) CONNECT_LIMIT.toMillis());
         status =
             converse(new ClassChannel(plain, tls, true, ClassLimits.DEFAULT.patience()), outbox);
       } catch (IOException e) {
@@ -150,18 +171,20 @@ public final class ClassClient implements AutoCloseable {
       // An instructor who cannot be heard cannot end the hold.
       setHeld(false);
       updateProgress(outbox);
-      if (!status.isFinal()) {
+      if (!status.isFinal() && !leaving) {
         LockSupport.parkNanos(RETRY.toNanos());
       }
     }
+    updateProgress(outbox);
     log.info("The class at {} was left: {}", line, status);
   }
 
-  /** Returns why the conversation has ended for good. */
+  /** Returns why the conversation has ended. */
   private ClassStatus converse(ClassChannel channel, RecordingOutbox outbox) throws IOException {
     // The secret goes only to the console that the line names.
     if (!channel.serverFingerprint().equals(line.fingerprint())) {
-      return status == ClassStatus.LOST ? ClassStatus.ENDED : ClassStatus.WRONG_FINGERPRINT;
+      // The class may have moved, and left its address to another one.
+      return status == ClassStatus.LOST ? ClassStatus.LOST : ClassStatus.WRONG_FINGERPRINT;
     }
     channel.send(
         new ClassMessage.Hello(ClassMessage.VERSION, line.secret(), outbox.ticket(), askedName));
@@ -169,7 +192,7 @@ public final class ClassClient implements AutoCloseable {
     if (answer instanceof ClassMessage.Welcome welcome) {
       outbox.save();
       name = PlainLine.abbreviate(welcome.name());
-      round = Math.max(round, welcome.finishedRound());
+      outbox.forgetConfirmedBytes();
       status = ClassStatus.CONNECTED;
       return exchangeReports(channel, outbox);
     }
@@ -187,7 +210,7 @@ public final class ClassClient implements AutoCloseable {
       throws IOException {
     while (true) {
       boolean last = leaving;
-      TraineeProgress now = updateProgress(outbox);
+      List<TraineeProgress> now = updateProgress(outbox);
       ClassMessage.Chunk chunk = outbox.next();
       uploaded = chunk == null;
       channel.send(new ClassMessage.Report(round, now, chunk, chunk == null));
@@ -195,6 +218,7 @@ public final class ClassClient implements AutoCloseable {
       if (!(answer instanceof ClassMessage.Orders orders)) {
         return refusal(answer);
       }
+      outbox.confirmResults();
       if (chunk != null) {
         outbox.confirm(chunk, orders.storedBytes());
       } else if (last) {
@@ -208,32 +232,49 @@ public final class ClassClient implements AutoCloseable {
     }
   }
 
-  /** A drill is reported as over only after its recording is complete. */
-  private @Nullable TraineeProgress updateProgress(RecordingOutbox outbox) {
+  /**
+   * Puts what is new into the outbox, and returns what the next report says. A drill is reported as
+   * over only after its recording is complete.
+   */
+  private List<TraineeProgress> updateProgress(RecordingOutbox outbox) {
     ClassAttempt current;
     TraineeProgress now;
+    List<TraineeProgress> results = new ArrayList<>();
     synchronized (this) {
+      newResults.drainTo(results);
       current = attempt;
-      progress = current == null ? progress : current.progress();
-      now = progress;
+      now = current == null ? null : current.progress();
     }
     if (current != null && now != null && now.stage().isOver()) {
       current.stopRecording();
+      results.add(now);
+      now = null;
+    } else if (now != null) {
+      lastResult = null;
     }
     for (RecordingOutbox.Entry entry = newRecordings.poll();
         entry != null;
         entry = newRecordings.poll()) {
       outbox.add(entry);
     }
-    return now;
+    for (TraineeProgress result : results) {
+      if (!result.equals(lastResult)) {
+        lastResult = result;
+        outbox.add(result);
+      }
+    }
+    return Stream.concat(outbox.unconfirmedResults().stream(), Stream.ofNullable(now)).toList();
   }
 
   private void obey(ClassMessage.Orders orders) {
     setHeld(orders.held());
-    if (orders.notice().text().length() <= Roster.MOST_NOTICE_CHARS) {
+    // A resumed class has no message, and the last one stays.
+    if (!orders.notice().equals(ClassMessage.Notice.NONE)
+        && orders.notice().text().length() <= Roster.MOST_NOTICE_CHARS) {
       notice =
           new ClassMessage.Notice(orders.notice().number(), PlainLine.of(orders.notice().text()));
     }
+    endDrillUpTo(orders.ended());
     ClassMessage.Assignment assignment = orders.assignment();
     if (assignment == null || leaving) {
       return;
@@ -242,7 +283,7 @@ public final class ClassClient implements AutoCloseable {
     try {
       Drill drill = DrillParser.parse("drill", assignment.drill());
       if (ClassDrills.refusalReason(drill, assignment.seed()) == null) {
-        listener.onRound(new Roster.Round(round, drill, assignment.seed()));
+        listener.onRound(new ClassPlan.Round(round, drill, assignment.seed(), Set.of()));
       } else {
         fail(round);
       }
@@ -252,6 +293,23 @@ public final class ClassClient implements AutoCloseable {
     }
   }
 
+  /** A drill that has not started cannot be ended, so it stops being part of the class. */
+  private void endDrillUpTo(int endedRound) {
+    ClassAttempt current = attempt;
+    if (current == null || current.round() > endedRound) {
+      return;
+    }
+    current.endEarly();
+    synchronized (this) {
+      if (!current.equals(attempt)
+          || current.progress().stage() != TraineeProgress.Stage.PREPARING) {
+        return;
+      }
+      stopPlaying();
+    }
+    current.stopRecording();
+  }
+
   private void setHeld(boolean on) {
     if (held != on) {
       held = on;
@@ -259,16 +317,17 @@ public final class ClassClient implements AutoCloseable {
     }
   }
 
-  /** Leaves the class, after up to two seconds for sending what is left. Idempotent. */
+  /** Leaves the class, after up to two seconds for sending or saving what is left. Idempotent. */
   @Override
   public void close() {
     stopPlaying();
     leaving = true;
     LockSupport.unpark(thread);
+    if (status != ClassStatus.CONNECTED) {
+      Optional.ofNullable(socket).ifPresent(ClassChannel::close);
+    }
     try {
-      if (status == ClassStatus.CONNECTED) {
-        thread.join(FAREWELL.toMillis());
-      }
+      thread.join(FAREWELL.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

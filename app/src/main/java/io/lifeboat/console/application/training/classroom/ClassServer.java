@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.classroom;
 
 import io.lifeboat.cluster.security.Identity;
 import io.lifeboat.cluster.security.TlsEngines;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.Inet4Address;
@@ -12,27 +13,24 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The instructor's end of a class. It listens on one address from {@link #open} until {@link
- * #close}. Everything that arrives is untrusted, and bounded by {@link ClassLimits}.
+ * The instructor's end of a class. It listens on one address until it is closed, and can be resumed
+ * until it is ended. Everything that arrives is untrusted, and bounded by {@link ClassLimits}.
  */
 public final class ClassServer implements AutoCloseable {
   /** Used when it is free, so that a firewall needs only one rule. */
@@ -45,32 +43,33 @@ public final class ClassServer implements AutoCloseable {
   private static final int MOST_REPORT_BYTES = 2 * ClassMessage.Chunk.MOST_BYTES;
   private static final Duration FAREWELL = Duration.ofSeconds(2);
   private static final Duration POLL = Duration.ofMillis(20);
-  private static final DateTimeFormatter FOLDER_NAME =
-      DateTimeFormatter.ofPattern("'class_'yyyy-MM-dd_HH-mm-ss").withZone(ZoneId.systemDefault());
 
   private final ServerSocket listener;
   private final ClassLimits limits;
   private final TlsEngines tls;
   private final JoinLine line;
-  private final Path folder;
+  private final Closeable lock;
+  private final Thread acceptor;
   private final Roster roster;
   private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
   private final Set<Socket> strangers = ConcurrentHashMap.newKeySet();
   private final AtomicInteger wrongSecrets = new AtomicInteger();
 
-  private ClassServer(ServerSocket listener, Path folder, ClassLimits limits) {
+  private volatile boolean ended;
+
+  private ClassServer(
+      ServerSocket listener,
+      Closeable lock,
+      ClassFolder.Key key,
+      Roster roster,
+      ClassLimits limits) {
     this.listener = listener;
-    this.folder = folder;
+    this.lock = lock;
+    this.roster = roster;
     this.limits = limits;
-    Identity identity = ClassChannel.newIdentity();
-    tls = new TlsEngines(identity);
-    line =
-        new JoinLine(
-            listener.getInetAddress().getHostAddress(),
-            listener.getLocalPort(),
-            JoinLine.shorten(identity.fingerprint()),
-            JoinLine.randomSecret());
-    roster = new Roster(folder, limits);
+    tls = new TlsEngines(key.identity());
+    line = key.line();
+    acceptor = Thread.ofPlatform().daemon().name("class-server").unstarted(this::accept);
   }
 
   /**
@@ -88,38 +87,67 @@ public final class ClassServer implements AutoCloseable {
   static ClassServer open(
       InetAddress address, @Nullable Integer port, Path parent, ClassLimits limits)
       throws IOException {
-    ServerSocket listener = listen(address, port);
+    ServerSocket listener = listen(address, port, USUAL_PORT);
+    ClassFolder folder;
     try {
-      ClassServer server = new ClassServer(listener, newFolder(parent), limits);
-      Thread.ofPlatform().daemon().name("class-server").start(server::accept);
-      return server;
+      folder = ClassFolder.create(parent);
     } catch (IOException e) {
       listener.close();
       throw e;
     }
+    return start(listener, folder, ClassChannel.newIdentity(), JoinLine.randomSecret(), limits);
   }
 
-  private static ServerSocket listen(InetAddress address, @Nullable Integer port)
+  /**
+   * Continues a class that has not ended, with its key, secret, seats and results.
+   *
+   * @param address null for the class's last one
+   * @param port null for the class's last one, or a free one if that is taken
+   */
+  public static ClassServer resume(
+      ClassFolder folder, @Nullable InetAddress address, @Nullable Integer port)
+      throws IOException {
+    ClassFolder.Key key =
+        folder.key().orElseThrow(() -> new NoSuchFileException(folder.path().toString()));
+    InetAddress chosen = address == null ? InetAddress.ofLiteral(key.host()) : address;
+    ServerSocket listener = listen(chosen, port, key.port());
+    return start(listener, folder, key.identity(), key.secret(), ClassLimits.DEFAULT);
+  }
+
+  /** Closes the listener if it fails. */
+  private static ClassServer start(
+      ServerSocket listener,
+      ClassFolder folder,
+      Identity identity,
+      String secret,
+      ClassLimits limits)
+      throws IOException {
+    ClassFolder.Key key =
+        new ClassFolder.Key(
+            identity, secret, listener.getInetAddress().getHostAddress(), listener.getLocalPort());
+    Closeable lock = () -> {};
+    try {
+      lock = folder.lock();
+      ClassServer server = new ClassServer(listener, lock, key, new Roster(folder, limits), limits);
+      folder.saveKey(key);
+      server.acceptor.start();
+      return server;
+    } catch (IOException e) {
+      listener.close();
+      lock.close();
+      throw e;
+    }
+  }
+
+  private static ServerSocket listen(InetAddress address, @Nullable Integer port, int preferred)
       throws IOException {
     try {
-      return new ServerSocket(port == null ? USUAL_PORT : port, 0, address);
+      return new ServerSocket(port == null ? preferred : port, 0, address);
     } catch (BindException e) {
       if (port != null) {
         throw e;
       }
       return new ServerSocket(0, 0, address);
-    }
-  }
-
-  private static Path newFolder(Path parent) throws IOException {
-    Files.createDirectories(parent);
-    String name = FOLDER_NAME.format(Instant.now());
-    for (int i = 1; ; i++) {
-      try {
-        return Files.createDirectory(parent.resolve(i == 1 ? name : name + "-" + i));
-      } catch (FileAlreadyExistsException e) {
-        log.debug("Another class was opened in the same second", e);
-      }
     }
   }
 
@@ -148,7 +176,7 @@ public final class ClassServer implements AutoCloseable {
 
   /** The folder with the trainees' recordings. */
   public Path folder() {
-    return folder;
+    return roster.folder().path();
   }
 
   /** How many connections were refused because of their secret. */
@@ -156,9 +184,13 @@ public final class ClassServer implements AutoCloseable {
     return wrongSecrets.get();
   }
 
+  public InetAddress address() {
+    return listener.getInetAddress();
+  }
+
   /** Whether only this machine can reach the class. */
   public boolean isLocal() {
-    return listener.getInetAddress().isLoopbackAddress();
+    return address().isLoopbackAddress();
   }
 
   public boolean isOpen() {
@@ -247,7 +279,7 @@ public final class ClassServer implements AutoCloseable {
         throw new ProtocolException("no report");
       }
       answer = visit.answer(report);
-      answer = isOpen() ? answer : new ClassMessage.Refused(ClassStatus.ENDED);
+      answer = ended ? new ClassMessage.Refused(ClassStatus.ENDED) : answer;
       waitUntil(next);
       channel.send(answer);
     } while (answer instanceof ClassMessage.Orders);
@@ -259,15 +291,31 @@ public final class ClassServer implements AutoCloseable {
     }
   }
 
-  /** Stops listening, and gives the trainees two seconds to hear of the end. Idempotent. */
+  /** Ends the class for good, and gives the trainees two seconds to hear of it. */
+  public void end() throws IOException {
+    ended = true;
+    ClassChannel.close(listener);
+    strangers.forEach(ClassChannel::close);
+    waitFor(connections::isEmpty);
+    close();
+    roster.folder().end();
+  }
+
+  /** Stops listening. The trainees keep trying to connect until the class resumes. Idempotent. */
   @Override
   public void close() {
     ClassChannel.close(listener);
-    strangers.forEach(ClassChannel::close);
+    // The port is free only when the thread has left its call of accept.
+    waitFor(() -> !acceptor.isAlive());
+    connections.forEach(ClassChannel::close);
+    waitFor(connections::isEmpty);
+    ClassChannel.close(lock);
+  }
+
+  private static void waitFor(BooleanSupplier condition) {
     long until = System.nanoTime() + FAREWELL.toNanos();
-    while (!connections.isEmpty() && until - System.nanoTime() > 0) {
+    while (!condition.getAsBoolean() && until - System.nanoTime() > 0) {
       LockSupport.parkNanos(POLL.toNanos());
     }
-    connections.forEach(ClassChannel::close);
   }
 }

@@ -55,6 +55,18 @@ public record JoinLine(String host, int port, String fingerprint, String secret)
     return valid ? Optional.of(line) : Optional.empty();
   }
 
+  /** This line at the address in a text such as {@code 10.0.0.5} or {@code 10.0.0.5:7420}. */
+  Optional<JoinLine> movedTo(String address) {
+    String codes = "/" + fingerprint + "/" + secret;
+    return address.contains("/") || !normalize(address).matches(".*[.:].*")
+        ? Optional.empty()
+        : parse(address + codes).or(() -> parse(address + ":" + port + codes));
+  }
+
+  JoinLine at(String otherHost, int otherPort) {
+    return new JoinLine(otherHost, otherPort, fingerprint, secret);
+  }
+
   /** A Chinese input method types full-width characters. */
   private static String normalize(String text) {
     return Normalizer.normalize(text, Normalizer.Form.NFKC).replace('。', '.').strip();

@@ -23,8 +23,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A trainee's ticket for a class and the recordings made in it. It is kept in a file, so that a
- * console that is started again returns to its seat and sends what is missing. Used by one thread.
+ * A trainee's ticket for a class, and the recordings and results of its drills. It is kept in a
+ * file, so that a console that is started again returns to its seat and sends what is missing. Used
+ * by one thread.
  */
 final class RecordingOutbox {
   private static final Logger log = LoggerFactory.getLogger(RecordingOutbox.class);
@@ -38,7 +39,11 @@ final class RecordingOutbox {
 
   private Saved saved;
 
-  record Saved(String fingerprint, String ticket, List<Entry> recordings) {}
+  /**
+   * @param results those that the instructor has not confirmed
+   */
+  record Saved(
+      String fingerprint, String ticket, List<Entry> recordings, List<TraineeProgress> results) {}
 
   record Entry(String file, int round) {}
 
@@ -49,7 +54,9 @@ final class RecordingOutbox {
         read(file)
             .filter(found -> found.fingerprint().equals(line.fingerprint()))
             .orElseGet(
-                () -> new Saved(line.fingerprint(), UUID.randomUUID().toString(), List.of()));
+                () ->
+                    new Saved(
+                        line.fingerprint(), UUID.randomUUID().toString(), List.of(), List.of()));
   }
 
   private static Optional<Saved> read(Path file) {
@@ -70,8 +77,38 @@ final class RecordingOutbox {
         new Saved(
             saved.fingerprint(),
             saved.ticket(),
-            Stream.concat(saved.recordings().stream(), Stream.of(recording)).toList());
+            Stream.concat(saved.recordings().stream(), Stream.of(recording)).toList(),
+            saved.results());
     save();
+  }
+
+  /** Keeps a result, in place of an earlier one of its round, until it is confirmed. */
+  void add(TraineeProgress result) {
+    setResults(
+        Stream.concat(
+                saved.results().stream().filter(each -> each.round() != result.round()),
+                Stream.of(result))
+            .toList());
+  }
+
+  List<TraineeProgress> unconfirmedResults() {
+    return saved.results();
+  }
+
+  void confirmResults() {
+    setResults(List.of());
+  }
+
+  private void setResults(List<TraineeProgress> results) {
+    if (!results.equals(saved.results())) {
+      saved = new Saved(saved.fingerprint(), saved.ticket(), saved.recordings(), results);
+      save();
+    }
+  }
+
+  /** The instructor's machine may have lost the end of a file in a power failure. */
+  void forgetConfirmedBytes() {
+    stored.clear();
   }
 
   void save() {

@@ -2,47 +2,42 @@ package io.lifeboat.console.application.training.classroom;
 
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.TraineeName;
+import java.io.IOException;
 import java.net.ProtocolException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The seats of a class and the instructor's orders for them. Thread-safe. */
+/**
+ * The seats of a class and the instructor's orders for them. Thread-safe. A change is saved before
+ * a trainee hears of it, and the methods that only read never wait for the disk.
+ */
 public final class Roster {
   /** The longest message to trainees. */
   public static final int MOST_NOTICE_CHARS = 300;
 
-  private final Path folder;
+  private static final Logger log = LoggerFactory.getLogger(Roster.class);
+
+  private final ClassFolder folder;
   private final ClassLimits limits;
-  private final Map<String, Seat> seats = new LinkedHashMap<>();
-  private final List<Round> rounds = new ArrayList<>();
+  private final List<Seat> seats = new CopyOnWriteArrayList<>();
+  private final Map<Seat, Visit> visits = new ConcurrentHashMap<>();
+  private final Map<Seat, ClassMessage.Notice> notices = new ConcurrentHashMap<>();
 
-  private boolean held;
-  private int notices;
+  /** Starts with the time, so that a resumed class repeats no number that a trainee dismissed. */
+  private final AtomicLong noticeNumber = new AtomicLong(System.currentTimeMillis());
 
-  /** One start of a drill for all. */
-  public record Round(int number, Drill drill, long seed) {}
-
-  /** A trainee's place, which outlasts connections. Guarded by the roster. */
-  static final class Seat {
-    private final int number;
-    private final String name;
-    private final SeatRecordings recordings;
-    private @Nullable Visit visit;
-    private @Nullable TraineeProgress progress;
-    private boolean uploaded = true;
-    private ClassMessage.Notice notice = ClassMessage.Notice.NONE;
-
-    private Seat(int number, String name, SeatRecordings recordings) {
-      this.number = number;
-      this.name = name;
-      this.recordings = recordings;
-    }
-  }
+  private volatile ClassPlan plan;
+  private volatile boolean held;
+  private volatile @Nullable IOException saveFailure;
 
   /** One connection to a seat. A newer one replaces it. */
   final class Visit implements AutoCloseable {
@@ -53,75 +48,64 @@ public final class Roster {
     }
 
     ClassMessage.Welcome welcome() {
-      synchronized (Roster.this) {
-        TraineeProgress last = seat.progress;
-        boolean finished =
-            last != null
-                && (last.stage() == TraineeProgress.Stage.FINISHED
-                    || last.stage() == TraineeProgress.Stage.GAVE_UP);
-        return new ClassMessage.Welcome(seat.name, last != null && finished ? last.round() : 0);
-      }
+      save(seat);
+      return new ClassMessage.Welcome(seat.name());
     }
 
     /** Takes a report, and returns the answer. */
     ClassMessage answer(ClassMessage.Report report) throws ProtocolException {
-      if (!isCurrent()) {
+      if (!equals(visits.get(seat))) {
         return new ClassMessage.Refused(ClassStatus.REPLACED);
       }
-      TraineeProgress progress = report.progress();
-      if (progress != null && !progress.isPlausible(round(progress.round()).drill())) {
-        throw new ProtocolException("impossible progress");
-      }
-      ClassMessage.Chunk chunk = report.chunk();
-      long stored =
-          chunk == null ? 0 : seat.recordings.store(chunk, round(chunk.round()).drill().id());
-      synchronized (Roster.this) {
-        seat.progress = progress == null ? seat.progress : progress;
-        seat.uploaded = report.uploaded();
-        Round now = currentRound();
-        return new ClassMessage.Orders(
-            now == null || now.number() == report.round()
-                ? null
-                : new ClassMessage.Assignment(now.number(), now.drill().text(), now.seed()),
-            held,
-            seat.notice,
-            stored);
-      }
-    }
-
-    private boolean isCurrent() {
-      synchronized (Roster.this) {
-        return equals(seat.visit);
-      }
+      ClassPlan now = plan;
+      long stored = seat.take(report, now);
+      save(seat);
+      return new ClassMessage.Orders(
+          now.roundOf(seat.number())
+              .filter(round -> round.number() != report.round())
+              .filter(round -> !now.hasEnded(round) && !seat.hasFinished(round))
+              .map(ClassMessage.Assignment::of)
+              .orElse(null),
+          now.ended(),
+          held,
+          notices.getOrDefault(seat, ClassMessage.Notice.NONE),
+          stored);
     }
 
     @Override
     public void close() {
-      synchronized (Roster.this) {
-        seat.visit = isCurrent() ? null : seat.visit;
-      }
+      visits.remove(seat, this);
     }
   }
 
-  Roster(Path folder, ClassLimits limits) {
+  /** Reads what the folder has. A new class has nothing yet. */
+  Roster(ClassFolder folder, ClassLimits limits) throws IOException {
     this.folder = folder;
     this.limits = limits;
+    plan = ClassPlan.read(folder);
+    for (int number = 1; number <= limits.trainees(); number++) {
+      Seat.read(folder, number, plan, limits).ifPresent(seats::add);
+    }
+  }
+
+  public ClassFolder folder() {
+    return folder;
   }
 
   /** Seats a trainee who has shown the secret; null when the class is full. */
   synchronized @Nullable Visit admit(String ticket, String name) {
-    Seat seat = seats.get(ticket);
+    Seat seat = seats.stream().filter(each -> each.hasTicket(ticket)).findFirst().orElse(null);
     if (seat == null) {
-      if (seats.size() >= limits.trainees()) {
+      int number = seats.isEmpty() ? 1 : seats.getLast().number() + 1;
+      if (number > limits.trainees()) {
         return null;
       }
-      int number = seats.size() + 1;
-      String shown = uniqueName(TraineeName.clean(name), number);
-      seat = new Seat(number, shown, new SeatRecordings(folder, number, shown, limits));
-      seats.put(ticket, seat);
+      seat = new Seat(folder, number, ticket, uniqueName(TraineeName.clean(name), number), limits);
+      seats.add(seat);
     }
-    seat.visit = new Visit(seat);
-    return seat.visit;
+    Visit visit = new Visit(seat);
+    visits.put(seat, visit);
+    return visit;
   }
 
   private String uniqueName(String wanted, int seat) {
@@ -134,31 +118,53 @@ public final class Roster {
   }
 
   private boolean isTaken(String name) {
-    return seats.values().stream().anyMatch(seat -> seat.name.equalsIgnoreCase(name));
+    return seats.stream().anyMatch(seat -> seat.name().equalsIgnoreCase(name));
   }
 
-  private synchronized Round round(int number) throws ProtocolException {
-    if (number < 1 || number > rounds.size()) {
-      throw new ProtocolException("no round " + number);
+  /** A full disk does not stop the lesson. The page reports it. */
+  private void save(Seat seat) {
+    try {
+      seat.save();
+    } catch (IOException e) {
+      log.debug("Seat {} is not saved", seat.number(), e);
+      saveFailure = e;
     }
-    return rounds.get(number - 1);
+  }
+
+  /** Why a change could not be saved, if one could not. */
+  public Optional<IOException> saveFailure() {
+    return Optional.ofNullable(saveFailure);
   }
 
   /** Starts a drill for all, including those who join later. */
-  public synchronized void start(Drill drill, long seed) {
-    rounds.add(new Round(rounds.size() + 1, drill, seed));
+  public void start(Drill drill, long seed) throws IOException {
+    start(drill, seed, Set.of());
   }
 
-  /** Null before the first drill. */
-  public synchronized @Nullable Round currentRound() {
-    return rounds.isEmpty() ? null : rounds.getLast();
+  /** Starts a drill for these seats, or for all if there are none. */
+  public synchronized void start(Drill drill, long seed, Set<Integer> only) throws IOException {
+    publish(plan.with(drill, seed, only));
   }
 
-  public synchronized void hold(boolean on) {
+  /** Ends the drills that are running. Each trainee keeps the points so far. */
+  public synchronized void endDrills() throws IOException {
+    publish(plan.withAllEnded());
+  }
+
+  private void publish(ClassPlan next) throws IOException {
+    next.write(folder);
+    plan = next;
+  }
+
+  public ClassPlan plan() {
+    return plan;
+  }
+
+  public void hold(boolean on) {
     held = on;
   }
 
-  public synchronized boolean isHeld() {
+  public boolean isHeld() {
     return held;
   }
 
@@ -167,28 +173,24 @@ public final class Roster {
    *
    * @param to tests the number of a seat
    */
-  public synchronized void send(String text, IntPredicate to) {
-    ClassMessage.Notice notice = new ClassMessage.Notice(++notices, text);
-    seats.values().stream()
-        .filter(seat -> to.test(seat.number))
-        .forEach(seat -> seat.notice = notice);
+  public void send(String text, IntPredicate to) {
+    ClassMessage.Notice notice = new ClassMessage.Notice(noticeNumber.incrementAndGet(), text);
+    seats.stream()
+        .filter(seat -> to.test(seat.number()))
+        .forEach(seat -> notices.put(seat, notice));
   }
 
   /** A row for each trainee, in the order of arrival. */
-  public synchronized List<ClassRow> rows() {
-    return seats.values().stream().map(this::row).toList();
+  public List<ClassRow> rows() {
+    ClassPlan now = plan;
+    return seats.stream().map(seat -> seat.row(now, visits.containsKey(seat))).toList();
   }
 
-  private synchronized ClassRow row(Seat seat) {
-    TraineeProgress progress = seat.progress;
-    ClassRow.Upload sent = seat.uploaded ? ClassRow.Upload.COMPLETE : ClassRow.Upload.PENDING;
-    return new ClassRow(
-        seat.number,
-        seat.name,
-        seat.visit != null,
-        progress != null && progress.round() == rounds.size() ? progress : null,
-        seat.recordings.attempts(rounds.size()),
-        seat.recordings.latest(),
-        seat.recordings.isCutOff() ? ClassRow.Upload.CUT_OFF : sent);
+  /** The names of the trainees who are in a drill, or have not sent all of a recording. */
+  public List<String> outstanding() {
+    return rows().stream()
+        .filter(row -> row.isPlaying() || row.upload() == ClassRow.Upload.PENDING)
+        .map(ClassRow::name)
+        .toList();
   }
 }

@@ -35,14 +35,17 @@ final class SeatRecordings {
   private volatile List<Stored> all = List.of();
   private volatile boolean cutOff;
 
+  /** A recording, under the name that the trainee's console gave it. */
+  record Run(String id, int round) {}
+
   private static final class Stored {
     private final Path file;
-    private final int round;
+    private final Run run;
     private volatile long size;
 
-    Stored(Path file, int round) {
+    Stored(Path file, Run run) {
       this.file = file;
-      this.round = round;
+      this.run = run;
     }
   }
 
@@ -79,9 +82,7 @@ final class SeatRecordings {
       return ClassMessage.Orders.NO_MORE;
     }
     if (run == null) {
-      run = new Stored(newFile(drill), chunk.round());
-      runs.put(chunk.run(), run);
-      all = Stream.concat(all.stream(), Stream.of(run)).toList();
+      run = add(new Run(chunk.run(), chunk.round()), drill);
     }
     try (FileChannel file =
         FileChannel.open(run.file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -96,6 +97,24 @@ final class SeatRecordings {
     bytes += content.length;
     run.size += content.length;
     return run.size;
+  }
+
+  private Stored add(Run run, String drill) {
+    Stored added = new Stored(newFile(drill), run);
+    runs.put(run.id(), added);
+    all = Stream.concat(all.stream(), Stream.of(added)).toList();
+    return added;
+  }
+
+  /** Continues a recording of a resumed class where its file ends. Call this in their order. */
+  synchronized void restore(Run run, String drill) {
+    Stored restored = add(run, drill);
+    restored.size = restored.file.toFile().length();
+    bytes += restored.size;
+  }
+
+  List<Run> runs() {
+    return all.stream().map(each -> each.run).toList();
   }
 
   private static byte[] decode(ClassMessage.Chunk chunk) throws ProtocolException {
@@ -122,7 +141,7 @@ final class SeatRecordings {
   }
 
   int attempts(int round) {
-    return (int) all.stream().filter(run -> run.round == round).count();
+    return (int) all.stream().filter(each -> each.run.round() == round).count();
   }
 
   /** The latest recording that is not empty, or null. */

@@ -4,6 +4,7 @@ import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillSession;
+import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.drill.TraineeName;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -26,14 +27,17 @@ public final class TraineeClassController implements AutoCloseable {
   private String typedLine = "";
 
   /** The round whose drill has not been opened yet. */
-  private Roster.@Nullable Round pending;
+  private ClassPlan.@Nullable Round pending;
 
   /** The round for which the window is changing its cluster. */
-  private Roster.@Nullable Round opening;
+  private ClassPlan.@Nullable Round opening;
+
+  /** The round that the drill in the window belongs to. */
+  private ClassPlan.@Nullable Round playing;
 
   private @Nullable DrillSession session;
   private boolean held;
-  private int dismissedNotice;
+  private long dismissedNotice;
   private @Nullable ClassStatus dismissedStatus;
 
   /** Access to the trainee's window. */
@@ -56,16 +60,28 @@ public final class TraineeClassController implements AutoCloseable {
     this.home = home;
   }
 
-  /** Connects, unless the line or the name is missing. */
+  /**
+   * Connects, unless the line or the name is missing. If the class has moved, its new address is
+   * enough, and a running drill stays part of it.
+   */
   public void join(String text, String name) {
-    typedLine = text;
-    JoinLine line = JoinLine.parse(text).orElse(null);
+    ClassClient current = isJoined() ? client : null;
+    JoinLine line =
+        JoinLine.parse(text)
+            .or(() -> current == null ? Optional.empty() : current.line().movedTo(text))
+            .orElse(null);
     String cleaned = TraineeName.clean(name);
-    leave();
+    typedLine = line == null ? text : line.text();
+    mistake = null;
     if (line == null || cleaned.isEmpty()) {
       mistake = Text.of(line == null ? ClassMsg.BAD_LINE : ClassMsg.NO_NAME);
       return;
     }
+    if (current != null && current.isFor(line, cleaned)) {
+      current.moveTo(line);
+      return;
+    }
+    leave();
     Orders orders = new Orders();
     ClassClient joined = new ClassClient(line, cleaned, seats, orders);
     orders.from = joined;
@@ -78,7 +94,7 @@ public final class TraineeClassController implements AutoCloseable {
     private @Nullable ClassClient from;
 
     @Override
-    public void onRound(Roster.Round round) {
+    public void onRound(ClassPlan.Round round) {
       ifCurrent(
           () -> {
             pending = round;
@@ -102,7 +118,7 @@ public final class TraineeClassController implements AutoCloseable {
   }
 
   private void openPending() {
-    Roster.Round round = pending;
+    ClassPlan.Round round = pending;
     if (round != null && opening == null && window.openDrill(round.drill(), round.seed())) {
       opening = round;
     }
@@ -125,8 +141,13 @@ public final class TraineeClassController implements AutoCloseable {
    */
   public void attach(
       @Nullable DrillSession drill, @Nullable Path recording, Runnable stopRecording) {
+    if (opening == null && pending == null && isRetry(drill)) {
+      opening = playing;
+      pending = playing;
+    }
+    playing = null;
     session = drill;
-    Roster.Round round = opening;
+    ClassPlan.Round round = opening;
     opening = null;
     ClassClient joined = client;
     if (joined == null) {
@@ -138,6 +159,7 @@ public final class TraineeClassController implements AutoCloseable {
       if (drill == null) {
         joined.fail(round.number());
       } else {
+        playing = round;
         joined.play(round.number(), drill, recording, stopRecording);
       }
     }
@@ -148,11 +170,21 @@ public final class TraineeClassController implements AutoCloseable {
     home.execute(this::openPending);
   }
 
+  /** Whether the trainee starts a class's drill again after it could not start. */
+  private boolean isRetry(@Nullable DrillSession next) {
+    return session != null
+        && session.view().phase() == DrillView.Phase.FAILED
+        && next != null
+        && next.drill().text().equals(session.drill().text())
+        && next.seed() == session.seed();
+  }
+
   public void leave() {
     ClassClient left = client;
     client = null;
     mistake = null;
     pending = null;
+    playing = null;
     dismissedNotice = 0;
     dismissedStatus = null;
     setHeld(false);
@@ -166,6 +198,11 @@ public final class TraineeClassController implements AutoCloseable {
     return client != null && !client.status().isFinal();
   }
 
+  /** Whether the instructor's console is answering. */
+  public boolean isConnected() {
+    return client != null && client.status() == ClassStatus.CONNECTED;
+  }
+
   /** What was last entered as the line of a class. */
   public String typedLine() {
     return typedLine;
@@ -173,7 +210,9 @@ public final class TraineeClassController implements AutoCloseable {
 
   /** The state of the connection, or the mistake in the last attempt to join; else null. */
   public @Nullable Text statusMessage() {
-    return client == null ? mistake : ClassFormatter.status(client);
+    return client == null || (mistake != null && !isConnected())
+        ? mistake
+        : ClassFormatter.status(client);
   }
 
   /** What the trainee should see on every page, or null. */

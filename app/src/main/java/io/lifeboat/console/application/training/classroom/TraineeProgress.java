@@ -3,11 +3,15 @@ package io.lifeboat.console.application.training.classroom;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillReducer;
 import io.lifeboat.console.application.training.drill.DrillScore;
+import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.ScoreCalculator;
 import io.lifeboat.console.application.training.drill.TaskState;
+import io.lifeboat.console.application.training.results.Percent;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param task the id of the current task, or null
  * @param seconds the time on the drill's clock
+ * @param wrong the kinds of the wrong diagnoses; their nodes differ from cluster to cluster
  */
 public record TraineeProgress(
     int round,
@@ -24,17 +29,23 @@ public record TraineeProgress(
     int points,
     int of,
     int hints,
-    Stuck stuck) {
+    Stuck stuck,
+    Set<MalfunctionKind> wrong) {
   /** Reading a hint, answering and acting all count as activity. */
   static final long IDLE_MICROS = 45_000_000;
 
   private static final long MICROS_PER_SECOND = 1_000_000;
 
+  public TraineeProgress {
+    wrong = Set.copyOf(wrong);
+  }
+
   public enum Stage {
     PREPARING,
     RUNNING,
     FINISHED,
-    GAVE_UP,
+    /** The trainee gave up, or the instructor ended the drill. */
+    ENDED_EARLY,
     /** The trainee left the drill before its end. */
     LEFT,
     /** The drill could not start. */
@@ -42,6 +53,11 @@ public record TraineeProgress(
 
     public boolean isOver() {
       return this != PREPARING && this != RUNNING;
+    }
+
+    /** Whether the drill reached an end, and so has a debrief. */
+    boolean isFinished() {
+      return this == FINISHED || this == ENDED_EARLY;
     }
   }
 
@@ -56,7 +72,7 @@ public record TraineeProgress(
 
   /** The progress before a drill has started. */
   static TraineeProgress at(int round, Stage stage) {
-    return new TraineeProgress(round, stage, null, 0, 0, 0, 0, Stuck.NO);
+    return new TraineeProgress(round, stage, null, 0, 0, 0, 0, Stuck.NO, Set.of());
   }
 
   /**
@@ -73,7 +89,7 @@ public record TraineeProgress(
         round,
         switch (course.end()) {
           case null -> Stage.RUNNING;
-          case GIVEN_UP -> Stage.GAVE_UP;
+          case GIVEN_UP -> Stage.ENDED_EARLY;
           case DONE, TIME_OVER, DATA_AT_RISK -> Stage.FINISHED;
         },
         open.isEmpty() ? null : open.getLast().task().id(),
@@ -81,9 +97,13 @@ public record TraineeProgress(
             (course.holds().elapsedMicros(course.begunMicros(), course.nowMicros())
                 / MICROS_PER_SECOND),
         score.points(),
-        course.end() == null ? course.drill().totalPoints() : score.of(),
+        score.of(),
         course.tasks().stream().mapToInt(TaskState::hints).sum(),
-        stuck(open, course, idleMicros));
+        stuck(open, course, idleMicros),
+        course.diagnoses().stream()
+            .filter(diagnosis -> !diagnosis.right())
+            .flatMap(diagnosis -> MalfunctionKind.ofWord(diagnosis.malfunction()).stream())
+            .collect(Collectors.toSet()));
   }
 
   private static Stuck stuck(
@@ -105,7 +125,21 @@ public record TraineeProgress(
   TraineeProgress left() {
     return stage.isOver()
         ? this
-        : new TraineeProgress(round, Stage.LEFT, null, seconds, points, of, hints, Stuck.NO);
+        : new TraineeProgress(round, Stage.LEFT, null, seconds, points, of, hints, Stuck.NO, wrong);
+  }
+
+  /** False before the drill has started, and if it could not start. */
+  public boolean hasScore() {
+    return of > 0 || stage == Stage.RUNNING || stage.isFinished();
+  }
+
+  Percent percent() {
+    return new Percent(of == 0 ? 0 : points * 100 / of, stage == Stage.FINISHED);
+  }
+
+  /** The figures that are worth a write to the disk when they change. */
+  List<Object> outline() {
+    return List.of(round, stage, points, of, hints, wrong);
   }
 
   /** Whether a drill could have these figures. */

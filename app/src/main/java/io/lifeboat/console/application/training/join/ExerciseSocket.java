@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.process.LineChannel;
+import io.lifeboat.console.application.files.OwnerOnly;
 import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.DrillSession;
 import io.lifeboat.console.application.training.drill.DrillView;
@@ -24,7 +25,6 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -103,9 +103,7 @@ public final class ExerciseSocket implements AutoCloseable {
     this.cluster = exercise.traineeCluster();
     this.drill = drill;
     Path folder = Files.createDirectories(Objects.requireNonNull(file.getParent()));
-    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-    }
+    OwnerOnly.restrict(folder);
     try (SocketChannel other = Relay.connect(file)) {
       if (other != null) {
         throw new IOException("another exercise uses " + file);

@@ -82,7 +82,7 @@ record Grid(
               result.date().isEmpty() ? NONE : result.date(),
               String.valueOf(attempt.score().seed()),
               attempt.score().points() + "/" + attempt.score().of(),
-              percent(attempt, messages),
+              percent(attempt).format(messages),
               ElapsedTimeFormatter.minutes(result.durationMicros()),
               String.valueOf(result.hints()),
               messages.format(attempt.ending()),
@@ -104,11 +104,12 @@ record Grid(
         .forEach(each -> drills.putIfAbsent(each.score().drill(), each.title(messages)));
     List<String> header = new ArrayList<>(List.of(messages.get(ResultMsg.COLUMN_NAME)));
     List<String> legend = new ArrayList<>();
-    for (String title : drills.values()) {
-      if (drills.size() > MOST_TITLED_COLUMNS) {
-        legend.add(header.size() + ". " + title);
-      }
-      header.add(legend.isEmpty() ? title : String.valueOf(legend.size()));
+    if (drills.size() > MOST_TITLED_COLUMNS) {
+      Map<String, String> headings = CourseNumbers.headings(drills.keySet());
+      header.addAll(headings.values());
+      headings.forEach((drill, heading) -> legend.add(heading + ". " + drills.get(drill)));
+    } else {
+      header.addAll(drills.values());
     }
     List<List<String>> rows = new ArrayList<>(List.of(header));
     for (List<Attempt> own : people) {
@@ -122,10 +123,9 @@ record Grid(
   private static String best(List<Attempt> own, String drill, Messages messages) {
     return own.stream()
         .filter(each -> each.score().drill().equals(drill))
-        .max(
-            Comparator.comparing(Grid::countsInFull)
-                .thenComparingInt(each -> each.score().percent()))
-        .map(best -> percent(best, messages))
+        .map(Grid::percent)
+        .max(Percent.RANK)
+        .map(best -> best.format(messages))
         .orElse(NONE);
   }
 
@@ -135,8 +135,7 @@ record Grid(
         && attempt.score().end() != LogbookCommand.DrillEnd.GIVEN_UP;
   }
 
-  private static String percent(Attempt attempt, Messages messages) {
-    String percent = messages.get(ResultMsg.SCORE_PERCENT, attempt.score().percent());
-    return countsInFull(attempt) ? percent : "(" + percent + ")";
+  private static Percent percent(Attempt attempt) {
+    return new Percent(attempt.score().percent(), countsInFull(attempt));
   }
 }

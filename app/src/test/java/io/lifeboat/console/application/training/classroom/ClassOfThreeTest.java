@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.classroom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.console.Launcher;
+import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.training.drill.RecordedScore;
 import io.lifeboat.console.application.training.drill.ScriptedTrainee;
 import java.io.IOException;
@@ -70,9 +71,7 @@ class ClassOfThreeTest {
             "--trainees=3",
             "--lang=en",
             "--folder=" + classes);
-    awaitPrinted("lifeboat join \\S+\\R");
-    JoinLine line =
-        printed().lines().flatMap(each -> JoinLine.parse(each).stream()).findFirst().orElseThrow();
+    JoinLine line = printedLine();
 
     String guess = new JoinLine(line.host(), line.port(), line.fingerprint(), "00000000").text();
     assertThat(trainee(guess, "Eve", ScriptedTrainee.Script.PERFECT).waitFor()).isZero();
@@ -88,7 +87,7 @@ class ClassOfThreeTest {
 
     assertThat(instructor.waitFor()).as(printed()).isZero();
     Map<String, Integer> live = new TreeMap<>();
-    Pattern.compile("(?m)^(\\w+): (?:finished|gave up).*, (\\d+) of 70")
+    Pattern.compile("(?m)^(\\w+): (?:finished|ended early).*, (\\d+) of 70")
         .matcher(printed())
         .results()
         .forEach(row -> live.put(row.group(1), Integer.valueOf(row.group(2))));
@@ -102,11 +101,53 @@ class ClassOfThreeTest {
     assertThat(folder.resolve("Cem").resolve("status")).hasContent("status-ended");
   }
 
+  @Test
+  void unsentResultArrivesAfterInstructorIsKilled() throws Exception {
+    Path classes = folder.resolve("classes");
+    String[] common = {"--trainees=1", "--lang=en", "--folder=" + classes};
+    Process killed = teach(common, "the-leader-dies", "--seed=7");
+    JoinLine line = printedLine();
+    Process ada = trainee(line.text(), "Ada", ScriptedTrainee.Script.HASTY);
+    awaitPrinted("Ada: working");
+    killed.destroyForcibly().waitFor();
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(4))
+        .ignoreExceptions()
+        .until(() -> recordedScores(folder.resolve("Ada")).containsKey("Ada"));
+    assertThat(recordedScores(classes)).isEmpty();
+
+    Process resumed = teach(common, "--resume", "--save=" + folder.resolve("saved"));
+
+    assertThat(printedLine()).isEqualTo(line);
+    assertThat(resumed.waitFor()).as(printed()).isZero();
+    Map<String, Integer> scores = recordedScores(folder.resolve("Ada"));
+    assertThat(recordedScores(folder.resolve("saved"))).isEqualTo(scores);
+    assertThat(printed())
+        .contains("Ada: finished, " + scores.get("Ada") + " of 70", "Most common wrong answer");
+    assertThat(ClassFolder.listIn(classes)).singleElement().matches(ClassFolder::hasEnded);
+    assertThat(ada.waitFor()).isZero();
+  }
+
+  private Process teach(String[] common, String... more) throws IOException {
+    String[] arguments =
+        Stream.of(new String[] {"class"}, common, more).flatMap(Stream::of).toArray(String[]::new);
+    return start("instructor", Launcher.class, arguments);
+  }
+
+  private JoinLine printedLine() throws IOException {
+    awaitPrinted("lifeboat join \\S+\\R");
+    return printed()
+        .lines()
+        .flatMap(each -> JoinLine.parse(each).stream())
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** The scores of the finished drills, from the recordings that the instructor has received. */
   private static Map<String, Integer> recordedScores(Path classes) throws IOException {
     Map<String, Integer> scores = new TreeMap<>();
     try (Stream<Path> files = Files.walk(classes)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+      for (Path file : files.filter(each -> each.toString().endsWith(Recordings.SUFFIX)).toList()) {
         RecordedScore.of(file)
             .score()
             .filter(score -> score.end() != null)

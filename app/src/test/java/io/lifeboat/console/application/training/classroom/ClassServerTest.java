@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +52,15 @@ class ClassServerTest {
 
   private static TraineeProgress running(int points) {
     return new TraineeProgress(
-        1, TraineeProgress.Stage.RUNNING, "diagnose", 12, points, 70, 0, TraineeProgress.Stuck.NO);
+        1,
+        TraineeProgress.Stage.RUNNING,
+        "diagnose",
+        12,
+        points,
+        70,
+        0,
+        TraineeProgress.Stuck.NO,
+        Set.of());
   }
 
   private static byte[] bytes(String text) {
@@ -60,7 +69,10 @@ class ClassServerTest {
 
   private List<Path> files() throws IOException {
     try (Stream<Path> all = Files.walk(folder)) {
-      return all.filter(Files::isRegularFile).sorted().toList();
+      return all.filter(Files::isRegularFile)
+          .filter(file -> !file.getParent().endsWith(".state"))
+          .sorted()
+          .toList();
     }
   }
 
@@ -100,16 +112,20 @@ class ClassServerTest {
   static Stream<String> malformedReports() {
     String report = "{\"is\":\"Report\",\"round\":1,\"uploaded\":true,%s}";
     String progress =
-        "\"progress\":{\"round\":%d,\"stage\":\"RUNNING\",\"task\":\"%s\",\"seconds\":1,"
-            + "\"points\":%d,\"of\":70,\"hints\":0,\"stuck\":\"NO\"}";
-    String chunk = "\"chunk\":{\"run\":\"a\",\"round\":%d,\"offset\":0,\"base64\":\"%s\"}";
+        "\"progress\":[{\"round\":%d,\"stage\":\"RUNNING\",\"task\":\"%s\",\"seconds\":1,"
+            + "\"points\":%d,\"of\":70,\"hints\":0,\"stuck\":\"NO\",\"wrong\":[]}]";
+    String chunk =
+        "\"progress\":[],\"chunk\":{\"run\":\"a\",\"round\":%d,\"offset\":0,\"base64\":\"%s\"}";
     return Stream.of(
         "null",
         "not JSON",
         "[".repeat(1_000),
         "{\"is\":\"Orders\"}",
         " ".repeat(200_000) + report.formatted(chunk.formatted(1, "")),
-        report.formatted("\"name\":\"Bob\""),
+        report.formatted("\"progress\":[],\"name\":\"Bob\""),
+        report.formatted("\"progress\":[null]"),
+        report.formatted(progress.formatted(1, "diagnose", 1).replace("[]", "[null]")),
+        report.formatted(progress.formatted(1, "diagnose", 1).replace("[]", "[\"any text\"]")),
         report.formatted(progress.formatted(2, "diagnose", 1)),
         report.formatted(progress.formatted(1, "any text", 1)),
         report.formatted(progress.formatted(1, "diagnose", 71)),
@@ -244,8 +260,8 @@ class ClassServerTest {
   }
 
   @Test
-  void stopsListeningWhenClassEnds() {
-    server.close();
+  void stopsListeningWhenClassEnds() throws IOException {
+    server.end();
 
     await()
         .untilAsserted(

@@ -2,6 +2,8 @@ package io.lifeboat.console.application.training.classroom;
 
 import java.io.IOException;
 import java.util.Base64;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,10 +44,11 @@ public final class ScriptedClass {
                 i / 40 % 70,
                 70,
                 0,
-                TraineeProgress.Stuck.NO);
+                TraineeProgress.Stuck.NO,
+                Set.of());
         ClassMessage.Chunk chunk =
             new ClassMessage.Chunk("run", 1, (long) i * BYTES_PER_REPORT, data);
-        seat.ask(new ClassMessage.Report(1, progress, chunk, false));
+        seat.ask(new ClassMessage.Report(1, List.of(progress), chunk, false));
       }
     } catch (IOException e) {
       log.debug("The class has ended", e);

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A trainee's connection whose every message the test writes. */
@@ -34,14 +36,14 @@ final class ScriptedSeat implements AutoCloseable {
   }
 
   ClassMessage report(@Nullable TraineeProgress progress) throws IOException {
-    return ask(new ClassMessage.Report(0, progress, null, true));
+    return ask(new ClassMessage.Report(0, Stream.ofNullable(progress).toList(), null, true));
   }
 
   /** Returns how much the instructor has of this recording. */
   long upload(String run, long offset, byte[] bytes) throws IOException {
     ClassMessage.Chunk chunk =
         new ClassMessage.Chunk(run, 1, offset, Base64.getEncoder().encodeToString(bytes));
-    return ((ClassMessage.Orders) ask(new ClassMessage.Report(1, null, chunk, false)))
+    return ((ClassMessage.Orders) ask(new ClassMessage.Report(1, List.of(), chunk, false)))
         .storedBytes();
   }
 

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.training.drill.DrillSession;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.drill.PlayedCluster;
 import io.lifeboat.console.application.training.drill.PlayedSession;
+import io.lifeboat.console.application.training.results.Percent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -138,7 +140,7 @@ class TraineeClassControllerTest {
     until(message.name(), () -> trainee.statusMessage().key() == message);
   }
 
-  private void startDrill() {
+  private void startDrill() throws IOException {
     trainee.join(network.line().command(), "Ada");
     server.roster().start(BuiltInDrills.load("the-leader-dies"), 7);
     until("the drill", () -> sessions.size() == 1 && phase() == DrillView.Phase.PREPARING);
@@ -151,7 +153,7 @@ class TraineeClassControllerTest {
   }
 
   @Test
-  void playsInstructorsDrillUnderTraineesName() {
+  void playsInstructorsDrillUnderTraineesName() throws IOException {
     startDrill();
 
     assertThat(sessions.getFirst().seed()).isEqualTo(7);
@@ -176,7 +178,7 @@ class TraineeClassControllerTest {
     server.roster().send("Well done.", seat -> true);
 
     network.setCut(false);
-    untilRowSays("gave up");
+    untilRowSays("ended early");
     assertThat(row().recording()).hasSameBinaryContentAs(recording);
     assertThat(sessions).hasSize(1);
     until("the message", () -> trainee.banner() != null);
@@ -186,7 +188,7 @@ class TraineeClassControllerTest {
   }
 
   @Test
-  void restartedConsoleReturnsToItsSeatAndSendsWhatIsMissing() {
+  void restartedConsoleReturnsToItsSeatAndSendsWhatIsMissing() throws IOException {
     startDrill();
     network.setCut(true);
     untilStatus(ClassMsg.STATUS_LOST);
@@ -205,10 +207,10 @@ class TraineeClassControllerTest {
   }
 
   @Test
-  void restartedConsoleDoesNotRepeatFinishedDrill() {
+  void restartedConsoleDoesNotRepeatFinishedDrill() throws IOException {
     startDrill();
     sessions.getFirst().giveUp();
-    untilRowSays("gave up");
+    untilRowSays("ended early");
     trainee.close();
 
     trainee = newConsole();
@@ -221,18 +223,140 @@ class TraineeClassControllerTest {
     assertThat(sessions.get(1).seed()).isEqualTo(8);
   }
 
+  private void resumeAt(int port) throws IOException {
+    server = ClassServer.resume(server.roster().folder(), null, port);
+  }
+
+  private void finishWithoutInstructor() {
+    server.close();
+    untilStatus(ClassMsg.STATUS_LOST);
+    record("written offline\n");
+    sessions.getFirst().giveUp();
+    until("the end", () -> phase() == DrillView.Phase.OVER);
+  }
+
   @Test
-  void otherDrillsOfTraineeStayPrivate() {
+  void resultArrivesWhenClassResumes() throws IOException {
+    startDrill();
+    server.roster().send("Look at n2.", seat -> true);
+    until("the message", () -> trainee.banner() != null);
+    trainee.dismissBanner();
+    finishWithoutInstructor();
+
+    resumeAt(server.line().port());
+
+    untilRowSays("ended early");
+    assertThat(row().recording()).hasSameBinaryContentAs(recording);
+    assertThat(sessions).hasSize(1);
+    assertThat(trainee.banner()).isNull();
+  }
+
+  @Test
+  void newAddressIsEnoughAndRunningDrillStaysInClass() throws IOException {
+    startDrill();
+    server.close();
+    network.close();
+    untilStatus(ClassMsg.STATUS_LOST);
+    resumeAt(0);
+
+    trainee.join("a mistake", "Ada");
+    assertThat(trainee.statusMessage().key()).isEqualTo(ClassMsg.BAD_LINE);
+    trainee.join(server.line().address(), "Ada");
+
+    untilRowSays("working");
+    sessions.getFirst().giveUp();
+    untilRowSays("ended early");
+    assertThat(sessions).hasSize(1);
+  }
+
+  @Test
+  void unsentResultSurvivesRestartOfBothConsolesAtNewAddress() throws IOException {
+    startDrill();
+    finishWithoutInstructor();
+    trainee.close();
+    resumeAt(0);
+
+    trainee = newConsole();
+    trainee.join(server.line().text(), "Ada");
+
+    untilRowSays("ended early");
+    assertThat(server.roster().rows()).hasSize(1);
+    assertThat(row().recording()).hasSameBinaryContentAs(recording);
+    assertThat(sessions).hasSize(1);
+  }
+
+  @Test
+  void instructorEndsDrillForAll() throws IOException {
+    startDrill();
+
+    server.roster().endDrills();
+
+    untilRowSays("ended early");
+    assertThat(row().progress().of()).isEqualTo(sessions.getFirst().view().score().of());
+    assertThat(trainee.isJoined()).isTrue();
+  }
+
+  @Test
+  void drillThatHasNotStartedIsLeftWhenInstructorEndsIt() throws IOException {
+    trainee.join(network.line().command(), "Ada");
+    server.roster().start(BuiltInDrills.load("the-leader-dies"), 7);
+    untilRowSays("starting");
+
+    server.roster().endDrills();
+
+    untilRowSays("left the drill");
+    assertThat(row().isDone()).isFalse();
+  }
+
+  @Test
+  void nextDrillKeepsScoreOfUnfinishedOne() throws IOException {
+    startDrill();
+    Drill first = sessions.getFirst().drill();
+
+    server.roster().start(BuiltInDrills.load("all-processes-run"), 8);
+
+    until("the result", () -> row().resultsIn(first).getFirst().stage().isOver());
+    assertThat(row().best(first)).contains(new Percent(0, false));
+  }
+
+  @Test
+  void failedDrillIsNotFinishedAndEitherSideStartsItAgain() throws IOException {
+    Drill drill = BuiltInDrills.load("the-leader-dies");
+    trainee.join(network.line().command(), "Ada");
+    server.roster().start(drill, 7);
+    failToStart(1);
+    assertThat(row().isDone()).isFalse();
+    assertThat(row().best(drill)).isEmpty();
+
+    server.roster().start(drill, 7, Set.of(row().seat()));
+    failToStart(2);
+    play(drill, 7);
+
+    untilRowSays("starting, attempt 2");
+  }
+
+  /** The cluster loses its leader before the drill starts, and never recovers. */
+  private void failToStart(int attempt) {
+    until("the drill", () -> sessions.size() == attempt && phase() == DrillView.Phase.PREPARING);
+    cluster.submit(new KillNode(NodeId.of(1), 0));
+    until("the fault", () -> !sessions.getLast().reducer().actualState().service().leaderReady());
+    nanos.addAndGet(Duration.ofMinutes(10).toNanos());
+    untilRowSays("could not start");
+  }
+
+  @Test
+  void otherDrillsOfTraineeStayPrivate() throws IOException {
     startDrill();
 
     play(BuiltInDrills.load("all-processes-run"), 1);
 
     untilRowSays("left the drill");
-    assertThat(server.folder().toFile().list()).hasSize(1);
+    assertThat(server.folder().toFile().list())
+        .containsOnly(".state", "01-Ada_1_the-leader-dies.lifeboat");
   }
 
   @Test
-  void showsWhoIsStuck() {
+  void showsWhoIsStuck() throws IOException {
     startDrill();
     pass(6_100);
     until("the fault", () -> cluster.asked().contains(new KillNode(NodeId.of(1), 0)));
@@ -254,12 +378,12 @@ class TraineeClassControllerTest {
   }
 
   @Test
-  void drillOutlastsClass() {
+  void drillOutlastsClass() throws IOException {
     startDrill();
     server.roster().hold(true);
     until("the hold", () -> blocked);
 
-    server.close();
+    server.end();
 
     untilStatus(ClassMsg.STATUS_ENDED);
     until("the hold ends", () -> !blocked);
@@ -279,7 +403,7 @@ class TraineeClassControllerTest {
   }
 
   @Test
-  void refusesDrillThatNamesFolderOnTraineesMachine() throws BadScenarioException {
+  void refusesDrillThatNamesFolderOnTraineesMachine() throws BadScenarioException, IOException {
     String text =
         BuiltInDrills.load("the-leader-dies")
             .text()

@@ -1,0 +1,44 @@
+package io.lifeboat.console.ui.classroom;
+
+import io.lifeboat.console.application.text.ClassMsg;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.training.classroom.InstructorClassController;
+import io.lifeboat.console.application.training.classroom.Roster;
+import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+
+/**
+ * A row of controls on the Class page. Buttons keep their width, and one control takes the rest.
+ */
+abstract class ClassToolbar extends HBox {
+  final InstructorClassController teaching;
+  final I18n i18n;
+
+  ClassToolbar(InstructorClassController teaching, I18n i18n) {
+    this.teaching = teaching;
+    this.i18n = i18n;
+  }
+
+  final void arrange(Region wide, Region... parts) {
+    getStyleClass().add("class-row");
+    getChildren().addAll(parts);
+    Stream.of(parts).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
+    wide.setMinWidth(0);
+    wide.setPrefWidth(0);
+    wide.setMaxWidth(Double.MAX_VALUE);
+    setHgrow(wide, Priority.ALWAYS);
+  }
+
+  final Roster roster() {
+    return Objects.requireNonNull(teaching.shown()).roster();
+  }
+
+  final void show(ActionButton button, ClassMsg name, MessageKey meaning, boolean possible) {
+    button.show(i18n.text(name), i18n.text(meaning), possible);
+  }
+}

@@ -1,0 +1,161 @@
+package io.lifeboat.console.ui.classroom;
+
+import io.lifeboat.console.application.text.ClassMsg;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.classroom.ClassFormatter;
+import io.lifeboat.console.application.training.classroom.ClassPlan;
+import io.lifeboat.console.application.training.classroom.ClassRow;
+import io.lifeboat.console.application.training.classroom.InstructorClassController;
+import io.lifeboat.console.application.training.classroom.Roster;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.incident.BuiltInIncidents;
+import io.lifeboat.console.application.training.incident.Incident;
+import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Confirmation;
+import io.lifeboat.console.ui.control.Converters;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+
+/** Starts, holds and ends the drills of a class. */
+final class DrillBar extends ClassToolbar {
+  private static final Pattern SEED = Pattern.compile("-?\\d{1,18}");
+
+  private final DrillController drills;
+  private final Confirmation confirmation;
+  private final ComboBox<Drill> drill = new ComboBox<>();
+  private final TextField seed = new TextField(String.valueOf(DrillController.randomSeed()));
+  private final ActionButton startAll = new ActionButton("class-start", () -> start(List.of()));
+  private final ActionButton startSelected;
+  private final ActionButton hold = new ActionButton("class-hold", this::toggleHold);
+  private final ActionButton end = new ActionButton("class-end-drill", this::end);
+
+  private List<DrillController.ListEntry> offered = List.of();
+  private List<ClassRow> selected = List.of();
+
+  DrillBar(
+      InstructorClassController teaching,
+      DrillController drills,
+      Confirmation confirmation,
+      I18n i18n) {
+    super(teaching, i18n);
+    this.drills = drills;
+    this.confirmation = confirmation;
+    startSelected = new ActionButton("class-start-selected", () -> start(selected));
+    startAll.button().getStyleClass().add("kit-primary");
+    drill.setId("class-drill");
+    drill.accessibleTextProperty().bind(i18n.bind(ClassMsg.DRILL));
+    i18n.languageProperty()
+        .subscribe(
+            _ -> drill.setConverter(Converters.of(one -> i18n.text(ClassFormatter.title(one)))));
+    seed.setId("class-seed");
+    seed.setPrefColumnCount(5);
+    seed.accessibleTextProperty().bind(i18n.bind(DrillMsg.SEED));
+    Label seedName = Labels.bound(i18n.bind(DrillMsg.SEED), "muted");
+    arrange(drill, drill, seedName, seed, startAll, startSelected, hold, end);
+  }
+
+  /** Starts the chosen drill for these trainees, or for all if there are none. */
+  private void start(List<ClassRow> only) {
+    if (!canStart()) {
+      return;
+    }
+    Drill chosen = drill.getValue();
+    long number = Long.parseLong(seed.getText().strip());
+    Set<Integer> seats = only.stream().map(ClassRow::seat).collect(Collectors.toSet());
+    long working =
+        (only.isEmpty() ? roster().rows() : only)
+            .stream().filter(row -> row.connected() && row.isPlaying()).count();
+    Runnable start = () -> teaching.start(chosen, number, seats);
+    if (working == 0) {
+      start.run();
+    } else {
+      confirmation.ask(
+          Text.of(ClassMsg.START_ASK, working),
+          only.isEmpty() ? ClassMsg.START : ClassMsg.START_SELECTED,
+          start);
+    }
+  }
+
+  private boolean canStart() {
+    return SEED.matcher(seed.getText().strip()).matches() && drill.getValue() != null;
+  }
+
+  private void toggleHold() {
+    roster().hold(!roster().isHeld());
+  }
+
+  private void end() {
+    long playing = roster().rows().stream().filter(ClassRow::isPlaying).count();
+    if (playing == 0) {
+      teaching.endDrills();
+    } else {
+      confirmation.ask(
+          Text.of(ClassMsg.END_DRILL_ASK, playing), ClassMsg.END_DRILL, teaching::endDrills);
+    }
+  }
+
+  void show(Roster roster, List<ClassRow> selectedRows) {
+    selected = selectedRows;
+    showDrills(roster.plan());
+    boolean held = roster.isHeld();
+    boolean valid = canStart();
+    boolean idle = !teaching.isBusy();
+    ClassPlan plan = roster.plan();
+    boolean running = plan.latest().filter(round -> !plan.hasEnded(round)).isPresent();
+    show(
+        startAll,
+        ClassMsg.START,
+        valid ? ClassMsg.START_MEANS : DrillMsg.START_SEED,
+        valid && idle);
+    MessageKey meaning = selected.isEmpty() ? ClassMsg.SELECT_ONE : ClassMsg.START_SELECTED_MEANS;
+    show(
+        startSelected,
+        ClassMsg.START_SELECTED,
+        valid ? meaning : DrillMsg.START_SEED,
+        valid && idle && !selected.isEmpty());
+    show(
+        hold,
+        held ? ClassMsg.RESUME : ClassMsg.HOLD,
+        held ? ClassMsg.RESUME_MEANS : ClassMsg.HOLD_MEANS,
+        true);
+    show(
+        end,
+        ClassMsg.END_DRILL,
+        running ? ClassMsg.END_DRILL_MEANS : ClassMsg.END_DRILL_NONE,
+        running && idle);
+  }
+
+  /** A resumed class starts with its latest drill chosen. */
+  private void showDrills(ClassPlan plan) {
+    drills.refresh();
+    if (!offered.equals(drills.entries())) {
+      offered = drills.entries();
+      String chosen =
+          Optional.ofNullable(drill.getValue())
+              .or(() -> plan.latest().map(ClassPlan.Round::drill))
+              .map(Drill::id)
+              .orElse("");
+      drill
+          .getItems()
+          .setAll(
+              Stream.concat(
+                      offered.stream().map(DrillController.ListEntry::drill),
+                      BuiltInIncidents.all().stream().map(Incident::drill))
+                  .toList());
+      List<String> ids = drill.getItems().stream().map(Drill::id).toList();
+      drill.getSelectionModel().select(Math.max(0, ids.indexOf(chosen)));
+    }
+  }
+}

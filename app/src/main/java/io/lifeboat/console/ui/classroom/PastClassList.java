@@ -1,0 +1,77 @@
+package io.lifeboat.console.ui.classroom;
+
+import io.lifeboat.console.application.text.ClassMsg;
+import io.lifeboat.console.application.training.classroom.ClassFolder;
+import io.lifeboat.console.application.training.classroom.ClassFormatter;
+import io.lifeboat.console.application.training.classroom.InstructorClassController;
+import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Card;
+import io.lifeboat.console.ui.control.Converters;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.i18n.I18n;
+import javafx.scene.control.ListView;
+import javafx.scene.control.cell.TextFieldListCell;
+import javafx.scene.input.KeyCode;
+import javafx.scene.layout.HBox;
+
+/** The classes that were opened on this machine, newest first. Hidden while there are none. */
+final class PastClassList extends Card {
+  private static final int MOST_VISIBLE = 6;
+  private static final double ROW_EMS = 2.2;
+
+  private final InstructorClassController teaching;
+  private final I18n i18n;
+  private final ListView<ClassFolder.Summary> list = new ListView<>();
+  private final ActionButton view = new ActionButton("class-past-view", this::view);
+
+  PastClassList(InstructorClassController teaching, I18n i18n) {
+    super(i18n.bind(ClassMsg.PAST));
+    this.teaching = teaching;
+    this.i18n = i18n;
+    list.setId("class-past");
+    list.accessibleTextProperty().bind(i18n.bind(ClassMsg.PAST));
+    i18n.languageProperty()
+        .subscribe(
+            _ ->
+                list.setCellFactory(
+                    TextFieldListCell.forListView(
+                        Converters.of(past -> i18n.text(ClassFormatter.summary(past))))));
+    list.setOnMouseClicked(
+        e -> {
+          if (e.getClickCount() == 2) {
+            view();
+          }
+        });
+    list.setOnKeyPressed(
+        e -> {
+          if (e.getCode() == KeyCode.ENTER) {
+            view();
+          }
+        });
+    getChildren().addAll(list, new HBox(view));
+  }
+
+  private void view() {
+    ClassFolder.Summary chosen = list.getSelectionModel().getSelectedItem();
+    if (chosen != null) {
+      teaching.view(chosen.folder());
+    }
+  }
+
+  /**
+   * @param allowed false while this console is a trainee's
+   */
+  void show(boolean allowed) {
+    if (!list.getItems().equals(teaching.pastClasses())) {
+      int chosen = list.getSelectionModel().getSelectedIndex();
+      list.getItems().setAll(teaching.pastClasses());
+      list.getSelectionModel().select(Math.max(0, chosen));
+    }
+    double row = Math.ceil(ROW_EMS * view.button().getFont().getSize());
+    list.setFixedCellSize(row);
+    list.setPrefHeight(row * Math.min(MOST_VISIBLE, list.getItems().size()) + 4);
+    Labels.setShown(this, allowed && !list.getItems().isEmpty());
+    view.show(
+        i18n.text(ClassMsg.PAST_VIEW), i18n.text(ClassMsg.PAST_VIEW_MEANS), !teaching.isBusy());
+  }
+}

@@ -1,0 +1,71 @@
+package io.lifeboat.console.ui.classroom;
+
+import io.lifeboat.console.application.text.ClassMsg;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.classroom.ClassRow;
+import io.lifeboat.console.application.training.classroom.InstructorClassController;
+import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Confirmation;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.policy.FilePicker;
+import java.util.List;
+import javafx.scene.control.Label;
+
+/** The title of a class, how many trainees it has, and the buttons that save and end it. */
+final class TitleBar extends ClassToolbar {
+  private final FilePicker files;
+  private final Confirmation confirmation;
+  private final Label summary = Labels.wrapping("muted");
+  private final ActionButton save = new ActionButton("class-save", this::saveResults);
+  private final ActionButton end = new ActionButton("class-end", this::end);
+  private final ActionButton back;
+
+  TitleBar(
+      InstructorClassController teaching, FilePicker files, Confirmation confirmation, I18n i18n) {
+    super(teaching, i18n);
+    this.files = files;
+    this.confirmation = confirmation;
+    back = new ActionButton("class-back", teaching::dismiss);
+    summary.setId("class-summary");
+    arrange(
+        summary, Labels.bound(i18n.bind(ClassMsg.PAGE), "page-title"), summary, save, end, back);
+  }
+
+  private void saveResults() {
+    files
+        .chooseFolder(getScene().getWindow())
+        .ifPresent(folder -> teaching.saveResults(folder, Messages.of(i18n.language())));
+  }
+
+  private void end() {
+    List<String> outstanding = roster().outstanding();
+    confirmation.ask(
+        outstanding.isEmpty()
+            ? Text.of(ClassMsg.END_ASK)
+            : Text.of(ClassMsg.END_ASK_BUSY, outstanding),
+        ClassMsg.END,
+        teaching::end);
+  }
+
+  void show(InstructorClassController.Shown shown, List<ClassRow> rows) {
+    if (!shown.isOpen()) {
+      summary.setText(shown.roster().folder().date());
+    } else if (rows.isEmpty()) {
+      summary.setText(i18n.text(ClassMsg.SUMMARY_NONE));
+    } else {
+      summary.setText(
+          i18n.text(
+              ClassMsg.SUMMARY,
+              rows.stream().filter(ClassRow::connected).count(),
+              rows.size(),
+              rows.stream().filter(ClassRow::isDone).count()));
+    }
+    show(save, ClassMsg.SAVE, ClassMsg.SAVE_MEANS, !teaching.isBusy());
+    show(end, ClassMsg.END, ClassMsg.END_MEANS, !teaching.isBusy());
+    show(back, ClassMsg.BACK, ClassMsg.BACK_MEANS, !teaching.isBusy());
+    Labels.setShown(end, !shown.hasEnded());
+    Labels.setShown(back, !shown.isOpen());
+  }
+}
