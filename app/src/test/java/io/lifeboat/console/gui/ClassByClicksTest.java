@@ -78,10 +78,14 @@ class ClassByClicksTest extends ClassConsoleTest {
 
       openConsole();
       await("the offer", () -> isThere("class-resume") && !find("class-resume").isDisabled());
-      click("class-resume");
+      await(
+          "the focus", () -> find("class-new-address").equals(stage().getScene().getFocusOwner()));
+      press(KeyCode.TAB);
+      press(KeyCode.SPACE);
 
       await("the trainee", () -> textOf("class-summary").startsWith("1 of 1"));
       assertThat(JoinLine.parse(textOf("class-line"))).contains(line);
+      await("the focus", () -> find("class-drill").equals(stage().getScene().getFocusOwner()));
     }
   }
 
@@ -120,6 +124,9 @@ class ClassByClicksTest extends ClassConsoleTest {
         assertThat(orders).containsExactly("the-leader-dies");
         click("show-class-scores");
         await("the scores", () -> textOf("class-legend").contains("Respond to your first alarm"));
+        click("show-class-board");
+        await("the line", () -> isThere("class-line"));
+        assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
       }
     }
   }

@@ -39,6 +39,11 @@ final class AddressBar extends ClassToolbar {
     teaching.showStatus(Text.of(ClassMsg.COPIED));
   }
 
+  @Override
+  public void requestFocus() {
+    address.requestFocus();
+  }
+
   /** Whether no trainee can reach the class until the instructor acts here. */
   boolean isUrgent() {
     return !teaching.isOpen() || teaching.hasLostAddress();

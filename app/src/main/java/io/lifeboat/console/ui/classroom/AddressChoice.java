@@ -16,7 +16,7 @@ final class AddressChoice extends ComboBox<InetAddress> {
   AddressChoice(String id, I18n i18n) {
     setId(id);
     accessibleTextProperty().bind(i18n.bind(ClassMsg.ADDRESS));
-    i18n.languageProperty().subscribe(_ -> setConverter(Converters.of(one -> name(one, i18n))));
+    Converters.follow(this, i18n, one -> name(one, i18n));
   }
 
   private static String name(InetAddress one, I18n i18n) {

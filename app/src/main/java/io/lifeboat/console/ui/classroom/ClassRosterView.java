@@ -47,13 +47,14 @@ final class ClassRosterView extends BorderPane {
   private final RosterTable progress;
   private final RosterTable scores;
   private final Label state = Labels.wrapping("drill-state");
-  private final Label wrong = Labels.wrapping();
+  private final Label wrong = Labels.wrapping("drill-state");
   private final Label legend = Labels.wrapping("muted");
   private final Label note = Labels.wrapping("muted");
   private final VBox top;
   private final VBox bottom;
 
   private int rounds;
+  private @Nullable ClassToolbar leading;
 
   ClassRosterView(
       InstructorClassController teaching, DrillController drills, FilePicker files, I18n i18n) {
@@ -115,8 +116,17 @@ final class ClassRosterView extends BorderPane {
         place.getChildren().add(1, addressBar);
       }
     }
+    moveFocusTo(shown.isOpen() ? drillBar : line == null ? title : addressBar);
     showText(state, describe(shown, plan));
     showText(note, Stream.ofNullable(teaching.statusMessage()).toList());
+  }
+
+  /** The button that opened, resumed or ended the class is gone, and its focus would stray. */
+  private void moveFocusTo(ClassToolbar next) {
+    if (!next.equals(leading) && next.getScene() != null) {
+      leading = next;
+      next.requestFocus();
+    }
   }
 
   /** Returns the trainees who are selected in the visible table. */

@@ -35,7 +35,7 @@ final class DrillBar extends ClassToolbar {
   private final DrillController drills;
   private final Confirmation confirmation;
   private final ComboBox<Drill> drill = new ComboBox<>();
-  private final TextField seed = new TextField(String.valueOf(DrillController.randomSeed()));
+  private final TextField seed = new TextField();
   private final ActionButton startAll = new ActionButton("class-start", () -> start(List.of()));
   private final ActionButton startSelected;
   private final ActionButton hold = new ActionButton("class-hold", this::toggleHold);
@@ -56,10 +56,15 @@ final class DrillBar extends ClassToolbar {
     startAll.button().getStyleClass().add("kit-primary");
     drill.setId("class-drill");
     drill.accessibleTextProperty().bind(i18n.bind(ClassMsg.DRILL));
-    i18n.languageProperty()
-        .subscribe(
-            _ -> drill.setConverter(Converters.of(one -> i18n.text(ClassFormatter.title(one)))));
+    Converters.follow(drill, i18n, one -> i18n.text(ClassFormatter.title(one)));
     seed.setId("class-seed");
+    seed.setText(
+        String.valueOf(
+            roster()
+                .plan()
+                .latest()
+                .map(ClassPlan.Round::seed)
+                .orElseGet(DrillController::randomSeed)));
     seed.setPrefColumnCount(5);
     seed.accessibleTextProperty().bind(i18n.bind(DrillMsg.SEED));
     Label seedName = Labels.bound(i18n.bind(DrillMsg.SEED), "muted");
@@ -86,6 +91,11 @@ final class DrillBar extends ClassToolbar {
           only.isEmpty() ? ClassMsg.START : ClassMsg.START_SELECTED,
           start);
     }
+  }
+
+  @Override
+  public void requestFocus() {
+    drill.requestFocus();
   }
 
   private boolean canStart() {

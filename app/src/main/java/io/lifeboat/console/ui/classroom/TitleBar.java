@@ -49,6 +49,11 @@ final class TitleBar extends ClassToolbar {
         teaching::end);
   }
 
+  @Override
+  public void requestFocus() {
+    save.requestFocus();
+  }
+
   void show(InstructorClassController.Shown shown, List<ClassRow> rows) {
     if (!shown.isOpen()) {
       summary.setText(shown.roster().folder().date());

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -130,6 +132,26 @@ class ClassResumeTest {
     assertThat(server.line())
         .isNotEqualTo(line)
         .isEqualTo(line.at(line.host(), server.line().port()));
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.MAC, disabledReason = "it has only one loopback address")
+  void openClassMovesToAnotherAddressWithItsHold() {
+    JoinLine line = server.line();
+    server.close();
+    try (InstructorClassController teaching =
+        new InstructorClassController(parent, (file, name) -> {}, Runnable::run, Runnable::run)) {
+      assertThat(teaching.viewInterrupted()).isTrue();
+      assertThat(teaching.isOpen()).as("nothing listens unasked").isFalse();
+      teaching.resume(InetAddress.getLoopbackAddress());
+      teaching.shown().roster().hold(true);
+
+      teaching.resume(InetAddress.ofLiteral("127.0.0.2"));
+
+      assertThat(teaching.shown().line()).isEqualTo(line.at("127.0.0.2", line.port()));
+      assertThat(teaching.statusMessage().key()).isEqualTo(ClassMsg.MOVED);
+      assertThat(teaching.shown().roster().isHeld()).isTrue();
+    }
   }
 
   @Test

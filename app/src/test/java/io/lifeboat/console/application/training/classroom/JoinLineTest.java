@@ -50,6 +50,16 @@ class JoinLineTest {
   }
 
   @Test
+  void addressAloneMovesLine() {
+    JoinLine line = JoinLine.parse("10.0.0.4:7420/K7QF-2M9X-4TBA-8WCD/3HN5-XR0P").orElseThrow();
+
+    assertThat(line.movedTo(" 10。0.0.5 ")).contains(line.at("10.0.0.5", 7420));
+    assertThat(line.movedTo("10.0.0.5:7500")).contains(line.at("10.0.0.5", 7500));
+    assertThat(line.movedTo("10.0.0.5:7500/K7QF")).isEmpty();
+    assertThat(line.movedTo("")).isEmpty();
+  }
+
+  @Test
   void keepsSecretOutOfLogs() {
     assertThat(LINE).hasToString("192.168.1.20:7420");
   }
