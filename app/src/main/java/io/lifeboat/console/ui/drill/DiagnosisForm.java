@@ -2,16 +2,20 @@ package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.Diagnosis;
 import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
+import java.util.ArrayList;
 import java.util.List;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListCell;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
@@ -20,13 +24,8 @@ import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The form in which the trainee names the fault and its location. It offers every kind of fault.
- */
+/** The form in which the trainee names the fault and its location. */
 final class DiagnosisForm extends VBox {
-  /** A longer list fits neither above nor below the form on a small screen. */
-  private static final int VISIBLE_KINDS = 10;
-
   private final DrillController desk;
   private final I18n i18n;
   private final ComboBox<MalfunctionKind> kinds = new ComboBox<>();
@@ -34,35 +33,38 @@ final class DiagnosisForm extends VBox {
   private final ActionButton say;
   private final Label note = new Label();
   private List<NodeId> shown = List.of();
+  private @Nullable Diagnosis result;
+
+  /** The node that was last clicked on the ring; null once a diagnosis is submitted. */
+  private @Nullable NodeId clicked;
+
+  private boolean wasClickedForKind;
 
   DiagnosisForm(DrillController desk, I18n i18n) {
     this.desk = desk;
     this.i18n = i18n;
     getStyleClass().add("drill-diagnosis");
     kinds.setId("drill-kind");
-    kinds.getItems().setAll(MalfunctionKind.values());
-    kinds.setVisibleRowCount(VISIBLE_KINDS);
     kinds.setMaxWidth(Double.MAX_VALUE);
     kinds.setConverter(new MalfunctionConverter());
+    kinds.promptTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS));
+    kinds.setButtonCell(new ChosenKindCell());
     kinds.accessibleTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS_KIND));
     kinds.valueProperty().addListener((o, was, is) -> validateForm());
     nodes.getStyleClass().add("drill-tools");
     nodes.accessibleTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS_NODES));
     say = new ActionButton("drill-say", this::submitDiagnosis);
-    Label question = Labels.bound(i18n.bind(DrillMsg.DIAGNOSIS), "column-head");
-    question.setMinWidth(USE_PREF_SIZE);
     say.setMinWidth(USE_PREF_SIZE);
     kinds.setMinWidth(0);
     kinds.setPrefWidth(0);
-    HBox.setHgrow(kinds, Priority.ALWAYS);
 
     HBox.setHgrow(nodes, Priority.ALWAYS);
     note.setId("drill-diagnosis-note");
     note.setWrapText(true);
-    note.getStyleClass().add("two-lines");
-    HBox what = new HBox(6, question, kinds);
-    what.setAlignment(Pos.CENTER_LEFT);
-    getChildren().addAll(what, new HBox(6, nodes, say), note);
+    note.getStyleClass().add("diagnosis-note");
+    note.setMinHeight(USE_PREF_SIZE);
+    // The note may grow, so it stands above the controls, which must not move.
+    getChildren().addAll(note, kinds, new HBox(6, nodes, say));
     validateForm();
   }
 
@@ -78,16 +80,32 @@ final class DiagnosisForm extends VBox {
     }
   }
 
+  /** A combo box does not show its prompt again after its value is cleared. */
+  private final class ChosenKindCell extends ListCell<MalfunctionKind> {
+    @Override
+    protected void updateItem(@Nullable MalfunctionKind kind, boolean empty) {
+      super.updateItem(kind, empty);
+      setText(i18n.text(empty || kind == null ? DrillMsg.DIAGNOSIS : kind.label()));
+    }
+  }
+
   /** Updates the texts after a language change. */
   void refreshTexts() {
-    MalfunctionKind chosen = kinds.getValue();
     kinds.setConverter(new MalfunctionConverter());
-    kinds.getItems().setAll(MalfunctionKind.values());
-    kinds.setValue(chosen);
+    setChoices(List.copyOf(kinds.getItems()));
     validateForm();
   }
 
-  void show(List<NodeId> all) {
+  private void setChoices(List<MalfunctionKind> choices) {
+    MalfunctionKind chosen = kinds.getValue();
+    kinds.getItems().setAll(choices);
+    kinds.setValue(chosen != null && choices.contains(chosen) ? chosen : null);
+  }
+
+  void show(List<MalfunctionKind> choices, List<NodeId> all) {
+    if (!choices.equals(kinds.getItems())) {
+      setChoices(choices);
+    }
     if (all.equals(shown)) {
       return;
     }
@@ -105,14 +123,26 @@ final class DiagnosisForm extends VBox {
   }
 
   /**
-   * Takes a node that was clicked on the ring. Before the kind is chosen, the trainee may only be
-   * looking at nodes, so each click replaces the last. After that, it adds or removes the node.
+   * Takes a node that was clicked on the ring. Earlier clicks may have been only for looking, so a
+   * node replaces the last one, and a link keeps the last two. A partition collects the clicks
+   * since it was chosen.
    */
   void selectNode(NodeId node) {
+    MalfunctionKind kind = kinds.getValue();
+    List<NodeId> next = new ArrayList<>();
+    if (kind == MalfunctionKind.PARTITION && wasClickedForKind) {
+      next.addAll(selectedNodes());
+    } else if (kind != null && kind.isOnLink() && clicked != null && !clicked.equals(node)) {
+      next.add(clicked);
+    }
+    if (!next.remove(node)) {
+      next.add(node);
+    }
+    clicked = node;
+    wasClickedForKind = kind != null;
     for (Node each : nodes.getChildren()) {
       ToggleButton button = (ToggleButton) each;
-      boolean clicked = button.getText().equals(node.value());
-      button.setSelected(kinds.getValue() == null ? clicked : clicked != button.isSelected());
+      button.setSelected(next.contains(new NodeId(button.getText())));
     }
   }
 
@@ -125,13 +155,17 @@ final class DiagnosisForm extends VBox {
   }
 
   /** Shows the verdict on a diagnosis until the trainee starts the next one. */
-  void showResult(String verdict) {
-    note.setText(verdict);
+  void showResult(@Nullable Diagnosis last) {
+    result = last;
+    validateForm();
   }
 
   private void validateForm() {
-    note.setText(i18n.text(DrillMsg.DIAGNOSIS_NODES));
     MalfunctionKind kind = kinds.getValue();
+    Diagnosis last = kind == null ? result : null;
+    note.setText(
+        i18n.text(last == null ? Text.of(instruction(kind)) : DrillFormatter.verdict(last)));
+    Labels.setTroubled(note, last != null && !last.right());
     boolean somewhere = kind != null && kind.isNodeSpecific();
     nodes.setDisable(kind != null && !somewhere);
     DrillMsg line =
@@ -143,11 +177,24 @@ final class DiagnosisForm extends VBox {
     say.show(i18n.text(DrillMsg.DIAGNOSIS_SAY), i18n.text(line), line == DrillMsg.DIAGNOSIS_MEANS);
   }
 
+  private static DrillMsg instruction(@Nullable MalfunctionKind kind) {
+    if (kind == null) {
+      return DrillMsg.DIAGNOSIS_NO_KIND;
+    }
+    if (kind == MalfunctionKind.PARTITION) {
+      return DrillMsg.DIAGNOSIS_SIDE;
+    }
+    return kind.isOnLink()
+        ? DrillMsg.DIAGNOSIS_ENDS
+        : kind.isNodeSpecific() ? DrillMsg.DIAGNOSIS_NODES : DrillMsg.DIAGNOSIS_NOWHERE;
+  }
+
   private void submitDiagnosis() {
     MalfunctionKind kind = kinds.getValue();
     if (kind != null) {
       desk.diagnose(kind, selectedNodes());
       nodes.getChildren().forEach(each -> ((ToggleButton) each).setSelected(false));
+      clicked = null;
       kinds.setValue(null);
     }
   }

@@ -8,24 +8,27 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.console.application.state.DetectionView;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * The replicas with a sound copy of all acknowledged data: those that were neither damaged by a
+ * The replicas with an intact copy of all acknowledged data: those that were neither damaged by a
  * fault nor removed for a rebuild. A stopped node still has its copy. With fewer than a majority of
  * the voters, acknowledged data may be lost (Raft §5.4).
  *
  * @param lacking the other replicas, with the reason
  * @param asked requested damage that has no outcome yet
- * @param repairedMicros when each replica last became sound again
+ * @param repairedMicros when each replica last became intact again
  */
 record IntactReplicaTracker(
     Map<NodeId, Defect> lacking, Map<CommandId, Damage> asked, Map<NodeId, Long> repairedMicros) {
-  static final IntactReplicaTracker SOUND = new IntactReplicaTracker(Map.of(), Map.of(), Map.of());
+  static final IntactReplicaTracker ALL_INTACT =
+      new IntactReplicaTracker(Map.of(), Map.of(), Map.of());
 
-  /** Why a copy is not sound. */
+  /** Why a copy is not intact. */
   enum Defect {
     /** Damage in memory only, which a restart repairs from the log. */
     MEMORY,
@@ -68,6 +71,25 @@ record IntactReplicaTracker(
     Topology copies = new Topology(voters, voters, Set.of()).withSuspects(lacking.keySet());
     return !voters.isEmpty()
         && (mayRecover ? copies.intactCopies().isEmpty() : !copies.hasIntactMajority());
+  }
+
+  /** A wrong value in memory is also gone when a write has replaced it with the right one. */
+  IntactReplicaTracker withoutCleared(DetectionView before, DetectionView after, long atMicros) {
+    IntactReplicaTracker next = this;
+    for (NodeId node : lacking.keySet()) {
+      if (lacking.get(node) == Defect.MEMORY && before.isDamaged(node) && !after.isDamaged(node)) {
+        next = next.without(node, atMicros);
+      }
+    }
+    return next;
+  }
+
+  /** The nodes whose data is wrong or damaged. */
+  List<NodeId> damaged() {
+    return lacking.keySet().stream()
+        .filter(node -> lacking.get(node) != Defect.TAKEN_AWAY)
+        .sorted()
+        .toList();
   }
 
   private IntactReplicaTracker asked(CommandId id, Command command) {
