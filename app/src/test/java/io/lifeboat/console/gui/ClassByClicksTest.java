@@ -8,6 +8,7 @@ import io.lifeboat.console.application.training.classroom.ClassServer;
 import io.lifeboat.console.application.training.classroom.ClassStatus;
 import io.lifeboat.console.application.training.classroom.JoinLine;
 import io.lifeboat.console.application.training.classroom.Roster;
+import io.lifeboat.console.application.training.classroom.TraineeProgress;
 import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.RecordedScore;
 import io.lifeboat.console.bootstrap.ConsoleApplication;
@@ -125,7 +126,7 @@ class ClassByClicksTest extends ClassConsoleTest {
         click("show-class-scores");
         await("the scores", () -> textOf("class-legend").contains("Respond to your first alarm"));
         click("show-class-board");
-        await("the line", () -> isThere("class-line"));
+        await("the line alone", () -> isThere("class-line") && !isThere("class-state"));
         assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
       }
     }
@@ -185,6 +186,12 @@ class ClassByClicksTest extends ClassConsoleTest {
       await("the seat", () -> textOf("class-join-note").startsWith("You are in the class as ada"));
 
       roster.start(BuiltInDrills.load("the-leader-dies"), 7);
+      await("the briefing", () -> isThere("drill-begin"));
+      await("the row", () -> roster.rows().getFirst().isPlaying());
+      assertThat(roster.rows().getFirst().progress().stage())
+          .isEqualTo(TraineeProgress.Stage.BRIEFING);
+      reveal("drill-begin");
+      click("drill-begin");
       await("the drill", () -> isThere("drill-give-up"));
       assertThat(textOf("drill-recorded-name")).contains("ada");
       roster.send("Look at n2.", seat -> true);
@@ -197,7 +204,8 @@ class ClassByClicksTest extends ClassConsoleTest {
       await("the window", () -> !isThere("held"));
       click("class-dismiss");
       reveal("drill-give-up");
-      click("drill-give-up");
+      focus("drill-give-up"); // new tasks move the button
+      press(KeyCode.SPACE);
       click("drill-give-up-confirm");
       await("the result", () -> roster.rows().getFirst().isDone());
 

@@ -106,7 +106,9 @@ final class ClassRosterView extends BorderPane {
     title.show(shown, rows);
     drillBar.show(shown.roster(), selected);
     traineeBar.show(shown.isOpen(), selected);
-    Labels.setShown(drillBar, shown.isOpen());
+    // The board is for the projector, and an incident's title names its fault.
+    boolean projected = tabs.selected().equals(BOARD) && !plan.rounds().isEmpty();
+    Labels.setShown(drillBar, shown.isOpen() && !projected);
     Labels.setShown(traineeBar, !tabs.selected().equals(BOARD));
     Labels.setShown(addressBar, line != null && (addressBar.isUrgent() || !traineeBar.isVisible()));
     if (line != null) {
@@ -117,7 +119,7 @@ final class ClassRosterView extends BorderPane {
       }
     }
     moveFocusTo(shown.isOpen() ? drillBar : line == null ? title : addressBar);
-    showText(state, describe(shown, plan));
+    showText(state, projected ? List.of() : describe(shown, plan));
     showText(note, Stream.ofNullable(teaching.statusMessage()).toList());
   }
 

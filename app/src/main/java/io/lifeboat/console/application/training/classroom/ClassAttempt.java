@@ -25,12 +25,17 @@ final class ClassAttempt {
   }
 
   synchronized TraineeProgress progress() {
-    if (session.view().phase() == DrillView.Phase.FAILED) {
+    DrillView.Phase phase = session.view().phase();
+    if (phase == DrillView.Phase.FAILED) {
       return TraineeProgress.at(round, TraineeProgress.Stage.FAILED);
     }
     DrillReducer.DrillProgress course = session.reducer().course();
     if (course == null) {
-      return TraineeProgress.at(round, TraineeProgress.Stage.PREPARING);
+      return TraineeProgress.at(
+          round,
+          phase == DrillView.Phase.BRIEFING
+              ? TraineeProgress.Stage.BRIEFING
+              : TraineeProgress.Stage.PREPARING);
     }
     long done =
         course.actions().size()

@@ -302,7 +302,7 @@ public final class ClassClient implements AutoCloseable {
     current.endEarly();
     synchronized (this) {
       if (!current.equals(attempt)
-          || current.progress().stage() != TraineeProgress.Stage.PREPARING) {
+          || current.progress().stage().compareTo(TraineeProgress.Stage.RUNNING) >= 0) {
         return;
       }
       stopPlaying();

@@ -108,6 +108,7 @@ public final class ClassFormatter {
 
   private static MessageKey stage(TraineeProgress.Stage stage) {
     return switch (stage) {
+      case BRIEFING -> ClassMsg.STATE_BRIEFING;
       case PREPARING -> ClassMsg.STATE_PREPARING;
       case RUNNING -> ClassMsg.STATE_RUNNING;
       case FINISHED -> ClassMsg.STATE_FINISHED;

@@ -41,6 +41,8 @@ public record TraineeProgress(
   }
 
   public enum Stage {
+    /** The trainee reads the story, and has yet to start the drill. */
+    BRIEFING,
     PREPARING,
     RUNNING,
     FINISHED,
@@ -48,11 +50,11 @@ public record TraineeProgress(
     ENDED_EARLY,
     /** The trainee left the drill before its end. */
     LEFT,
-    /** The drill could not start. */
+    /** The drill could not start, or its fault never appeared. */
     FAILED;
 
     public boolean isOver() {
-      return this != PREPARING && this != RUNNING;
+      return compareTo(RUNNING) > 0;
     }
 
     /** Whether the drill reached an end, and so has a debrief. */
@@ -131,7 +133,7 @@ public record TraineeProgress(
 
   /** False before the drill has started, and if it could not start. */
   public boolean hasScore() {
-    return of > 0 || stage == Stage.RUNNING || stage.isFinished();
+    return stage == Stage.RUNNING || stage.isFinished() || (stage == Stage.LEFT && of > 0);
   }
 
   Percent percent() {
