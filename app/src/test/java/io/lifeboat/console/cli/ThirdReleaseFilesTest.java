@@ -11,9 +11,11 @@ import io.lifeboat.console.application.settings.PreferencesStore;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,13 +72,19 @@ class ThirdReleaseFilesTest {
   }
 
   @Test
-  void classIsListedAndSavedWithDebriefs() {
+  void classIsListedAndSavedWithDebriefs() throws IOException {
     String name = "class_2026-12-28_08-17-30";
-    assertThat(output("classes", "--folder", file("class-results")))
+    Path folder = Files.createDirectories(directory.resolve("classes").resolve(name));
+    try (Stream<Path> recordings = Files.list(directory.resolve("class-results"))) {
+      for (Path recording : recordings.toList()) {
+        Files.copy(recording, folder.resolve(recording.getFileName()));
+      }
+    }
+    assertThat(output("classes", "--folder", file("classes")))
         .contains(name, "2026-12-28 08:17")
         .doesNotContain("not ended");
 
-    output("classes", name, "--folder", file("class-results"), "--save", file("saved"));
+    output("classes", name, "--folder", file("classes"), "--save", file("saved"));
 
     Path saved = directory.resolve("saved").resolve(name);
     assertThat(saved.resolve("scores.csv")).content(StandardCharsets.UTF_8).contains(",67,70,");

@@ -335,12 +335,18 @@ class TraineeClassControllerTest {
     untilRowSays("starting, attempt 2");
   }
 
-  /** The cluster loses its leader before the drill starts, and never recovers. */
+  /** The cluster refuses the drill's fault. */
   private void failToStart(int attempt) {
     until("the drill", () -> sessions.size() == attempt && phase() == DrillView.Phase.PREPARING);
-    cluster.submit(new KillNode(NodeId.of(1), 0));
-    until("the fault", () -> !sessions.getLast().reducer().actualState().service().leaderReady());
-    nanos.addAndGet(Duration.ofMinutes(10).toNanos());
+    cluster.refuse(KillNode.class);
+    pass(2_000);
+    untilRowSays("working");
+    until(
+        "the failure",
+        () -> {
+          pass(1_000);
+          return phase() == DrillView.Phase.FAILED;
+        });
     untilRowSays("could not start");
   }
 
