@@ -10,9 +10,12 @@ import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.settings.PreferencesStore;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -66,6 +69,31 @@ class ThirdReleaseFilesTest {
     assertThat(output("score", file("class-results")))
         .contains("=1+1 <b>x</b> 张伟", "One recording contains no drill.")
         .containsPattern("67\\D+70");
+  }
+
+  @Test
+  void classIsListedAndSavedWithDebriefs() throws IOException {
+    String name = "class_2026-12-28_08-17-30";
+    Path folder = Files.createDirectories(directory.resolve("classes").resolve(name));
+    try (Stream<Path> recordings = Files.list(directory.resolve("class-results"))) {
+      for (Path recording : recordings.toList()) {
+        Files.copy(recording, folder.resolve(recording.getFileName()));
+      }
+    }
+    assertThat(output("classes", "--folder", file("classes")))
+        .contains(name, "2026-12-28 08:17")
+        .doesNotContain("not ended");
+
+    output("classes", name, "--folder", file("classes"), "--save", file("saved"));
+
+    Path saved = directory.resolve("saved").resolve(name);
+    assertThat(saved.resolve("scores.csv")).content(StandardCharsets.UTF_8).contains(",67,70,");
+    assertThat(saved.resolve("debriefs").toFile().listFiles())
+        .isNotEmpty()
+        .anySatisfy(
+            debrief ->
+                assertThat(debrief).content(StandardCharsets.UTF_8).containsPattern("67\\D+70"));
+    assertThat(output("score", saved.toString())).doesNotContain("debriefs");
   }
 
   @Test
