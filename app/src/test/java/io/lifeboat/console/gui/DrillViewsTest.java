@@ -267,7 +267,7 @@ class DrillViewsTest extends GuiTest {
           return null;
         });
     begin();
-    assertThat(textOf("drill-title")).isEqualTo("处理第一个报警");
+    assertThat(textOf("drill-title")).isEqualTo("处理第一个告警");
     breakIt();
     assertThat(words(pane)).doesNotContain("⟦").contains("出了什么问题？");
   }

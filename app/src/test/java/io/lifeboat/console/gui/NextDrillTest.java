@@ -109,7 +109,7 @@ class NextDrillTest extends GuiTest {
           i18n.languageProperty().set(Language.CHINESE);
           return null;
         });
-    assertThat(textOf("drill-next")).isEqualTo("下一个：处理第一个报警");
+    assertThat(textOf("drill-next")).isEqualTo("下一个：处理第一个告警");
   }
 
   @Test

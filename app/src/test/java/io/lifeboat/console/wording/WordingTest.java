@@ -49,6 +49,9 @@ class WordingTest {
     CHINESE.put("过时的领导者", "过期领导者");
     CHINESE.put("服务等级", "服务级别");
     CHINESE.put("你", "您");
+    CHINESE.put("报警", "告警");
+    CHINESE.put("死亡", "宕机");
+    CHINESE.put("操作员", "运维人员");
   }
 
   @Test

@@ -64,7 +64,7 @@ class DrillCommandTest extends ConsoleCommandTest {
   @Test
   void listsDrillsInChinese() {
     assertThat(execute("drills", "--lang", "zh")).isZero();
-    assertThat(out.toString()).contains("the-leader-dies · 处理第一个报警 (基础，3 个节点");
+    assertThat(out.toString()).contains("the-leader-dies · 处理第一个告警 (基础，3 个节点");
   }
 
   @Test

@@ -47,7 +47,7 @@ public record DrillView(
 
   /** The phases of a drill. */
   public enum Phase {
-    /** The trainee reads the story, and has not clicked <em>Begin</em> yet. */
+    /** The trainee reads the story, and has not clicked <em>Start the clock</em> yet. */
     BRIEFING,
     /** The cluster is not in the initial state yet. */
     WAITING,

@@ -64,7 +64,7 @@ class DrillDraftTest {
   @Test
   void onlyChangedTextsBecomePlain() throws Exception {
     draft.title().enter("夜班", CHINESE);
-    draft.tasks().getFirst().cue().enter("看报警。", CHINESE);
+    draft.tasks().getFirst().cue().enter("看告警。", CHINESE);
     String story = draft.story().value(CHINESE);
     draft.story().enter("改过", CHINESE);
     draft.story().enter(story, CHINESE);
