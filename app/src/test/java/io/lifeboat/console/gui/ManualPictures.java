@@ -190,6 +190,8 @@ class ManualPictures extends GuiTest {
     size(1440, 900);
     takePage("drills");
     click("drill-start-the-leader-dies");
+    await("the briefing", () -> isThere("drill-begin"));
+    click("drill-begin");
     await("the task", () -> isThere("drill-task-acknowledge"));
     letRun(4);
     take("drill");

@@ -117,6 +117,8 @@ class ReturnFromDrillTest extends GuiTest {
     shot("before-drill-" + name);
 
     startDrill();
+    await("the briefing", () -> isThere("drill-begin"));
+    click("drill-begin");
     await("the drill has started", () -> isThere("drill-task-serve"));
     click("node-n1");
     shot("in-drill-" + name);
