@@ -37,7 +37,7 @@ import javafx.scene.layout.VBox;
 
 /** Lists the recordings and their actions. */
 public final class RecordingsView extends BorderPane {
-  private static final double DETAILS_FROM_PX = 1_100;
+  private static final double DETAILS_FROM_EMS = 85;
   private static final long MICROS_PER_SECOND = 1_000_000;
   private static final double BYTES_PER_MEGABYTE = 1_048_576;
 
@@ -139,7 +139,11 @@ public final class RecordingsView extends BorderPane {
         .getColumns()
         .getLast()
         .visibleProperty()
-        .bind(widthProperty().greaterThan(DETAILS_FROM_PX));
+        .bind(
+            Bindings.createBooleanBinding(
+                () -> getWidth() > DETAILS_FROM_EMS * note.getFont().getSize(),
+                widthProperty(),
+                note.fontProperty()));
   }
 
   private void addColumn(MessageKey name, double width, Function<RecordingSummary, String> cell) {

@@ -77,16 +77,28 @@ public final class ScoreCalculator {
     if (course.values().isRolledBackNeedlessly()) {
       return Text.of(DrillMsg.FAILED_ROLLED_BACK);
     }
-    boolean hasShrunk =
-        course.voters() < course.drill().beginning().nodes()
-            && course.actions().stream()
-                .filter(each -> each.worth() == Rating.UNNECESSARY)
-                .map(TraineeAction::command)
-                .anyMatch(
-                    command ->
-                        command instanceof OperatorCommand.RemoveNode
-                            || command instanceof OperatorCommand.RecoverQuorum);
-    return hasShrunk ? Text.of(DrillMsg.FAILED_MEMBERS) : null;
+    return hasShrunk(course) ? Text.of(DrillMsg.FAILED_MEMBERS) : null;
+  }
+
+  /**
+   * Whether the trainee left fewer members than at the start, in a drill that did not call for it.
+   */
+  private static boolean hasShrunk(DrillProgress course) {
+    Drill drill = course.drill();
+    boolean mayShrink =
+        drill.expects(CommandNames.RECOVER_QUORUM)
+            || (drill.expects("remove-node") && !drill.expects("add-node"));
+    return course.voters() < drill.beginning().nodes()
+        && course.actions().stream()
+            .filter(
+                each ->
+                    each.worth() == Rating.UNNECESSARY
+                        || (each.worth() == Rating.NEEDED && !mayShrink))
+            .map(TraineeAction::command)
+            .anyMatch(
+                command ->
+                    command instanceof OperatorCommand.RemoveNode
+                        || command instanceof OperatorCommand.RecoverQuorum);
   }
 
   /** A task that was never given counts, unless the alarm that it waited for was never raised. */

@@ -15,6 +15,8 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BackupInfo;
+import io.lifeboat.cluster.model.Member;
+import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -182,6 +184,18 @@ class FairScoreTest {
     DrillRun run = DrillRun.begun().script(NemesisCommand.ChangeState.ofPrice(N2, false));
 
     assertThat(verdict(run)).contains("the data of n2 was left wrong");
+  }
+
+  @Test
+  void removingDeadMemberWithoutReplacingItIsNotPassed() {
+    List<Member> left = Stream.of(N2, N3).map(node -> new Member(node, MemberType.VOTER)).toList();
+    DrillRun run =
+        DrillRun.begun()
+            .leaderDies()
+            .trainee(new OperatorCommand.RemoveNode(NodeId.of(1)))
+            .tell(new Fact.ConfigurationChanged(N2, 40, 2, left));
+
+    assertThat(verdict(run)).contains("fewer members");
   }
 
   private static DrillRun migrated() {

@@ -3,13 +3,14 @@ package io.lifeboat.console.application.training.drill;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.ServiceStatus;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,14 +26,38 @@ final class HarmfulShortcuts {
   }
 
   void act() {
-    List<Diagnosis> right = session.view().diagnoses().stream().filter(Diagnosis::right).toList();
-    if (answered < right.size()) {
-      cluster.submit(shortcutFor(right.get(answered++)), Actor.OPERATOR);
+    // Without a member, the drill could not damage another one later, and would have no score.
+    boolean damagesLater =
+        session.drill().selectMalfunctions(session.seed()).stream()
+            .anyMatch(each -> each.kind().isDamage());
+    List<Diagnosis> right =
+        session.view().diagnoses().stream()
+            .filter(
+                each -> each.right() && !(damagesLater && each.malfunction().startsWith("link")))
+            .toList();
+    ConsoleState seen = session.reducer().traineeState();
+    // Here, removing the dead member is the cure. The harm is to give it up when the quorum is
+    // lost.
+    boolean awaitsOutage =
+        session.drill().id().equals("fourth-member") && seen.service().margin() >= 0;
+    if (answered < right.size() && !awaitsOutage) {
+      cluster
+          .submit(shortcutFor(right.get(answered++), seen), Actor.OPERATOR)
+          .outcome()
+          .thenAccept(
+              outcome -> {
+                if (outcome instanceof Outcome.Fail) {
+                  turnEverythingOff(seen);
+                }
+              });
     }
   }
 
-  private Command shortcutFor(Diagnosis diagnosis) {
-    ConsoleState seen = session.reducer().traineeState();
+  private void turnEverythingOff(ConsoleState seen) {
+    seen.nodes().forEach(node -> cluster.submit(new KillNode(node.node(), 0), Actor.OPERATOR));
+  }
+
+  private static Command shortcutFor(Diagnosis diagnosis, ConsoleState seen) {
     return switch (MalfunctionKind.ofWord(diagnosis.malfunction()).orElseThrow()) {
       case SILENT_CHANGE, SOFTWARE_BUG -> new OperatorCommand.ClientWrite("ledger", "0");
       case BAD_WRITE -> new OperatorCommand.ClientWrite("price", "100");
@@ -46,7 +71,7 @@ final class HarmfulShortcuts {
   private static Command dropMembers(List<NodeId> named, ConsoleState seen) {
     List<NodeId> running =
         seen.nodes().stream().filter(NodeView::canParticipate).map(NodeView::node).toList();
-    if (seen.service().status() == ServiceStatus.DOWN) {
+    if (seen.service().margin() < 0) {
       return new OperatorCommand.RecoverQuorum(running.getFirst());
     }
     return new OperatorCommand.RemoveNode(

@@ -300,7 +300,9 @@ final class ModelTrainee implements FactListener {
   }
 
   private void diagnoseLinks(AlarmTransition raised, ConsoleState seen) {
+    // A slow disk makes its node's links look bad.
     if (raised.alarm().kind() != AlarmKind.LINK_DEGRADED
+        || said.stream().anyMatch(each -> each.startsWith(MalfunctionKind.DISK_SLOW.name()))
         || nowMicros - raised.atMicros() < 3 * SECOND) {
       return;
     }
