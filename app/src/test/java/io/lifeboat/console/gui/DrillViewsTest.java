@@ -205,6 +205,11 @@ class DrillViewsTest extends GuiTest {
     until("the evidence", () -> textOf("drill-diagnosis-note").contains("n2’s process is running"));
 
     selectedAfterRingClicks(3);
+    choose(MalfunctionKind.NODE_FROZEN);
+    click("drill-node-n1");
+    assertThat(selectedAfterRingClicks()).containsExactly("n1");
+
+    selectedAfterRingClicks(3);
     choose(MalfunctionKind.LINK_CUT);
     assertThat(selectedAfterRingClicks(1, 2)).containsExactly("n1", "n2");
   }

@@ -126,7 +126,8 @@ class ReturnFromDrillTest extends GuiTest {
     click("show-files");
     await("the files of the drill", () -> isThere("files-n1"));
     assertThat(onFx(() -> textOf("frame-title"))).isEqualTo("Respond to your first alarm");
-    hover("drill-leave");
+    click("drill-leave");
+    hover("drill-leave-confirm");
     long left = System.nanoTime();
     clickHere();
     awaitOwnCluster();

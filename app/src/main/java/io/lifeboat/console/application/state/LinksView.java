@@ -1,8 +1,10 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkMap;
+import io.lifeboat.cluster.model.MessageCounts;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.Collection;
@@ -17,6 +19,7 @@ import java.util.Set;
  * @param cut the links that are cut
  * @param known the links with known data
  * @param traffic the last counting period
+ * @param recent the counting periods of the last {@value #RECENT_MS} ms, newest first
  * @param inFlightTotal the number of messages in flight
  * @param inFlight the oldest of them, at most 200
  */
@@ -24,15 +27,37 @@ public record LinksView(
     Set<Link> cut,
     Map<Link, LinkView> known,
     TrafficView traffic,
+    List<TrafficView> recent,
     long inFlightTotal,
     List<InFlightMessage> inFlight) {
+  public static final long RECENT_MS = 10_000;
+
   public static final LinksView NONE =
-      new LinksView(Set.of(), Map.of(), TrafficView.NONE, 0, List.of());
+      new LinksView(Set.of(), Map.of(), TrafficView.NONE, List.of(), 0, List.of());
 
   public LinksView {
     cut = Set.copyOf(cut);
     known = LinkMap.copyOf(known);
+    recent = List.copyOf(recent);
     inFlight = List.copyOf(inFlight);
+  }
+
+  /**
+   * The share of the recent messages that were lost. One period says little, because a sender that
+   * waits for a lost message sends few others.
+   */
+  public int recentLossPercent(NodeId from, NodeId to) {
+    long sent = 0;
+    long lost = 0;
+    for (TrafficView period : recent) {
+      for (LinkTraffic link : period.links()) {
+        if (link.from().equals(from) && link.to().equals(to)) {
+          sent += MessageCounts.copyOf(link.sent()).sum();
+          lost += link.lost();
+        }
+      }
+    }
+    return lost == 0 ? 0 : (int) Math.ceilDiv(100 * lost, Math.max(sent, lost));
   }
 
   /** The message in flight with this id, if it is known. */

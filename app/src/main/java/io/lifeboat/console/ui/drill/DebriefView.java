@@ -9,6 +9,7 @@ import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.application.training.drill.DrillScore;
+import io.lifeboat.console.application.training.drill.DrillTask;
 import io.lifeboat.console.application.training.drill.Lesson;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.application.training.drill.TraineeNames;
@@ -259,7 +260,15 @@ public final class DebriefView extends BorderPane {
     score.getChildren().clear();
     int row = 0;
     for (DrillScore.Line line : sum.lines()) {
-      Label subject = Labels.of(i18n.text(DrillFormatter.lineTitle(line, drill)));
+      Label subject =
+          Labels.of(
+              drill.tasks().stream()
+                  .filter(
+                      task ->
+                          line.kind() == DrillScore.Kind.TASK && task.id().equals(line.subject()))
+                  .map(task -> numbered(task, drill))
+                  .findFirst()
+                  .orElseGet(() -> i18n.text(DrillFormatter.lineTitle(line, drill))));
       Label points =
           Labels.of(
               i18n.text(
@@ -267,6 +276,7 @@ public final class DebriefView extends BorderPane {
                   i18n.number((double) line.points(), 0),
                   line.of()),
               "figure-value");
+      points.setMinWidth(USE_PREF_SIZE);
       Label why = Labels.of(i18n.text(line.why()), "muted");
       score.addRow(row++, subject, points, why);
     }
@@ -283,8 +293,13 @@ public final class DebriefView extends BorderPane {
     }
   }
 
+  private String numbered(DrillTask task, Drill drill) {
+    return DrillFormatter.taskNumber(drill, task.id())
+        + ". "
+        + task.cue().words().in(i18n.language());
+  }
+
   private Node createTaskView(TaskState state, Drill drill) {
-    int number = DrillFormatter.taskNumber(drill, state.task().id());
     VBox box = new VBox();
     box.getStyleClass().add("drill-task");
     box.setId("debrief-task-" + state.task().id());
@@ -297,7 +312,7 @@ public final class DebriefView extends BorderPane {
             : (done ? state.task().met() : state.task().notMet()).in(i18n.language());
     box.getChildren()
         .addAll(
-            Labels.of(number + ". " + state.task().cue().words().in(i18n.language()), "drill-cue"),
+            Labels.of(numbered(state.task(), drill), "drill-cue"),
             Labels.of(
                 i18n.text(
                     !given ? DrillMsg.TASK_LINE : done ? DrillMsg.TASK_DONE : DrillMsg.TASK_MISSED,
@@ -312,9 +327,6 @@ public final class DebriefView extends BorderPane {
     box.getChildren().add(Labels.of(i18n.text(DrillMsg.EFFECT, effect.words(), effect.worth())));
     for (var each : effect.consequences()) {
       box.getChildren().add(Labels.of("→ " + i18n.text(each), "muted"));
-    }
-    if (effect.consequences().isEmpty()) {
-      box.getChildren().add(Labels.of(i18n.text(DrillMsg.EFFECT_NONE), "muted"));
     }
     return box;
   }

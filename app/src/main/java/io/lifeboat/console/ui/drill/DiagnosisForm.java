@@ -117,6 +117,7 @@ final class DiagnosisForm extends VBox {
       button.setId("drill-node-" + node);
       button.setSelected(chosen.contains(node));
       button.selectedProperty().addListener((o, was, is) -> validateForm());
+      button.setOnAction(e -> forgetRingClicks(button));
       nodes.getChildren().add(button);
     }
     validateForm();
@@ -144,6 +145,18 @@ final class DiagnosisForm extends VBox {
       ToggleButton button = (ToggleButton) each;
       button.setSelected(next.contains(new NodeId(button.getText())));
     }
+  }
+
+  /** A trainee who uses the buttons has clicked the ring only to look. */
+  private void forgetRingClicks(ToggleButton pressed) {
+    if (clicked != null && !wasClickedForKind) {
+      nodes.getChildren().forEach(each -> ((ToggleButton) each).setSelected(each.equals(pressed)));
+    }
+    clicked = null;
+  }
+
+  void focusKind() {
+    kinds.requestFocus();
   }
 
   private List<NodeId> selectedNodes() {

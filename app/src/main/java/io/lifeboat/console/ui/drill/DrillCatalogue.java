@@ -189,7 +189,7 @@ public final class DrillCatalogue extends BorderPane {
   }
 
   private void start(Drill drill) {
-    desk.start(drill, Long.parseLong(seed.getText().strip()));
+    desk.choose(drill, Long.parseLong(seed.getText().strip()));
   }
 
   private void showStory(Drill drill) {

@@ -1,10 +1,14 @@
 package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillFormatter;
+import io.lifeboat.console.application.training.drill.DrillScore;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Comparator;
@@ -28,6 +32,7 @@ public final class DrillFrame extends HBox {
   private final Label points = label("frame-points");
   private final ActionButton tasks;
   private final ActionButton leave;
+  private final Confirmation ask;
 
   /**
    * Creates the frame.
@@ -56,10 +61,20 @@ public final class DrillFrame extends HBox {
     task.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(task, Priority.ALWAYS);
     tasks = new ActionButton("frame-tasks", openTasks);
-    leave = new ActionButton("drill-leave", desk::leave);
+    leave = new ActionButton("drill-leave", this::askToLeave);
+    ask = new Confirmation("drill-leave", i18n);
     Stream.of(clock, points, tasks, leave).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
     Labels.setShown(leave, mayLeave);
-    getChildren().addAll(title, clock, task, points, tasks, leave);
+    getChildren().addAll(title, clock, task, points, tasks, leave, ask);
+  }
+
+  /** Leaves the drill, after a question if that loses a score. */
+  public void askToLeave() {
+    if (desk.isRunning()) {
+      ask.ask(Text.of(DrillMsg.LEAVE_ASK), DrillMsg.LEAVE, desk::leave);
+    } else {
+      desk.leave();
+    }
   }
 
   private static Label label(String id) {
@@ -84,12 +99,20 @@ public final class DrillFrame extends HBox {
   /** The newest open task with a time limit, or the drill's phase. */
   private String currentTask(DrillView view) {
     if (view.phase() != DrillView.Phase.RUNNING) {
-      return i18n.text(DrillPanel.describeState(view));
+      DrillScore score = view.score();
+      return i18n.text(
+          score == null ? DrillPanel.describeState(view) : DrillFormatter.verdict(score));
     }
     return view.tasks().stream()
         .filter(each -> each.stage() == TaskState.Stage.OPEN && each.dueMicros() != null)
         .max(Comparator.comparingLong(each -> Objects.requireNonNull(each.givenMicros())))
-        .map(each -> each.task().cue().words().in(i18n.language()))
+        .map(
+            each ->
+                i18n.text(
+                    DrillMsg.FRAME_TASK,
+                    each.task().cue().words(),
+                    DrillPanel.formatTime(
+                        Math.max(0, Objects.requireNonNull(each.dueMicros()) - view.nowMicros()))))
         .orElseGet(() -> i18n.text(DrillMsg.FRAME_NO_TASK));
   }
 }

@@ -145,6 +145,7 @@ public final class DrillPanel extends BorderPane {
     showNextStep(view);
     boolean running = view != null && view.phase() == Phase.RUNNING;
     Labels.setShown(diagnosis, running && !watching);
+    Labels.setShown(state, !running || watching); // A trainee has the clock above the page.
     name.show(!watching && (view == null ? waiting != null : view.phase() != Phase.OVER));
     if (view == null) {
       MessageKey instead = waiting;
@@ -275,6 +276,10 @@ public final class DrillPanel extends BorderPane {
   private Label diagnosisLabel(Diagnosis said) {
     return Labels.of(
         i18n.text(DrillFormatter.verdict(said)), said.right() ? "drill-right" : "drill-wrong");
+  }
+
+  public void focusDiagnosis() {
+    diagnosis.focusKind();
   }
 
   /** Takes a node that the trainee has clicked for the diagnosis. */

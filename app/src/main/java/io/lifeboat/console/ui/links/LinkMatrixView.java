@@ -279,7 +279,7 @@ final class LinkMatrixView extends GridPane {
       boolean loses = cell.marks().stream().anyMatch(LinkMark::isSevere);
       pseudoClassStateChanged(TROUBLED, loses);
       pseudoClassStateChanged(DEGRADED, !loses && !cell.marks().isEmpty());
-      pseudoClassStateChanged(LOSING, cell.lostPerSecond() > 0);
+      pseudoClassStateChanged(LOSING, cell.lossPercent() > 0);
       setAccessibleText(describe(cell));
     }
 
@@ -293,8 +293,9 @@ final class LinkMatrixView extends GridPane {
       if (rate == null) {
         return "";
       }
-      String sent = i18n.text(NemesisMsg.CELL_RATE, i18n.number(rate, 0));
-      return cell.lostPerSecond() > 0 ? sent + " ×" + i18n.number(cell.lostPerSecond(), 0) : sent;
+      return cell.lossPercent() > 0
+          ? "×" + cell.lossPercent() + "%"
+          : i18n.text(NemesisMsg.CELL_RATE, i18n.number(rate, 0));
     }
 
     private String describe(Cell cell) {

@@ -34,14 +34,14 @@ record LinksViewModel(
    *
    * @param rttMs mean time from a request to its answer; null when it is not known
    * @param perSecond messages in the last period; null when none has been counted
-   * @param lostPerSecond how many of them were lost
+   * @param lossPercent how many of the recent messages were lost
    */
   record Cell(
       Link link,
       Set<LinkMark> marks,
       @Nullable Double rttMs,
       @Nullable Double perSecond,
-      double lostPerSecond) {}
+      int lossPercent) {}
 
   /**
    * A message that a fault delays or holds.
@@ -83,7 +83,7 @@ record LinksViewModel(
         LinkMark.of(link),
         rtt == null ? null : rtt / MICROS_PER_MS,
         periodMs == 0 ? null : link.last().sum() * MS_PER_SECOND / periodMs,
-        periodMs == 0 ? 0 : link.lostLast() * MS_PER_SECOND / periodMs);
+        state.links().recentLossPercent(from, to));
   }
 
   private static InFlightRow flight(InFlightMessage message, long nowMicros) {

@@ -10,6 +10,7 @@ import io.lifeboat.console.ui.drill.DrillFrame;
 import io.lifeboat.console.ui.drill.DrillPane;
 import io.lifeboat.console.ui.drill.DrillPanel;
 import io.lifeboat.console.ui.frame.Panels;
+import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.palette.PaletteEntry;
 import io.lifeboat.console.ui.theme.Appearance;
@@ -29,6 +30,7 @@ final class DrillUiCoordinator {
   private final WindowRole role;
   private final Lazy<DrillPane> pane;
   private @Nullable DrillFrame frame;
+  private @Nullable Runnable focusDiagnosis;
   private boolean shown;
   private boolean debriefed;
 
@@ -87,6 +89,11 @@ final class DrillUiCoordinator {
           panels.select(ConsolePanels.CLUSTER);
           panels.select(TAB);
         };
+    focusDiagnosis =
+        () -> {
+          open.run();
+          FxThread.later(tasks::focusDiagnosis);
+        };
     DrillFrame made = new DrillFrame(desk, i18n, open, () -> panels.isOnScreen(TAB), !led);
     frame = made;
     return made;
@@ -101,24 +108,37 @@ final class DrillUiCoordinator {
       all.add(
           new PaletteEntry(
               i18n.text(DrillMsg.BLIND),
-              i18n.text(DrillMsg.BLIND_MEANS),
+              i18n.text(desk.isRunning() ? DrillMsg.START_RUNNING : DrillMsg.BLIND_MEANS),
               "",
-              true,
+              !desk.isRunning(),
               () -> desk.startBlind(DrillController.randomSeed())));
       for (DrillController.ListEntry offer : desk.entries()) {
         all.add(
             new PaletteEntry(
                 i18n.text(DrillMsg.START_NAMED, offer.drill().title().in(i18n.language())),
+                desk.isRunning() ? i18n.text(DrillMsg.START_RUNNING) : "",
                 "",
-                "",
-                true,
+                !desk.isRunning(),
                 () -> desk.start(offer.drill(), DrillController.randomSeed())));
       }
     }
-    if (role == WindowRole.TRAINEE) {
+    if (role == WindowRole.TRAINEE && frame != null) {
       all.add(
           new PaletteEntry(
-              i18n.text(DrillMsg.LEAVE), i18n.text(DrillMsg.LEAVE_MEANS), "", true, desk::leave));
+              i18n.text(DrillMsg.LEAVE),
+              i18n.text(DrillMsg.LEAVE_MEANS),
+              "",
+              true,
+              frame::askToLeave));
+    }
+    if (focusDiagnosis != null && desk.isRunning()) {
+      all.add(
+          new PaletteEntry(
+              i18n.text(DrillMsg.DIAGNOSIS),
+              i18n.text(DrillMsg.DIAGNOSIS_FOCUS),
+              "",
+              true,
+              focusDiagnosis));
     }
     if (desk.canLead()) {
       all.add(

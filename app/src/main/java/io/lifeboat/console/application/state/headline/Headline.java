@@ -26,6 +26,7 @@ import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.HeadlineMsg;
+import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Objects;
@@ -275,7 +276,12 @@ public record Headline(
           ServiceHeadline.describeLeader(state), Math.max(down, event.atMicros()), true, null);
     }
     Text what = event.title();
-    if (what.key() == FactsMsg.NODE_STARTED) {
+    if (what.key() == SurroundingsMsg.REFUSED && hasRefusalEnded(event, state)) {
+      return ofNormalState(state);
+    }
+    if (what.key() == DetectionMsg.BACKUP_RESTORED) {
+      what = Text.of(HeadlineMsg.RESTORED);
+    } else if (what.key() == FactsMsg.NODE_STARTED) {
       if (isFirstStart(event, state)) {
         return ofNormalState(state);
       }
@@ -326,6 +332,16 @@ public record Headline(
         event.atMicros(),
         event.weight() == Severity.ABNORMAL,
         damaged == null ? null : new RebuildNode(damaged));
+  }
+
+  /** No event reports that a refused node is accepted again. */
+  private static boolean hasRefusalEnded(ClusterEvent refusal, ConsoleState state) {
+    return state.nowMicros() > refusal.atMicros() + NEWS_MICROS
+        && state.service().status() == ServiceStatus.UP
+        && state.run().surroundings().certificates().refused().isEmpty()
+        && state.nodes().stream()
+            .filter(node -> refusal.nodes().contains(node.node()))
+            .allMatch(node -> node.isAvailable() && !node.cutOff() && !node.partlyCut());
   }
 
   private static boolean mayCauseOutage(ClusterEvent event, long sinceMicros) {

@@ -8,8 +8,10 @@ import io.lifeboat.cluster.model.MessageCounts;
 import io.lifeboat.console.application.state.LinkView;
 import io.lifeboat.console.application.state.LinksView;
 import io.lifeboat.console.application.state.TrafficView;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -38,7 +40,8 @@ final class LinksReducer {
             was.lostTotal(),
             was.rttMicros(),
             was.rttMaxMicros()));
-    return new LinksView(links, known, before.traffic(), before.inFlightTotal(), before.inFlight());
+    return new LinksView(
+        links, known, before.traffic(), before.recent(), before.inFlightTotal(), before.inFlight());
   }
 
   static LinksView onLinkDisturbed(LinksView before, Fact.LinkDisturbed fact) {
@@ -58,7 +61,12 @@ final class LinksReducer {
             was.rttMicros(),
             was.rttMaxMicros()));
     return new LinksView(
-        before.cut(), known, before.traffic(), before.inFlightTotal(), before.inFlight());
+        before.cut(),
+        known,
+        before.traffic(),
+        before.recent(),
+        before.inFlightTotal(),
+        before.inFlight());
   }
 
   /** Applies a counting period. Links that it does not list had no messages. */
@@ -90,8 +98,16 @@ final class LinksReducer {
     }
     TrafficView traffic =
         new TrafficView(before.traffic().number() + 1, fact.periodMs(), fact.links());
+    List<TrafficView> recent = new ArrayList<>(List.of(traffic));
+    long coveredMs = traffic.periodMs();
+    for (TrafficView period : before.recent()) {
+      coveredMs += Math.max(1, period.periodMs());
+      if (coveredMs <= LinksView.RECENT_MS) {
+        recent.add(period);
+      }
+    }
     return new LinksView(
-        before.cut(), known.build(), traffic, before.inFlightTotal(), before.inFlight());
+        before.cut(), known.build(), traffic, recent, before.inFlightTotal(), before.inFlight());
   }
 
   private static LinkView withoutTraffic(LinkView view) {
@@ -116,6 +132,11 @@ final class LinksReducer {
 
   static LinksView onMessagesInFlight(LinksView before, Fact.MessagesInFlight fact) {
     return new LinksView(
-        before.cut(), before.known(), before.traffic(), fact.total(), fact.oldest());
+        before.cut(),
+        before.known(),
+        before.traffic(),
+        before.recent(),
+        fact.total(),
+        fact.oldest());
   }
 }

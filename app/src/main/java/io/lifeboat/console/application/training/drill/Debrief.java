@@ -238,6 +238,11 @@ public record Debrief(
   /** A malfunction lasts until its last fault has ended and the damage to its nodes is repaired. */
   private static long malfunctionEndMicros(
       ConsoleState truth, DrillProgress course, StartedMalfunction broken, long to) {
+    if (broken.kind() == MalfunctionKind.BAD_WRITE) {
+      StoredValues values = course.values();
+      boolean isUndone = values.wrongKeys().isEmpty() && values.changedMicros() > broken.atMicros();
+      return isUndone ? values.changedMicros() : to;
+    }
     long next = to;
     for (StartedMalfunction other : course.malfunctions()) {
       if (other.atMicros() > broken.atMicros() && other.nodes().equals(broken.nodes())) {

@@ -268,6 +268,15 @@ public final class DrillController {
     }
   }
 
+  /** Like {@link #start}, for the trainee's own choice, which must not discard a running drill. */
+  public void choose(Drill drill, long seed) {
+    if (isRunning()) {
+      showStatus(Text.of(DrillMsg.START_RUNNING));
+    } else {
+      start(drill, seed);
+    }
+  }
+
   /** Starts a drill without the previous debrief, because another person will do it. */
   public void clear() {
     debrief = null;
@@ -288,7 +297,7 @@ public final class DrillController {
 
   /** Starts a drill with random malfunctions of all kinds. Its seed is its name. */
   public void startBlind(long seed) {
-    start(BlindDrill.drill(), seed);
+    choose(BlindDrill.drill(), seed);
   }
 
   /** Repeats the drill, with the same or different malfunctions. */
@@ -329,6 +338,12 @@ public final class DrillController {
   public @Nullable DrillView view() {
     PlayableDrill open = activeDrill();
     return open == null ? null : open.view();
+  }
+
+  /** Whether a drill's clock runs, so that leaving it or starting another would lose its score. */
+  public boolean isRunning() {
+    DrillView view = view();
+    return view != null && view.phase() == DrillView.Phase.RUNNING;
   }
 
   /** Ends the briefing. */

@@ -97,10 +97,14 @@ public final class DrillFormatter {
     }
   }
 
-  /** The durations, one line for each. The time to recovery needs a task that asks for it. */
+  /** The durations, one line for each. What no task asks for is not reported as missing. */
   public static List<Text> times(Drill drill, DrillScore.Times times) {
     List<Text> lines = new ArrayList<>();
-    lines.add(time(DrillMsg.TIME_ACKNOWLEDGE, times.acknowledgeMicros()));
+    if (times.acknowledgeMicros() != null
+        || drill.tasks().stream()
+            .anyMatch(task -> task.standard() instanceof Standard.Acknowledge)) {
+      lines.add(time(DrillMsg.TIME_ACKNOWLEDGE, times.acknowledgeMicros()));
+    }
     lines.add(time(DrillMsg.TIME_DIAGNOSE, times.diagnoseMicros()));
     if (drill.tasks().stream().anyMatch(task -> task.standard().isRecovery())) {
       lines.add(time(DrillMsg.TIME_RESTORE, times.restoreMicros()));

@@ -148,7 +148,8 @@ final class DrillProgressReducer {
               values.withRestore(
                   f.backup(),
                   moment.after().detection().backups(),
-                  was.drill().expects("restore-backup") && !malfunctions.isEmpty());
+                  was.drill().expects("restore-backup") && !malfunctions.isEmpty(),
+                  moment.at());
       case Fact.MachinePaused f when !was.holds().isHeld() ->
           postpone(moment.at(), moment.at() + f.pausedMs() * 1_000);
       case Fact.FactsDropped f -> missing += f.count();
@@ -235,7 +236,7 @@ final class DrillProgressReducer {
     } else if (asked.command() instanceof OperatorCommand.ClientWrite write
         && !malfunctions.isEmpty()
         && malfunctions.getLast().kind() == MalfunctionKind.BAD_WRITE) {
-      values = values.withWrite(write.key(), false);
+      values = values.withWrite(write.key(), false, moment.at());
     }
   }
 
@@ -352,7 +353,9 @@ final class DrillProgressReducer {
     }
     was.drill()
         .rightValue(write.key())
-        .ifPresent(right -> values = values.withWrite(write.key(), right.equals(write.value())));
+        .ifPresent(
+            right ->
+                values = values.withWrite(write.key(), right.equals(write.value()), moment.at()));
   }
 
   /** Only facts that name the command as their cause count as its consequences. */

@@ -12,46 +12,54 @@ import java.util.Set;
  * Whether the values that all replicas agree on are the right ones.
  *
  * @param wrongKeys the keys that hold the result of a bad write
+ * @param changedMicros when those keys last changed
  * @param wrongKeysByBackup the same for each backup that was written during the drill
  * @param isRolledBackNeedlessly whether the last restore lost writes that could have been kept
  */
 record StoredValues(
     Set<String> wrongKeys,
+    long changedMicros,
     Map<String, Set<String>> wrongKeysByBackup,
     boolean isRolledBackNeedlessly) {
-  static final StoredValues RIGHT = new StoredValues(Set.of(), Map.of(), false);
+  static final StoredValues RIGHT = new StoredValues(Set.of(), 0, Map.of(), false);
 
   StoredValues {
     wrongKeys = Set.copyOf(wrongKeys);
     wrongKeysByBackup = Map.copyOf(wrongKeysByBackup);
   }
 
-  StoredValues withWrite(String key, boolean isRight) {
+  StoredValues withWrite(String key, boolean isRight, long atMicros) {
     Set<String> next = new HashSet<>(wrongKeys);
     if (isRight) {
       next.remove(key);
     } else {
       next.add(key);
     }
-    return new StoredValues(next, wrongKeysByBackup, isRolledBackNeedlessly);
+    return new StoredValues(
+        next,
+        next.equals(wrongKeys) ? changedMicros : atMicros,
+        wrongKeysByBackup,
+        isRolledBackNeedlessly);
   }
 
   StoredValues withBackup(String name) {
     Map<String, Set<String>> next = new HashMap<>(wrongKeysByBackup);
     next.put(name, wrongKeys);
-    return new StoredValues(wrongKeys, next, isRolledBackNeedlessly);
+    return new StoredValues(wrongKeys, changedMicros, next, isRolledBackNeedlessly);
   }
 
   /**
    * @param isExpected whether the drill calls for a restore
    */
-  StoredValues withRestore(BackupInfo restored, List<BackupView> backups, boolean isExpected) {
+  StoredValues withRestore(
+      BackupInfo restored, List<BackupView> backups, boolean isExpected, long atMicros) {
     boolean hadBetterOne =
         backups.stream()
             .filter(each -> each.damage() == null && !each.beforeRestore())
             .map(BackupView::backup)
             .anyMatch(each -> each.index() > restored.index() && wrongKeysIn(each).isEmpty());
-    return new StoredValues(wrongKeysIn(restored), wrongKeysByBackup, !isExpected || hadBetterOne);
+    return new StoredValues(
+        wrongKeysIn(restored), atMicros, wrongKeysByBackup, !isExpected || hadBetterOne);
   }
 
   private Set<String> wrongKeysIn(BackupInfo backup) {

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -73,15 +74,20 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
       case Fact.NodeStopped f -> withoutFrozen(f.node());
       case Fact.NodeStarting f -> withoutFrozen(f.node());
       case Fact.CommandRequested f ->
-          f.actor() == Actor.OPERATOR
-              ? new TraineeView(frozen, with(own, f.id()), ownFaults)
-              : this;
+          isAnnounced(f) ? new TraineeView(frozen, with(own, f.id()), ownFaults) : this;
       case Fact.FaultChanged f ->
           f.phase() == FaultPhase.INJECTING && isOwn(record.cause())
               ? new TraineeView(frozen, own, with(ownFaults, f.id()))
               : this;
       default -> this;
     };
+  }
+
+  /** A drill's planned handover is no fault, and would look like one without its cause. */
+  private static boolean isAnnounced(Fact.CommandRequested asked) {
+    return asked.actor() == Actor.OPERATOR
+        || (asked.actor() == Actor.SCRIPT
+            && asked.command() instanceof OperatorCommand.TransferLeadership);
   }
 
   private TraineeView withoutFrozen(NodeId node) {
@@ -215,7 +221,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
    * drill and contains its malfunctions.
    */
   private boolean isVisible(Fact.CommandRequested asked) {
-    return asked.actor() == Actor.OPERATOR
+    return isAnnounced(asked)
         || asked.command() instanceof LogbookCommand.GiveCue
         || asked.command() instanceof LogbookCommand.Housekeeping
         || asked.command() instanceof LogbookCommand.Hold

@@ -14,9 +14,11 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
+import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -26,6 +28,7 @@ import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -221,6 +224,30 @@ class FairScoreTest {
   void onlyNewestGoodBackupKeepsData(String name, long index, String reason) {
     assertThat(verdict(migrated().tell(new Fact.BackupRestored(backup(name, index), 40))))
         .contains(reason);
+  }
+
+  @Test
+  void debriefEndsBadWriteAtItsRestore() {
+    DrillRun run = migrated().calm(2).tell(new Fact.BackupRestored(backup("fresh", 20), 40));
+    long restored = run.course().nowMicros();
+
+    run.calm(5).end(DrillEnd.DONE);
+
+    assertThat(Debrief.of(run.fold(), run.course()).truth().getFirst().toMicros())
+        .isEqualTo(restored);
+  }
+
+  @Test
+  void linksShowLossOfLastTenSeconds() {
+    DrillRun run = DrillRun.begun();
+    run.tell(
+        new Fact.Traffic(
+            1_000, List.of(new LinkTraffic(N2, N3, Map.of(MessageKind.APPEND, 5L), 3))));
+    run.tell(new Fact.Traffic(9_000, List.of()));
+    assertThat(run.fold().traineeState().links().recentLossPercent(N2, N3)).isEqualTo(60);
+
+    run.tell(new Fact.Traffic(1_000, List.of()));
+    assertThat(run.fold().traineeState().links().recentLossPercent(N2, N3)).isZero();
   }
 
   @Test
