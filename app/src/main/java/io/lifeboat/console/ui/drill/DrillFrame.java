@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
@@ -22,6 +23,8 @@ import javafx.scene.layout.Priority;
 
 /** The drill's title, clock, current task and points, above every page of a trainee's window. */
 public final class DrillFrame extends HBox {
+  private static final PseudoClass ASKING = PseudoClass.getPseudoClass("asking");
+
   private final DrillController desk;
   private final I18n i18n;
   private final BooleanSupplier areTasksShown;
@@ -65,6 +68,7 @@ public final class DrillFrame extends HBox {
     ask = new Confirmation("drill-leave", i18n);
     Stream.of(clock, points, tasks, leave).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
     Labels.setShown(leave, mayLeave);
+    ask.visibleProperty().subscribe(isAsking -> pseudoClassStateChanged(ASKING, isAsking));
     getChildren().addAll(title, clock, task, points, tasks, leave, ask);
   }
 
