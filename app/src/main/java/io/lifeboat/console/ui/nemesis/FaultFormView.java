@@ -28,7 +28,6 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -163,10 +162,8 @@ final class FaultFormView extends BorderPane {
       item.setOnAction(e -> setForm(preset.form(display.latest())));
       shapes.getItems().add(item);
     }
-    HBox.setHgrow(type, Priority.ALWAYS);
-    HBox row = new HBox(type, aboutButton, shapes);
-    row.getStyleClass().add("type-row");
-    return row;
+    type.setPrefWidth(Region.USE_COMPUTED_SIZE);
+    return new FlowPane(4, 4, type, aboutButton, shapes);
   }
 
   private void updateForm(UnaryOperator<FaultForm> change) {

@@ -429,7 +429,13 @@ final class ReducerStep {
     draft.trends = ClientsReducer.withAdmissionTrends(draft.trends, draft.buffers);
   }
 
+  /** Without requests, nothing could end an outage, so the nodes alone decide the status. */
+  private boolean isIdle() {
+    return !draft.workload.enabled() && draft.client.inFlight() == 0;
+  }
+
   private void onClientOperations(Fact.ClientOperations f) {
+    draft.structureChanged |= draft.downSinceMicros != null && !draft.workload.enabled();
     draft.client = ClientsReducer.onOperations(draft.client, f);
     if (draft.run.unserved() && f.acknowledgedReads() + f.acknowledgedWrites() > 0) {
       draft.run = draft.run.withClientsServed();
@@ -489,7 +495,7 @@ final class ReducerStep {
             draft.run.phase() == Phase.RUNNING && !draft.run.unserved(),
             draft.degradation.isDegraded(),
             !draft.ledger.hidden() || draft.reachability.isComplete(),
-            draft.downSinceMicros);
+            isIdle() ? null : draft.downSinceMicros);
     draft.timeline =
         draft.run.phase() == Phase.STOPPED
             ? TimelineReducer.onRunEnded(draft.timeline, draft.at, draft.sequence)

@@ -19,6 +19,7 @@ import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.Role;
@@ -27,6 +28,7 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.command.QuorumForecast;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Language;
@@ -66,6 +68,29 @@ class HeadlineTest {
   void idleClientsThatAreCutOffAreNotSaidToBeServed() {
     Facts facts = Facts.healthy(3).add(new Fact.LinkCut(NodeId.CLIENT, NodeId.of(1)));
     assertThat(said(facts)).endsWith("n1 leads, but its link to the clients is cut.");
+  }
+
+  @Test
+  void outageIsNotClaimedWithoutRequests() {
+    Facts facts = Facts.healthy(3).add(new Fact.ServiceUnavailable(0));
+    assertThat(facts.state().service().status()).isEqualTo(ServiceStatus.DOWN);
+
+    facts.add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT.withEnabled(false)));
+    assertThat(facts.state().service().status()).isEqualTo(ServiceStatus.UP);
+
+    facts.add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT));
+    assertThat(facts.state().service().status()).isEqualTo(ServiceStatus.DOWN);
+  }
+
+  @Test
+  void refusalLeavesWhenBothNodesWork() {
+    Facts facts =
+        Facts.healthy(3)
+            .add(new Fact.ConnectionRefused(NodeId.of(1), N2, RefusalReason.NO_NEW_CONNECTIONS));
+    assertThat(said(facts)).contains("n2");
+
+    assertThat(said(facts.pause(11_000).levels(1, 1, 1, 12)))
+        .isEqualTo("n1 leads. 3 of 3 nodes up.");
   }
 
   @Test

@@ -54,6 +54,14 @@ class TraineeViewTest {
   }
 
   @Test
+  void plannedHandoverIsNoSecret() {
+    DrillRun run = DrillRun.begun().script(new OperatorCommand.TransferLeadership(N2));
+
+    assertThat(picture(seen(run.records())).commands())
+        .anyMatch(each -> each.command() instanceof OperatorCommand.TransferLeadership);
+  }
+
+  @Test
   void frozenNodeOnlyAppearsSilent() {
     DrillRun run = DrillRun.begun();
     String freeze = run.give(new NemesisCommand.FreezeNode(N2, 0), Actor.SCRIPT);
