@@ -40,7 +40,8 @@ final class HarmfulShortcuts {
     // lost.
     boolean awaitsOutage =
         session.drill().id().equals("fourth-member") && seen.service().margin() >= 0;
-    if (answered < right.size() && !awaitsOutage) {
+    boolean isAnythingLeft = seen.nodes().stream().anyMatch(NodeView::canParticipate);
+    if (answered < right.size() && !awaitsOutage && isAnythingLeft) {
       cluster
           .submit(shortcutFor(right.get(answered++), seen), Actor.OPERATOR)
           .outcome()
