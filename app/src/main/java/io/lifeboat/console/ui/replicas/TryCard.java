@@ -96,6 +96,7 @@ final class TryCard extends Card {
   private void write() {
     if (value.getText().isEmpty()) {
       refusal = Text.of(ReplicasMsg.NEEDS_VALUE);
+      value.requestFocus();
       redraw.run();
       return;
     }
@@ -118,6 +119,8 @@ final class TryCard extends Card {
             : actions.item("request", command).refusal();
     if (refusal == null) {
       actions.submit(command);
+    } else {
+      key.requestFocus();
     }
     redraw.run();
   }
