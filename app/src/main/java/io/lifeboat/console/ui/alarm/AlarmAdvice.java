@@ -56,6 +56,11 @@ final class AlarmAdvice extends StackPane {
                 column(heading(AlarmBoardMsg.WHAT_TO_DO), guidance, open)));
   }
 
+  /** The button that opens the related display. */
+  Button openButton() {
+    return open;
+  }
+
   private static VBox column(Node... lines) {
     VBox column = new VBox(lines);
     column.getStyleClass().add("alarm-advice-column");

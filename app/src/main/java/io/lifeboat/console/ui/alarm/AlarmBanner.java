@@ -8,6 +8,7 @@ import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.SteadyButton;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import javafx.event.ActionEvent;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
@@ -110,6 +112,9 @@ public final class AlarmBanner extends HBox {
     whatToDo.setMinWidth(USE_PREF_SIZE);
     getChildren().addAll(mark, words, more, whatToDo);
     advice.getStyleClass().add("floating");
+    // The advice would cover the display that it opens, and the stage has no displays.
+    advice.openButton().addEventHandler(ActionEvent.ACTION, e -> showAdvice(false));
+    display.presentingProperty().subscribe(isOn -> Labels.setShown(advice.openButton(), !isOn));
     advice.setMaxHeight(USE_PREF_SIZE);
     StackPane.setAlignment(advice, Pos.TOP_CENTER);
     showAdvice(false);

@@ -63,7 +63,8 @@ final class HeadlineView extends HBox {
     measure.setWrappingWidth(sentence.getWidth());
     measure.setBoundsType(TextBoundsType.LOGICAL_VERTICAL_CENTER);
     double room = getHeight() - snappedTopInset() - snappedBottomInset();
-    measure.setFont(Fonts.bold(when.getFont().getSize() * FULL_SIZE));
+    // A style sheet rounds a relative font size to whole pixels.
+    measure.setFont(Fonts.bold(Math.ceil(when.getFont().getSize() * FULL_SIZE)));
     sentence.pseudoClassStateChanged(LONG, measure.getLayoutBounds().getHeight() > room);
   }
 
