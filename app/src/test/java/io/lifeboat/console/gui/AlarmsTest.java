@@ -98,6 +98,9 @@ class AlarmsTest extends GuiTest {
     click("banner-open-display");
 
     await("the node", () -> textOf("face-name").equals("n1"));
+    assertThat(isThere("banner-guidance")).as("it would cover the node").isFalse();
+    click("banner-what-to-do");
+    await("guidance again", () -> isThere("banner-guidance"));
     press(KeyCode.ESCAPE);
     await("it closes", () -> !isThere("banner-guidance"));
   }

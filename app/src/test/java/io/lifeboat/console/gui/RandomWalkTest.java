@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import javafx.css.PseudoClass;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
@@ -75,6 +76,7 @@ import org.slf4j.LoggerFactory;
  */
 class RandomWalkTest extends WholeWindowTest {
   private static final Logger log = LoggerFactory.getLogger(RandomWalkTest.class);
+  private static final PseudoClass DISABLED = PseudoClass.getPseudoClass("disabled");
   private static final int WIDTH = 1280;
   private static final int HEIGHT = 640;
 
@@ -287,7 +289,8 @@ class RandomWalkTest extends WholeWindowTest {
             ? overlays().reduce((below, above) -> above).orElse(stage().getScene().getRoot())
             : popups().getLast().getScene().getRoot();
     return Clipping.shownIn(layer)
-        .filter(node -> !node.isDisabled())
+        // The node of a disabled menu item has only the pseudo-class.
+        .filter(node -> !node.isDisabled() && !node.getPseudoClassStates().contains(DISABLED))
         .filter(
             node ->
                 switch (node) {

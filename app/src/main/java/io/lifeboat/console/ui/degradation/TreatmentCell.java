@@ -26,7 +26,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 final class TreatmentCell extends VBox {
 
   private final I18n i18n;
-  private final Label word = new Label();
+  private final Label word = Labels.wrapping();
   private final Label rate = Labels.wrapping();
   private final Label cause = Labels.wrapping();
   private final Tooltip whole = new Tooltip();
