@@ -54,6 +54,7 @@ final class AsciiFallbackWriter extends FilterWriter {
       case '■', '█' -> "#";
       case '●', '•', '◆' -> "*";
       case '○' -> "o";
+      case '◐' -> "~";
       case '▲', '△' -> "^";
       case '‹', '◂' -> "<";
       case '›' -> ">";
