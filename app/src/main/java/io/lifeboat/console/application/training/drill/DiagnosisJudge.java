@@ -85,6 +85,7 @@ final class DiagnosisJudge {
           case SOFTWARE_BUG -> said == MalfunctionKind.SILENT_CHANGE;
           case CONNECTIONS_REFUSED -> said == MalfunctionKind.CERTIFICATE_EXPIRY;
           case NODE_ISOLATED -> said == MalfunctionKind.PARTITION;
+          case LINK_LOSSY -> said == MalfunctionKind.LINK_CUT && looksCut(malfunction.nodes());
           case PARTITION -> isAtOneNode && said == MalfunctionKind.NODE_ISOLATED;
           case SLOW_CLIENT -> isClientCutOff && said == MalfunctionKind.LINK_CUT;
           case LINK_CUT ->
@@ -95,6 +96,13 @@ final class DiagnosisJudge {
                           : MalfunctionKind.NODE_ISOLATED);
           default -> false;
         };
+  }
+
+  /** Whether Links shows all recent messages as lost, in both directions. */
+  private boolean looksCut(List<NodeId> ends) {
+    return ends.size() == 2
+        && seen.links().recentLossPercent(ends.getFirst(), ends.getLast()) == 100
+        && seen.links().recentLossPercent(ends.getLast(), ends.getFirst()) == 100;
   }
 
   /** Whether all its nodes are named, now or by earlier diagnoses. */

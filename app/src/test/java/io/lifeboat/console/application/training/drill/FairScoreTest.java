@@ -98,6 +98,19 @@ class FairScoreTest {
         .isEqualTo(expected == Verdict.RIGHT);
   }
 
+  @ParameterizedTest
+  @CsvSource({"5, RIGHT", "4, NEAR"})
+  void lossyLinkMayBeCalledCutWhileItLooksCut(long lostBack, Verdict expected) {
+    Map<MessageKind, Long> sent = Map.of(MessageKind.APPEND, 5L);
+    List<LinkTraffic> links =
+        List.of(new LinkTraffic(N2, N3, sent, 5), new LinkTraffic(N3, N2, sent, lostBack));
+    DrillRun run = broken(DrillRun.begun(), MalfunctionKind.LINK_LOSSY, 2, 3);
+
+    run.tell(new Fact.Traffic(1_000, links)).diagnosis(LINK_CUT, 2, 3);
+
+    assertThat(run.course().diagnoses().getFirst().verdict()).isEqualTo(expected);
+  }
+
   @Test
   void deadConnectionIsAboutClients() {
     DrillRun run =
