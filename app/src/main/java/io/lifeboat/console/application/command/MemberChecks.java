@@ -48,7 +48,7 @@ final class MemberChecks {
     boolean isStrict =
         state.run().engine() == EngineKind.ETCD
             && Optional.ofNullable(state.service().leader())
-                .flatMap(state.run().surroundings().etcd()::settingsOf)
+                .flatMap(state.run().surroundings().external()::settingsOf)
                 .filter(leader -> leader.flags().contains("--strict-reconfig-check=false"))
                 .isEmpty();
     Topology now = state.topology();

@@ -6,7 +6,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.EtcdView;
+import io.lifeboat.console.application.state.ExternalView;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,7 +20,7 @@ public final class EtcdctlCommands {
 
   /** The lines for a POSIX shell; none if there are none, or the engine is not etcd. */
   public static List<String> of(Command command, ConsoleState state) {
-    EtcdView etcd = state.run().surroundings().etcd();
+    ExternalView etcd = state.run().surroundings().external();
     if (etcd.setUp() == null) {
       return List.of();
     }
@@ -70,15 +70,15 @@ public final class EtcdctlCommands {
     return "lifeboat member " + action + " " + node;
   }
 
-  private static String id(NodeId node, EtcdView etcd) {
+  private static String id(NodeId node, ExternalView etcd) {
     return etcd.settingsOf(node).map(MemberSettings::id).orElse("ID");
   }
 
-  private static String remove(NodeId node, EtcdView etcd) {
+  private static String remove(NodeId node, ExternalView etcd) {
     return "etcdctl member remove " + id(node, etcd);
   }
 
-  private static List<String> add(NodeId node, EtcdView etcd) {
+  private static List<String> add(NodeId node, ExternalView etcd) {
     return List.of(
         "etcdctl member add "
             + node

@@ -31,7 +31,7 @@ public record SurroundingsView(
     Fact.Certificates certificates,
     Set<NodeId> silent,
     Set<NodeId> slowDisks,
-    EtcdView etcd) {
+    ExternalView external) {
   public static final SurroundingsView NONE =
       new SurroundingsView(
           Placement.THREADS,
@@ -41,7 +41,7 @@ public record SurroundingsView(
           new Fact.Certificates(List.of(), List.of(), Map.of()),
           Set.of(),
           Set.of(),
-          EtcdView.NONE);
+          ExternalView.NONE);
 
   public SurroundingsView with(Fact.NodesHosted f) {
     return new SurroundingsView(
@@ -52,7 +52,7 @@ public record SurroundingsView(
         certificates,
         silent,
         slowDisks,
-        etcd);
+        external);
   }
 
   public SurroundingsView with(Fact.ProcessFigures f) {
@@ -64,7 +64,7 @@ public record SurroundingsView(
         certificates,
         silent,
         slowDisks,
-        etcd);
+        external);
   }
 
   public SurroundingsView with(Fact.HostClock f) {
@@ -76,14 +76,15 @@ public record SurroundingsView(
         certificates,
         silent,
         slowDisks,
-        etcd);
+        external);
   }
 
   public SurroundingsView with(Fact.Certificates f) {
-    return new SurroundingsView(placement, hosts, processes, clocks, f, silent, slowDisks, etcd);
+    return new SurroundingsView(
+        placement, hosts, processes, clocks, f, silent, slowDisks, external);
   }
 
-  public SurroundingsView with(EtcdView next) {
+  public SurroundingsView with(ExternalView next) {
     return new SurroundingsView(
         placement, hosts, processes, clocks, certificates, silent, slowDisks, next);
   }
@@ -99,7 +100,7 @@ public record SurroundingsView(
         certificates,
         answers ? others : others.plus(node),
         slowDisks,
-        etcd);
+        external);
   }
 
   /** Returns a copy in which this node's disk is slow, or is not. */
@@ -113,7 +114,7 @@ public record SurroundingsView(
         certificates,
         silent,
         slow ? others.plus(node) : others,
-        etcd);
+        external);
   }
 
   private static <K, V> Map<K, V> with(Map<K, V> before, K key, V value) {

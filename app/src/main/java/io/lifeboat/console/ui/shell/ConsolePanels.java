@@ -38,7 +38,6 @@ import io.lifeboat.console.ui.palette.PaletteEntry;
 import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.policy.PolicyPanel;
 import io.lifeboat.console.ui.safety.SafetyPanel;
-import io.lifeboat.console.ui.surroundings.HostsPage;
 import io.lifeboat.console.ui.surroundings.ProcessesOffer;
 import io.lifeboat.console.ui.surroundings.SurroundingsPanel;
 import io.lifeboat.console.ui.theme.Appearance;

@@ -14,7 +14,7 @@ import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 
 /** Buttons in three columns. A label previews the one that was last hovered over or focused. */
-final class ActionGrid extends GridPane {
+public final class ActionGrid extends GridPane {
   private static final int COLUMNS = 3;
 
   private final I18n i18n;
@@ -27,7 +27,8 @@ final class ActionGrid extends GridPane {
   /**
    * @param items always the same ids, in the same order
    */
-  ActionGrid(I18n i18n, Label preview, Supplier<List<ActionItem>> items, Consumer<ActionItem> run) {
+  public ActionGrid(
+      I18n i18n, Label preview, Supplier<List<ActionItem>> items, Consumer<ActionItem> run) {
     this.i18n = i18n;
     this.preview = preview;
     this.items = items;
@@ -40,7 +41,7 @@ final class ActionGrid extends GridPane {
     }
   }
 
-  void show() {
+  public void show() {
     for (ActionItem item : items.get()) {
       buttons
           .computeIfAbsent(item.id(), id -> button(item))

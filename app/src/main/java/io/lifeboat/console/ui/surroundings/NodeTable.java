@@ -18,7 +18,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.layout.GridPane;
 
 /** A row of named values for each node. A click on a node's name selects it. */
-final class NodeTable extends GridPane {
+public final class NodeTable extends GridPane {
   private final List<MessageKey> possibleColumns;
 
   private final Display display;
@@ -26,14 +26,14 @@ final class NodeTable extends GridPane {
   private final List<Label> cells = new ArrayList<>();
   private List<Object> shape = List.of();
 
-  NodeTable(Display display, I18n i18n, List<MessageKey> possibleColumns) {
+  public NodeTable(Display display, I18n i18n, List<MessageKey> possibleColumns) {
     this.possibleColumns = possibleColumns;
     this.display = display;
     this.i18n = i18n;
     setHgap(16);
   }
 
-  void show(Map<NodeId, ? extends Map<? extends MessageKey, Text>> rows) {
+  public void show(Map<NodeId, ? extends Map<? extends MessageKey, Text>> rows) {
     List<MessageKey> columns =
         possibleColumns.stream()
             .filter(column -> rows.values().stream().anyMatch(row -> row.containsKey(column)))

@@ -38,7 +38,7 @@ public enum WriteRefusal {
     if (leader == null || !state.service().leaderReady()) {
       return Optional.empty();
     }
-    if (state.run().surroundings().etcd().isOutOfSpace()) {
+    if (state.run().surroundings().external().isOutOfSpace()) {
       return Optional.of(NO_SPACE);
     }
     if (ServiceHeadline.isCutFromClients(leader, state) && state.client().writesPerSecond() == 0) {

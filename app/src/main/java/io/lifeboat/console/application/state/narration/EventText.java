@@ -30,12 +30,12 @@ public record EventText(
     evidence = List.copyOf(evidence);
   }
 
-  static EventText of(
+  public static EventText of(
       Category category, Severity weight, Text title, Text why, Collection<NodeId> nodes) {
     return new EventText(category, weight, title, why, NodeSet.copyOf(nodes), List.of(), null);
   }
 
-  static EventText process(NodeId node, Severity weight, Text title, Text why) {
+  public static EventText process(NodeId node, Severity weight, Text title, Text why) {
     return of(Category.PROCESS, weight, title, why, Set.of(node));
   }
 

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.console.application.etcd.EtcdEvents;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.narration.NarrationHistory.NarrationState;
 import io.lifeboat.console.application.state.timeline.Chronicle;

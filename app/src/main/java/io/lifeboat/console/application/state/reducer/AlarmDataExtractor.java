@@ -72,7 +72,7 @@ final class AlarmDataExtractor {
         DegradationAlarms.extract(state.degradation()),
         fullDisks(state),
         state.run().surroundings().slowDisks(),
-        state.run().surroundings().etcd().isOutOfSpace(),
+        state.run().surroundings().external().isOutOfSpace(),
         state.run().surroundings().certificates(),
         nodes(
             state,

@@ -148,9 +148,10 @@ final class ReducerStep {
       case Fact.QuorumRecovered f -> NodeLifecycleReducer.onQuorumRecovered(draft, f);
       case Fact.HistoryRestarted f -> {
         NodeLifecycleReducer.onHistoryRestarted(draft, f);
-        onEtcdFact(f);
+        onExternalFact(f);
       }
-      case Fact.MembersSetUp _, Fact.KeysObserved _, Fact.SpaceAlarm _ -> onEtcdFact(record.fact());
+      case Fact.MembersSetUp _, Fact.KeysObserved _, Fact.SpaceAlarm _ ->
+          onExternalFact(record.fact());
       case Fact.NodeFrozen f ->
           draft.nodes.update(f.node(), card -> card.status = NodeStatus.FROZEN);
       case Fact.NodeUnfrozen f ->
@@ -335,8 +336,8 @@ final class ReducerStep {
     draft.structureChanged = true;
   }
 
-  private void onEtcdFact(Fact fact) {
-    setSurroundings(draft.run.surroundings().with(draft.run.surroundings().etcd().next(fact)));
+  private void onExternalFact(Fact fact) {
+    setSurroundings(draft.run.surroundings().with(draft.run.surroundings().external().next(fact)));
   }
 
   // Detection

@@ -11,7 +11,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView;
-import io.lifeboat.console.application.state.EtcdView;
+import io.lifeboat.console.application.state.ExternalView;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
@@ -236,8 +236,8 @@ final class TaskEvaluator {
     };
   }
 
-  private static EtcdView etcd(ConsoleState now) {
-    return now.run().surroundings().etcd();
+  private static ExternalView etcd(ConsoleState now) {
+    return now.run().surroundings().external();
   }
 
   private static boolean namesNode(Standard.KeyNames asks, ConsoleState now, DrillProgress course) {

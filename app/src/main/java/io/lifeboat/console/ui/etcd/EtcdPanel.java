@@ -1,4 +1,4 @@
-package io.lifeboat.console.ui.surroundings;
+package io.lifeboat.console.ui.etcd;
 
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
@@ -17,6 +17,8 @@ import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.surroundings.ActionGrid;
+import io.lifeboat.console.ui.surroundings.NodeTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

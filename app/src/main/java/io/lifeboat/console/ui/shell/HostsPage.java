@@ -1,20 +1,22 @@
-package io.lifeboat.console.ui.surroundings;
+package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.etcd.EtcdPanel;
 import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.surroundings.ProcessesOffer;
+import io.lifeboat.console.ui.surroundings.SurroundingsPanel;
 import java.util.function.Supplier;
 import javafx.scene.layout.BorderPane;
 
 /** Shows where the nodes run, in the way that suits the cluster's engine. */
-public final class HostsPage extends BorderPane {
+final class HostsPage extends BorderPane {
   private final Lazy<SurroundingsPanel> hosts;
   private final Lazy<EtcdPanel> etcd;
 
-  public HostsPage(
-      Display display, Actions actions, I18n i18n, Supplier<ProcessesOffer> processes) {
+  HostsPage(Display display, Actions actions, I18n i18n, Supplier<ProcessesOffer> processes) {
     hosts =
         new Lazy<>(
             () ->
@@ -24,7 +26,7 @@ public final class HostsPage extends BorderPane {
     show(display.shown());
   }
 
-  public void show(ConsoleState state) {
+  void show(ConsoleState state) {
     if (state.run().engine().isExternal()) {
       setCenter(etcd.get());
       etcd.get().show(state);

@@ -1,17 +1,18 @@
-package io.lifeboat.console.application.state.narration;
+package io.lifeboat.console.application.etcd;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.alarm.AlarmMsg;
+import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 
 /** Describes what only an etcd cluster reports. */
-final class EtcdEvents {
+public final class EtcdEvents {
   private EtcdEvents() {}
 
-  static EventText spaceAlarm(Fact.SpaceAlarm f) {
+  public static EventText spaceAlarm(Fact.SpaceAlarm f) {
     return EventText.of(
         ClusterEvent.Category.STATE,
         f.raised() ? ClusterEvent.Severity.ABNORMAL : ClusterEvent.Severity.NOTICE,
@@ -22,7 +23,7 @@ final class EtcdEvents {
         List.of());
   }
 
-  static EventText historyRestarted(Fact.HistoryRestarted f) {
+  public static EventText historyRestarted(Fact.HistoryRestarted f) {
     EtcdMsg title =
         switch (f.origin()) {
           case SNAPSHOT -> EtcdMsg.FROM_SNAPSHOT;

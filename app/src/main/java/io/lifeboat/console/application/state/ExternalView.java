@@ -9,26 +9,26 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What only an etcd cluster reports.
+ * What only a cluster of an external engine reports.
  *
  * @param setUp null with other engines
  * @param keys those under {@link Fact.KeysObserved#PREFIX}
  * @param origin what the cluster continued from when its history last restarted, or null
  */
-public record EtcdView(
+public record ExternalView(
     Fact.@Nullable MembersSetUp setUp,
     Map<String, String> keys,
     boolean isOutOfSpace,
     @Nullable HistoryOrigin origin) {
-  public static final EtcdView NONE = new EtcdView(null, Map.of(), false, null);
+  public static final ExternalView NONE = new ExternalView(null, Map.of(), false, null);
 
   /** The view after a fact; the same one if the fact does not concern it. */
-  public EtcdView next(Fact fact) {
+  public ExternalView next(Fact fact) {
     return switch (fact) {
-      case Fact.MembersSetUp f -> new EtcdView(f, keys, isOutOfSpace, origin);
-      case Fact.KeysObserved f -> new EtcdView(setUp, f.values(), isOutOfSpace, origin);
-      case Fact.SpaceAlarm f -> new EtcdView(setUp, keys, f.raised(), origin);
-      case Fact.HistoryRestarted f -> new EtcdView(setUp, keys, isOutOfSpace, f.origin());
+      case Fact.MembersSetUp f -> new ExternalView(f, keys, isOutOfSpace, origin);
+      case Fact.KeysObserved f -> new ExternalView(setUp, f.values(), isOutOfSpace, origin);
+      case Fact.SpaceAlarm f -> new ExternalView(setUp, keys, f.raised(), origin);
+      case Fact.HistoryRestarted f -> new ExternalView(setUp, keys, isOutOfSpace, f.origin());
       default -> this;
     };
   }
