@@ -4,7 +4,7 @@ import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.etcd.TerminalSocket;
+import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.training.demo.Demo;
@@ -40,7 +40,7 @@ final class Session implements AutoCloseable {
   private @Nullable Demo demo;
   private @Nullable WindowSelection selection;
   private @Nullable ExerciseSocket socket;
-  private @Nullable TerminalSocket terminal;
+  private EngineAdapter.@Nullable Terminal terminal;
 
   /**
    * The additional state of an instructor-led exercise.
@@ -185,19 +185,18 @@ final class Session implements AutoCloseable {
     }
   }
 
-  /** Lets the user's terminal reach an etcd cluster. If that fails, only the window controls it. */
+  /** Lets the user's terminal reach the cluster. If that fails, only the window controls it. */
   void serveTerminal(Path data) {
-    if (terminal != null
-        || !cluster.config().engine().isExternal()
-        || cluster instanceof JoinedExercise) {
+    if (terminal != null || cluster instanceof JoinedExercise) {
       return;
     }
     try {
       terminal =
-          new TerminalSocket(
-              data,
-              led == null ? visibleCluster() : led.exercise().traineeCluster(),
-              store::latest);
+          EngineAdapter.of(cluster.config().engine())
+              .serveTerminal(
+                  data,
+                  led == null ? visibleCluster() : led.exercise().traineeCluster(),
+                  store::latest);
     } catch (IOException e) {
       log.warn("lifeboat env and lifeboat member cannot reach this cluster: {}", e.toString());
     }

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.checker;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.DigestGroup;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -45,7 +46,7 @@ public final class DigestAgreement {
     switch (record.fact()) {
       case Fact.ClusterStarting starting -> {
         members.addAll(starting.nodes());
-        unit = starting.runsOn().isExternal() ? "revision" : "index";
+        unit = starting.runsOn().has(EngineKind.Trait.REVISIONS) ? "revision" : "index";
       }
       // A node that starts replays its log, so its earlier reports no longer describe it.
       case Fact.NodeStarting starting -> {

@@ -58,7 +58,7 @@ public final class SafetyChecker {
         LeaderCompleteness.start(),
         // No fault can change the memory of another program.
         StateMachineSafety.start(seesFaults || engine.isExternal()),
-        !engine.isExternal());
+        engine.has(EngineKind.Trait.VISIBLE_LOG));
   }
 
   /** The state before any fact, for a stream that leaves out the facts about faults. */

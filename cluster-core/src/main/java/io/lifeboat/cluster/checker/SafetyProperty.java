@@ -47,6 +47,8 @@ public enum SafetyProperty {
 
   /** Whether an engine's nodes report enough to check it. */
   public boolean isObservableOn(EngineKind engine) {
-    return !engine.isExternal() || this == ELECTION_SAFETY || this == STATE_MACHINE_SAFETY;
+    return engine.has(EngineKind.Trait.VISIBLE_LOG)
+        || this == ELECTION_SAFETY
+        || this == STATE_MACHINE_SAFETY;
   }
 }

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.command;
 
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,11 @@ public interface CommandSupport {
 
   /** Why the engine does not offer the command; empty when it does. */
   Optional<Explanation> refusalReason(Command command);
+
+  /** Why its nodes cannot be placed like this; empty when they can. */
+  default Optional<Explanation> refusalReason(Placement placement) {
+    return Optional.empty();
+  }
 
   /** Why it cannot run on this machine, and what to do; empty when it can. It may block. */
   default Optional<Phrase> unavailableReason() {

@@ -2,7 +2,6 @@ package io.lifeboat.cluster.command;
 
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -66,14 +65,7 @@ public final class NotOffered {
 
   /** Why the engine does not offer the command, wherever the nodes run. */
   public static Optional<Explanation> by(EngineKind engine, Command command) {
-    boolean needsEtcd =
-        command instanceof OperatorCommand.StartWithFlags
-            || (command instanceof NemesisCommand.CauseHazard c && c.hazard() == Hazard.SMALL_QUOTA)
-            || (command instanceof SwitchCommand.SetSwitch set
-                && set.name() == SwitchName.QUORUM_READS);
-    return needsEtcd && !engine.isExternal()
-        ? Optional.of(Explanation.NEEDS_ETCD)
-        : CommandSupport.of(engine).refusalReason(command);
+    return CommandSupport.of(engine).refusalReason(command);
   }
 
   /** Why the usual engine of the algorithm does not offer the command, wherever the nodes run. */
@@ -84,18 +76,27 @@ public final class NotOffered {
   /** Why such a cluster cannot be started on this machine; empty when it can. It may block. */
   public static Optional<Phrase> cluster(
       EngineKind engine, ToleranceLevel level, Placement placement) {
-    if (engine.isExternal() && placement == Placement.HOSTS) {
-      return Optional.of(Explanation.ETCD_ONLY_HERE.of());
-    }
-    return by(engine, new SwitchCommand.SetTolerance(level))
+    return CommandSupport.of(engine)
+        .refusalReason(placement)
+        .or(() -> by(engine, new SwitchCommand.SetTolerance(level)))
         .map(reason -> reason.of())
         .or(CommandSupport.of(engine)::unavailableReason);
+  }
+
+  /** Whether the engine can run at this tolerance level. */
+  public static boolean offers(EngineKind engine, ToleranceLevel level) {
+    return by(engine, new SwitchCommand.SetTolerance(level)).isEmpty();
+  }
+
+  /** Whether the engine has this switch. */
+  public static boolean offers(EngineKind engine, SwitchName name) {
+    return by(engine, new SwitchCommand.SetSwitch(name, true)).isEmpty();
   }
 
   /** The switches that a tolerance level turns on with this engine. */
   public static Set<SwitchName> switchesOf(EngineKind engine, ToleranceLevel level) {
     return level.switches().stream()
-        .filter(name -> by(engine, new SwitchCommand.SetSwitch(name, true)).isEmpty())
+        .filter(name -> offers(engine, name))
         .collect(Collectors.toSet());
   }
 

@@ -22,9 +22,10 @@ public sealed interface OperatorCommand extends Command {
   record StartNode(NodeId node) implements OperatorCommand {}
 
   /**
-   * Starts an etcd member with other flags, which replace those of its last such start.
+   * Starts a member of an external engine with other flags, which replace those of its last such
+   * start.
    *
-   * @param flags as for etcd's own command line
+   * @param flags as for that program's own command line
    */
   @JsonTypeName("start-with-flags")
   record StartWithFlags(NodeId node, List<String> flags) implements OperatorCommand {

@@ -370,8 +370,8 @@ public final class DataDirectory implements AutoCloseable {
     properties.setProperty(StoredCluster.NODES, Integer.toString(nodes));
     // Versions that do not know an engine must not take its files for those of its algorithm.
     properties.setProperty(
-        StoredCluster.ALGORITHM, engine.isExternal() ? engine.word() : engine.algorithm().word());
-    if (engine.isExternal()) {
+        StoredCluster.ALGORITHM, engine.isImplied() ? engine.algorithm().word() : engine.word());
+    if (!engine.isImplied()) {
       properties.setProperty(StoredCluster.ENGINE, engine.word());
     }
     store(root, properties);

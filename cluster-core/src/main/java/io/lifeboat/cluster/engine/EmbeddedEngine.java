@@ -1,14 +1,33 @@
 package io.lifeboat.cluster.engine;
 
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.MessageClassifier;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** An engine whose nodes are objects in a process of Lifeboat, and use its network. */
 public non-sealed interface EmbeddedEngine extends Engine {
+  /** Its nodes have no command line and no quota, and their reads are always confirmed. */
+  @Override
+  default Optional<Explanation> refusalReason(Command command) {
+    boolean isRefused =
+        command instanceof OperatorCommand.StartWithFlags
+            || (command instanceof NemesisCommand.CauseHazard c && c.hazard() == Hazard.SMALL_QUOTA)
+            || (command instanceof SwitchCommand.SetSwitch set
+                && set.name() == SwitchName.QUORUM_READS);
+    return isRefused ? Optional.of(Explanation.NEEDS_ETCD) : Optional.empty();
+  }
+
   /** Recognises the engine's messages, so that faults can select them by kind. */
   MessageClassifier messageClassifier();
 

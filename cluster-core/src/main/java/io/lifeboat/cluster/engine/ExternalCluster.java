@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
 import java.util.List;
@@ -22,6 +23,20 @@ public interface ExternalCluster extends AutoCloseable {
   /** The hashes of the members that have reached this revision. */
   record Hashes(long revision, Map<NodeId, String> byNode) {}
 
+  /** What each program explains in its own words. The comments name the arguments. */
+  enum Situation {
+    ADDED_OUTSIDE,
+    /** The node. */
+    NOT_A_MEMBER,
+    QUOTA_ACTIVE,
+    NO_SPACE,
+    /** The revision and the nodes. */
+    SAME_HASH,
+    /** The revision. */
+    HASHES_DIFFER,
+    TOO_FEW_HASHES
+  }
+
   /** Learns that the cluster does not continue from its last state. */
   interface HistoryListener {
     /** Called before the first member of the new history starts. */
@@ -35,6 +50,8 @@ public interface ExternalCluster extends AutoCloseable {
   void setHistoryListener(HistoryListener listener);
 
   EngineClient client();
+
+  Explanation explain(Situation situation);
 
   /** Adds a learner to the cluster's list, unless it has the node already. It blocks. */
   void addLearner(NodeId node) throws IOException;

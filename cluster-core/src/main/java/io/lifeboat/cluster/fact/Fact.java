@@ -439,7 +439,7 @@ public sealed interface Fact {
   record BallotOvertaken(NodeId node, long ballot, NodeId rival, long rivalBallot)
       implements Fact {}
 
-  // etcd
+  // External engines
 
   /**
    * The program that the members run, and the settings of all nodes that can become members.
@@ -593,8 +593,8 @@ public sealed interface Fact {
    * The digest of a replica's state right after it applied {@code index}. Equal indices of two
    * replicas must have equal digests (Raft Figure 3, State Machine Safety).
    *
-   * @param index with etcd, a revision
-   * @param digest 16 hexadecimal digits; 8 with etcd
+   * @param index a revision, if the engine has {@link EngineKind.Trait#REVISIONS}
+   * @param digest 16 hexadecimal digits; 8 if the engine computes it
    */
   @JsonTypeName("replica-digest")
   record ReplicaDigest(NodeId node, long index, String digest) implements Level {}
@@ -602,7 +602,7 @@ public sealed interface Fact {
   /**
    * A few keys as each running replica holds them. Looking at them is no read.
    *
-   * @param index with etcd, a revision
+   * @param index as in {@link ReplicaDigest}
    * @param current the replicas whose values are those at this index
    * @param behind the replicas whose values are of an earlier one
    * @param keyCount how many keys there are, without settings

@@ -151,7 +151,7 @@ record FailoverCauseCandidates(List<Candidate> list) {
   }
 
   /**
-   * Adds a handover that only the leader's message shows, as after {@code etcdctl move-leader}. It
+   * Adds a handover that only the leader's message shows, as one made with an engine's own tool. It
    * counts as the oldest candidate, because the command that led to it is the better cause.
    */
   FailoverCauseCandidates withHandover(NodeId leader, long at) {

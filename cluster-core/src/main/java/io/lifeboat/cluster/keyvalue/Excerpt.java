@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * A few values of one replica, for display. Taking it verifies and changes nothing.
  *
- * @param index where in the log the replica held these values; with etcd, a revision
+ * @param index where in the log the replica held these values; or the revision
  * @param keyCount how many keys it has now, without settings
  * @param values the requested keys that it holds, with {@linkplain #shorten shortened} values
  * @param listed its first keys with each of the requested prefixes

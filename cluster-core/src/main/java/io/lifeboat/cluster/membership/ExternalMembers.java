@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.ExternalCluster;
+import io.lifeboat.cluster.engine.ExternalCluster.Situation;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -76,7 +77,8 @@ public final class ExternalMembers {
       if (!context.members().contains(member.node())) {
         admit(member.node());
         context.publish(
-            new Fact.NodeStartRefused(member.node(), Explanation.ETCD_ADDED_OUTSIDE.of()), null);
+            new Fact.NodeStartRefused(member.node(), cluster.explain(Situation.ADDED_OUTSIDE).of()),
+            null);
       }
       NodeHandle slot = context.nodeHandle(member.node());
       slot.learning = member.learner();
@@ -111,7 +113,7 @@ public final class ExternalMembers {
     boolean isMember = context.members().contains(node);
     if (node.isClient()
         || (!isMember && cluster.members().isPresent() && !context.runningNodes().isEmpty())) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ETCD_ADD_FIRST, node);
+      return Outcomes.fail(FailReason.WRONG_STATE, cluster.explain(Situation.NOT_A_MEMBER), node);
     }
     if (isMember
         && (context.nodeHandle(node).life != null

@@ -1,22 +1,39 @@
 package io.lifeboat.cluster.model;
 
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The implementations of consensus that a cluster can run on. */
 public enum EngineKind {
-  ATOMIX(Algorithm.RAFT),
-  PAXOS(Algorithm.PAXOS),
+  ATOMIX(Algorithm.RAFT, Trait.VISIBLE_LOG, Trait.READABLE_FILES),
+  PAXOS(Algorithm.PAXOS, Trait.VISIBLE_LOG, Trait.READABLE_FILES),
   /** The etcd that is installed on this machine. */
-  ETCD(Algorithm.RAFT);
+  ETCD(Algorithm.RAFT, Trait.REVISIONS, Trait.ALWAYS_FLUSHES);
+
+  /** A property of an engine that decides what its facts mean, and what can be shown of it. */
+  public enum Trait {
+    /** Nodes report their own log entries. Without it, only the indices in messages are known. */
+    VISIBLE_LOG,
+    /** Lifeboat can read the files of the nodes, and save them as a checkpoint. */
+    READABLE_FILES,
+    /** Digests and values belong to revisions of the store, not to indices of the log. */
+    REVISIONS,
+    /** Every commit is flushed to disk, whatever the cluster's settings are. */
+    ALWAYS_FLUSHES
+  }
 
   /** The system property with the path of etcd, if it is not the one on the PATH. */
   public static final String ETCD_PATH = "lifeboat.etcd";
 
   private final Algorithm algorithm;
 
-  EngineKind(Algorithm algorithm) {
+  @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
+  private final Set<Trait> traits;
+
+  EngineKind(Algorithm algorithm, Trait... traits) {
     this.algorithm = algorithm;
+    this.traits = Set.of(traits);
   }
 
   /** The engine that runs an algorithm unless another one is named. */
@@ -28,14 +45,23 @@ public enum EngineKind {
     return algorithm;
   }
 
-  /** Whether it is another program, whose members users can also change with its own tools. */
+  public boolean has(Trait trait) {
+    return traits.contains(trait);
+  }
+
+  /** Whether it is a program that Lifeboat does not contain, so its nodes are always processes. */
   public boolean isExternal() {
     return this == ETCD;
   }
 
+  /** Whether it is the engine that runs its algorithm unless another one is named. */
+  public boolean isImplied() {
+    return this == of(algorithm);
+  }
+
   /** This engine, or null if its algorithm implies it, so that files need not name it. */
   public @Nullable EngineKind unlessImplied() {
-    return this == of(algorithm) ? null : this;
+    return isImplied() ? null : this;
   }
 
   /** The name in files and on the command line. */
@@ -45,6 +71,6 @@ public enum EngineKind {
 
   /** The display name, which is the same in all languages. */
   public String title() {
-    return isExternal() ? word() : algorithm.title();
+    return isImplied() ? algorithm.title() : word();
   }
 }

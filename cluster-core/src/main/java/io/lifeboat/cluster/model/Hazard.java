@@ -20,7 +20,7 @@ public enum Hazard {
   STRANGER(FaultKind.STRANGER, 0),
   /** New connections to and from it are refused, while established ones keep working. */
   REFUSE_CONNECTIONS(FaultKind.CONNECTIONS, 0),
-  /** An etcd member is restarted with a small quota, and a client then writes until it is full. */
+  /** A member is restarted with a small quota, and a client then writes until it is full. */
   SMALL_QUOTA(FaultKind.QUOTA, 0);
 
   /** One year, forwards or backwards. */

@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.model;
 
-/** What an etcd cluster continues from, when it does not continue from its last state. */
+/** What an external engine continues from, when it does not continue from its last state. */
 public enum HistoryOrigin {
   /** A directory that was restored from a snapshot. */
   SNAPSHOT,

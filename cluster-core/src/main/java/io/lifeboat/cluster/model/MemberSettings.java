@@ -5,9 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an etcd member is reached and started.
+ * How a member of an external engine is reached and started.
  *
- * @param id in hexadecimal, as {@code etcdctl} prints it; null if the node is not known as a member
+ * @param id in hexadecimal, as the engine's tools print it; null if the node is not known as a
+ *     member
  * @param folder the name of its data directory in that of the cluster
  * @param flags those that it has in addition to the usual ones
  */

@@ -39,8 +39,8 @@ public enum SwitchName {
    */
   PRE_VOTE,
   /**
-   * The client of etcd has each read confirmed by a quorum. Without it, the client sends
-   * serializable reads to all members in turn, and takes their answers as current.
+   * The client of an external engine has each read confirmed by a quorum. Without it, the client
+   * sends serializable reads to all members in turn, and takes their answers as current.
    */
   QUORUM_READS
 }

@@ -1,10 +1,10 @@
 package io.lifeboat.cluster.nemesis;
 
 import io.lifeboat.cluster.command.CommandId;
-import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.ExternalCluster;
+import io.lifeboat.cluster.engine.ExternalCluster.Situation;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
@@ -32,7 +32,7 @@ public record QuotaFaults(
       return Outcomes.unavailable(slot);
     }
     if (!faults.faultsOfKind(FaultKind.QUOTA).isEmpty()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ETCD_QUOTA_ACTIVE);
+      return Outcomes.fail(FailReason.WRONG_STATE, cluster.explain(Situation.QUOTA_ACTIVE));
     }
     CompletableFuture<Outcome> injected = new CompletableFuture<>();
     ActiveFault fault =
@@ -50,7 +50,7 @@ public record QuotaFaults(
         .whenCompleteAsync(
             (filled, error) -> {
               if (error == null) {
-                faults.markVerified(fault.id(), Explanation.ETCD_NO_SPACE.of());
+                faults.markVerified(fault.id(), cluster.explain(Situation.NO_SPACE).of());
               }
               injected.complete(
                   error == null ? Outcome.Ok.PLAIN : new Outcome.Info(Outcomes.reasonOf(error)));

@@ -2,9 +2,9 @@ package io.lifeboat.cluster.recovery;
 
 import io.lifeboat.cluster.checksum.DigestVerdict;
 import io.lifeboat.cluster.command.CommandId;
-import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.ExternalCluster;
+import io.lifeboat.cluster.engine.ExternalCluster.Situation;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.node.ClusterContext;
@@ -21,16 +21,16 @@ public record HashComparison(ClusterContext context, ExternalCluster cluster) {
     long revision = hashes.revision();
     DigestVerdict verdict = DigestVerdict.of(hashes.byNode(), members);
     return switch (verdict.kind()) {
-      case NOT_KNOWN -> new Outcome.Info(Explanation.ETCD_TOO_FEW_HASHES.of());
+      case NOT_KNOWN -> new Outcome.Info(cluster.explain(Situation.TOO_FEW_HASHES).of());
       case AGREE -> {
         DigestGroup all = verdict.groups().getFirst();
         context.publish(new Fact.ReplicasAgree(revision, all.digest(), all.nodes()), id);
-        yield new Outcome.Ok(Explanation.ETCD_SAME_HASH.of(revision, all.nodes()));
+        yield new Outcome.Ok(cluster.explain(Situation.SAME_HASH).of(revision, all.nodes()));
       }
       case DIFFER -> {
         context.publish(
             new Fact.ReplicasDiffer(revision, verdict.groups(), verdict.suspects()), id);
-        yield new Outcome.Ok(Explanation.ETCD_HASHES_DIFFER.of(revision));
+        yield new Outcome.Ok(cluster.explain(Situation.HASHES_DIFFER).of(revision));
       }
     };
   }

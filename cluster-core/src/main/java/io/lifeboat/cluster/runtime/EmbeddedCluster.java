@@ -18,6 +18,7 @@ import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.model.ClusterReport;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.ExplainedIOException;
@@ -97,7 +98,7 @@ public final class EmbeddedCluster implements AuditedCluster {
               data.members(config.nodes()),
               config.electionTimeoutMs(),
               config.heartbeatMs(),
-              config.flushOnCommit() || config.engine().isExternal(),
+              config.flushOnCommit() || config.engine().has(EngineKind.Trait.ALWAYS_FLUSHES),
               config.seed(),
               config.algorithm(),
               config.engine()));

@@ -28,7 +28,7 @@ import tools.jackson.databind.ObjectWriter;
  * @param clients how client requests ended; null when it is not known
  * @param startupMs from the start of the cluster to its first acknowledged write
  * @param algorithm "raft" or "paxos"; null in older reports, which all used Raft
- * @param engine "etcd"; null for the usual engine of the algorithm
+ * @param engine its name; null for the usual engine of the algorithm
  */
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record ScenarioReport(

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.Phrase;
@@ -527,7 +528,7 @@ final class ScenarioRun {
         obstacle,
         scenario.electionTimeoutMs(),
         scenario.heartbeatMs(),
-        scenario.flushOnCommit() || scenario.engine().isExternal(),
+        scenario.flushOnCommit() || scenario.engine().has(EngineKind.Trait.ALWAYS_FLUSHES),
         startupMs,
         stepReports,
         state.reaction(),
@@ -537,7 +538,7 @@ final class ScenarioRun {
             ? null
             : new ScenarioReport.UnansweredWrites(
                 audit.notKnownApplied(), audit.notKnown() - audit.notKnownApplied()),
-        scenario.engine().isExternal() ? scenario.engine().word() : null);
+        scenario.engine().isImplied() ? null : scenario.engine().word());
   }
 
   private ScenarioReport.Operations operations(OperationCounter.Totals totals) {

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import io.lifeboat.cluster.architecture.canary.checker.Ping;
+import io.lifeboat.cluster.architecture.canary.detection.ImportsAnExternalEngine;
 import io.lifeboat.cluster.architecture.canary.detection.OpensAWindow;
 import io.lifeboat.cluster.architecture.canary.detection.PassesASentence;
 import io.lifeboat.cluster.architecture.canary.detection.ReachesIntoTheEngine;
@@ -55,7 +56,10 @@ final class ClusterArchitectureTest {
             new Guarded(
                 "nothing imports an engine",
                 ClusterRules::enginesAreNotImported,
-                Set.of(ImportsAnotherEngine.class, FactThatKnowsARoom.class)),
+                Set.of(
+                    ImportsAnotherEngine.class,
+                    ImportsAnExternalEngine.class,
+                    FactThatKnowsARoom.class)),
             new Guarded(
                 "port and values know no room",
                 ClusterRules::valuesKnowNoRoom,

@@ -52,7 +52,9 @@ final class ClusterRules {
   }
 
   static ArchRule enginesAreNotImported(String root) {
-    return CompositeArchRule.of(isNotImported(root, "atomix")).and(isNotImported(root, "paxos"));
+    return CompositeArchRule.of(isNotImported(root, "atomix"))
+        .and(isNotImported(root, "paxos"))
+        .and(isNotImported(root, "etcd"));
   }
 
   private static ArchRule isNotImported(String root, String engine) {

@@ -5,10 +5,9 @@ import static io.lifeboat.console.application.state.narration.Wording.joinSenten
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.console.application.etcd.EtcdctlCommands;
+import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.CommandMsg;
-import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -35,10 +34,12 @@ final class CommandPreview {
   static Text preview(List<? extends Command> commands, ConsoleState state) {
     Text effect = describeEffect(commands, state);
     List<String> lines =
-        commands.stream().flatMap(command -> EtcdctlCommands.of(command, state).stream()).toList();
+        commands.stream()
+            .flatMap(command -> EngineAdapter.of(state).terminalLines(command, state).stream())
+            .toList();
     return lines.isEmpty()
         ? effect
-        : joinSentences(effect, Text.of(EtcdMsg.IN_A_TERMINAL, String.join("; ", lines)));
+        : joinSentences(effect, Text.of(CommandMsg.IN_A_TERMINAL, String.join("; ", lines)));
   }
 
   /** The preview without the commands for a terminal. */
@@ -78,7 +79,7 @@ final class CommandPreview {
         .anyMatch(
             command ->
                 command instanceof OperatorCommand.StartWithFlags c && !c.flags().isEmpty())) {
-      return Text.of(EtcdMsg.PREVIEW_FLAGS_DECIDE);
+      return Text.of(CommandMsg.PREVIEW_FLAGS_DECIDE);
     }
     QuorumForecast forecast = QuorumForecast.of(commands, state);
     if (!forecast.isKnown() && forecast.hasQuorum()) {

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.command;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -20,13 +21,11 @@ public record NewClusterSettings(
         electionTimeoutMs == before.electionTimeoutMs()
             ? before.heartbeatMs()
             : electionTimeoutMs / HEARTBEATS_PER_TIMEOUT;
-    // etcd runs neither on other hosts nor with TLS.
-    boolean isExternal = engine.isExternal();
-    return (isExternal && before.tolerance().isSecure()
-            ? before.withTolerance(ToleranceLevel.MEDIUM)
-            : before)
+    return (NotOffered.offers(engine, before.tolerance())
+            ? before
+            : before.withTolerance(ToleranceLevel.MEDIUM))
         .withEngine(engine)
-        .withHosting(processes && !isExternal ? separate : Hosting.THREADS)
+        .withHosting(processes && !engine.isExternal() ? separate : Hosting.THREADS)
         .withSize(nodes)
         .withTimeouts(electionTimeoutMs, heartbeatMs)
         .withDataDirectory(null);

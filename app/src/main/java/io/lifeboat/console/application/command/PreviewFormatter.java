@@ -25,7 +25,6 @@ import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.state.narration.SwitchFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
-import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -88,7 +87,7 @@ final class PreviewFormatter {
       case OperatorCommand.StartWithFlags c ->
           c.flags().isEmpty()
               ? Text.of(CommandMsg.PREVIEW_START, c.node())
-              : Text.of(EtcdMsg.PREVIEW_START_WITH_FLAGS, c.node(), String.join(" ", c.flags()));
+              : Text.of(CommandMsg.PREVIEW_START_WITH_FLAGS, c.node(), String.join(" ", c.flags()));
       case OperatorCommand.StopNode _ ->
           withLeader(
               Text.of(CommandMsg.PREVIEW_STOP, nodeNames(nodes, state)),

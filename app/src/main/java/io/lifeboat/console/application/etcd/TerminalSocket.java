@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.history.FactJson;
 import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.files.OwnerOnly;
 import io.lifeboat.console.application.state.ConsoleState;
 import java.io.IOException;
@@ -37,7 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
  * socket file that only this account can open. Of several clusters, the newest one answers. A
  * connection carries one request and its answer.
  */
-public final class TerminalSocket implements AutoCloseable {
+public final class TerminalSocket implements EngineAdapter.Terminal {
   private static final Logger log = LoggerFactory.getLogger(TerminalSocket.class);
   private static final JsonMapper MAPPER = FactJson.with();
   private static final int MOST_BYTES = 64 * 1024;

@@ -9,7 +9,7 @@ import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
-import io.lifeboat.console.application.text.EtcdMsg;
+import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.PaxosMsg;
 import io.lifeboat.console.application.text.Phrases;
@@ -54,6 +54,6 @@ public final class ScenarioCompatibility {
   /** Why such a cluster cannot be started on this machine; empty when it can. */
   public static Optional<Text> findProblem(ClusterConfig config) {
     return NotOffered.cluster(config.engine(), config.tolerance(), config.hosting().placement())
-        .map(reason -> Text.of(EtcdMsg.NOT_AVAILABLE, Phrases.toText(reason)));
+        .map(reason -> Text.of(CommandMsg.NOT_AVAILABLE, Phrases.toText(reason)));
   }
 }

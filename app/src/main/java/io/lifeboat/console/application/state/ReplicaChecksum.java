@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
@@ -78,9 +79,9 @@ public record ReplicaChecksum(Standing standing, @Nullable String digits, long b
                   .max()
                   .orElse(0)
               - node.appliedIndex();
-      // With etcd, the index of a digest is a revision.
       boolean lacksIndex =
-          state.run().engine().isExternal() || node.appliedIndex() < node.digestIndex();
+          state.run().engine().has(EngineKind.Trait.REVISIONS)
+              || node.appliedIndex() < node.digestIndex();
       return lacksIndex && behind > 0 && node.digestIndex() > 0
           ? new ReplicaChecksum(Standing.BEHIND, null, behind)
           : new ReplicaChecksum(Standing.NOT_COMPARED, null, 0);

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 /**
  * The words of one algorithm, from the bundle {@code vocabulary-ALGORITHM}. In a message, {@code
  * [[term]]} stands for such a word, and {@code [[raft:TEXT]]} for text that only Raft shows. Where
- * the meaning differs, the vocabulary has the whole message under {@code bundle.key}. An external
- * engine has such messages in a further bundle.
+ * the meaning differs, the vocabulary has the whole message under {@code bundle.key}. A second
+ * engine of the algorithm has such messages in a further bundle.
  */
 record Vocabulary(Algorithm algorithm, ResourceBundle words, ResourceBundle ofEngine) {
   private static final Pattern REFERENCE = Pattern.compile("\\[\\[(\\w+)(?::(.*?))?]]");
@@ -21,7 +21,7 @@ record Vocabulary(Algorithm algorithm, ResourceBundle words, ResourceBundle ofEn
   }
 
   static String bundleOf(EngineKind engine) {
-    return engine.isExternal() ? "vocabulary-" + engine.word() : bundleOf(engine.algorithm());
+    return engine.isImplied() ? bundleOf(engine.algorithm()) : "vocabulary-" + engine.word();
   }
 
   /** The pattern of a message for this algorithm, given the pattern that all algorithms share. */

@@ -15,16 +15,16 @@ import picocli.CommandLine.Option;
 
 /** Reads {@code --engine}, {@code --algorithm} and {@code --etcd}. */
 public final class EngineOptions {
-  @Option(names = "--engine", paramLabel = "NAME", description = "${etcd.option-engine}")
+  @Option(names = "--engine", paramLabel = "NAME", description = "${cli.option-engine}")
   private @Nullable EngineKind engine;
 
   @Option(names = "--algorithm", paramLabel = "NAME", description = "${cli.option-algorithm}")
   private @Nullable Algorithm algorithm;
 
-  @Mixin private final Etcd etcd = new Etcd();
+  @Mixin private final Programs programs = new Programs();
 
-  /** Reads {@code --etcd}, which applies to all clusters of this process. */
-  public static final class Etcd {
+  /** Reads the paths of external engines, which apply to all clusters of this process. */
+  public static final class Programs {
     @Option(names = "--etcd", paramLabel = "PATH", description = "${etcd.option-etcd}")
     private @Nullable String path;
 
@@ -37,7 +37,7 @@ public final class EngineOptions {
 
   /** The engine that the user has asked for, or null. */
   public @Nullable EngineKind asked() throws UserErrorException {
-    etcd.apply();
+    programs.apply();
     if (engine != null && algorithm != null && engine.algorithm() != algorithm) {
       throw new UserErrorException(
           SurroundingsMsg.PLAIN,

@@ -68,10 +68,10 @@ public final class CompareCommand extends BaseCommand {
   @Option(names = ALGORITHMS, paramLabel = "LIST", description = "${cli.option-algorithms}")
   private @Nullable String algorithms;
 
-  @Option(names = ENGINES, paramLabel = "LIST", description = "${etcd.option-engines}")
+  @Option(names = ENGINES, paramLabel = "LIST", description = "${cli.option-engines}")
   private @Nullable String engines;
 
-  @Mixin private final EngineOptions.Etcd etcd = new EngineOptions.Etcd();
+  @Mixin private final EngineOptions.Programs programs = new EngineOptions.Programs();
 
   @Mixin private final HostingOptions hosting = new HostingOptions();
 
@@ -93,7 +93,7 @@ public final class CompareCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
-    etcd.apply();
+    programs.apply();
     Scenario scenario = ScenarioFinder.find(asked, hosting, null, null, null);
     List<Variant> variants = variants(scenario);
     ClusterConfig config =

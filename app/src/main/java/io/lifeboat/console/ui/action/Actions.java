@@ -54,7 +54,7 @@ import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.command.healing.HealingProcedure;
 import io.lifeboat.console.application.command.healing.NodeRepair;
-import io.lifeboat.console.application.etcd.EtcdctlCommands;
+import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.state.narration.CommandText;
@@ -230,7 +230,10 @@ public final class Actions {
 
   /** The commands for a terminal that do the same; none if the item is not possible. */
   public List<String> terminalLinesOf(ActionItem item) {
-    return item.isPossible() ? EtcdctlCommands.of(item.command(), latest.get()) : List.of();
+    ConsoleState state = latest.get();
+    return item.isPossible()
+        ? EngineAdapter.of(state).terminalLines(item.command(), state)
+        : List.of();
   }
 
   /** The Heal all action with its current preview. */

@@ -116,7 +116,7 @@ final class ComparisonForm extends VBox {
       if (those.test(cluster)) {
         CheckBox box = new CheckBox();
         box.setId("compare-with-" + cluster.name().toLowerCase(Locale.ROOT));
-        Text name = ComparisonModel.name(cluster);
+        Text name = cluster.title();
         box.textProperty().bind(i18n.bind(name.key(), name.arguments().toArray()));
         box.setMnemonicParsing(false);
         box.setSelected(model.isChosen(cluster));
@@ -145,8 +145,7 @@ final class ComparisonForm extends VBox {
 
   void chooseAlgorithms() {
     boxes.forEach(
-        (cluster, box) ->
-            box.setSelected(cluster.isAlgorithm() && cluster != ComparedCluster.ETCD));
+        (cluster, box) -> box.setSelected(cluster.isAlgorithm() && !cluster.isNamedEngine()));
   }
 
   void focus() {

@@ -1,13 +1,9 @@
 package io.lifeboat.console.ui.comparison;
 
-import io.lifeboat.cluster.model.Algorithm;
-import io.lifeboat.cluster.model.EngineKind;
-import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.scenario.comparison.ComparedCluster;
 import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.scenario.comparison.ComparisonController.Progress;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRequest;
-import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.EnumSet;
@@ -132,22 +128,5 @@ final class ComparisonModel {
     return shown == null
         ? "comparison.json"
         : "compare-" + shown.scenario() + "-" + shown.seed() + ".json";
-  }
-
-  static Text name(ComparedCluster cluster) {
-    return switch (cluster) {
-      case NONE -> DegradationFormatter.of(ToleranceLevel.NONE);
-      case LOW -> DegradationFormatter.of(ToleranceLevel.LOW);
-      case MEDIUM -> DegradationFormatter.of(ToleranceLevel.MEDIUM);
-      case HIGH -> DegradationFormatter.of(ToleranceLevel.HIGH);
-      case NOTHING -> Text.of(ComparisonMsg.CLUSTER_NOTHING);
-      case RETRY -> Text.of(ComparisonMsg.CLUSTER_RETRY);
-      case DEGRADE -> Text.of(ComparisonMsg.CLUSTER_DEGRADE);
-      case BACKUP -> Text.of(ComparisonMsg.CLUSTER_BACKUP);
-      case EVERYTHING -> Text.of(ComparisonMsg.CLUSTER_EVERYTHING);
-      case RAFT -> Text.of(ComparisonMsg.CLUSTER_ALGORITHM, Algorithm.RAFT.title());
-      case ETCD -> Text.of(ComparisonMsg.CLUSTER_ALGORITHM, EngineKind.ETCD.title());
-      case PAXOS -> Text.of(ComparisonMsg.CLUSTER_ALGORITHM, Algorithm.PAXOS.title());
-    };
   }
 }

@@ -99,7 +99,7 @@ final class BackupsTab extends Sheet {
     for (int i = 0; i < rows.size(); i++) {
       show(rows.get(i), backups.get(i), end);
     }
-    // Backups made with the tools of etcd are not known here.
+    // Backups made with an engine's own tools are not known here.
     Optional<Text> elsewhere = Unavailable.reason(new BackUp(), state);
     Labels.setShown(picture, elsewhere.isEmpty());
     Labels.setShown(schedule, elsewhere.isEmpty());

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.data;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
@@ -49,9 +50,9 @@ record FilesModel(NodeView node, FilesView files) {
         .toList();
   }
 
-  /** A Paxos node keeps its snapshot and its promise in its journal. etcd's files are not read. */
+  /** A Paxos node keeps its snapshot and its promise in its journal. */
   static List<FilePart> parts(ConsoleState state) {
-    if (state.run().engine().isExternal()) {
+    if (!state.run().engine().has(EngineKind.Trait.READABLE_FILES)) {
       return List.of();
     }
     return state.run().algorithm() == Algorithm.PAXOS

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.log;
 
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SlotRow;
@@ -109,7 +110,7 @@ record LogTails(List<Row> rows, boolean isBroken) {
     if (state.run().algorithm() == Algorithm.PAXOS) {
       return slot(state.logs().slots().rows().get(node.node()), node, index, leader != null);
     }
-    if (state.run().engine().isExternal()) {
+    if (!state.run().engine().has(EngineKind.Trait.VISIBLE_LOG)) {
       // The terms of its entries are not known.
       return index > node.commitIndex()
           ? Entry.UNCOMMITTED

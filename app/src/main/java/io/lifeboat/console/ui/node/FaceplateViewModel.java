@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.node;
 
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
@@ -144,7 +145,9 @@ record FaceplateViewModel(
   private static List<Row> indexes(ConsoleState state, NodeView node) {
     // The report of a checksum may be newer than that of the indices, and proves them.
     long proved =
-        node.digest() == null || state.run().engine().isExternal() ? 0 : node.digestIndex();
+        node.digest() == null || state.run().engine().has(EngineKind.Trait.REVISIONS)
+            ? 0
+            : node.digestIndex();
     boolean known = node.status() != NodeStatus.NEW && node.status() != NodeStatus.STARTING;
     return List.of(
         row("commit", UiMsg.FACE_COMMIT, index(known, Math.max(proved, node.commitIndex()))),
@@ -198,11 +201,7 @@ record FaceplateViewModel(
     Text value =
         digits == null
             ? checksum.verdict()
-            : Text.of(
-                state.run().engine().isExternal() ? ReplicasMsg.AT_REVISION : ReplicasMsg.AT_INDEX,
-                digits,
-                checksum.verdict(),
-                node.digestIndex());
+            : Text.of(ReplicasMsg.AT_INDEX, digits, checksum.verdict(), node.digestIndex());
     return new Row("digest", Text.of(ReplicasMsg.CHECKSUM), value, checksum.standing().isTrouble());
   }
 

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.replicas;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
@@ -39,18 +40,13 @@ record ColumnHead(
         .toList();
   }
 
-  /** "index 12", or with etcd "revision 12". */
-  static Text position(ConsoleState state, long index) {
-    return Text.of(
-        state.run().engine().isExternal() ? ReplicasMsg.REVISION : ReplicasMsg.INDEX, index);
-  }
-
   private static ColumnHead of(ConsoleState state, NodeView node) {
     NodeId id = node.node();
     ReplicaChecksum checksum = ReplicaChecksum.of(state, node);
     Text note =
         switch (checksum.standing()) {
-          case BEHIND -> Text.of(ReplicasMsg.NOT_REACHED, position(state, node.digestIndex()));
+          case BEHIND ->
+              Text.of(ReplicasMsg.NOT_REACHED, Text.of(ReplicasMsg.INDEX, node.digestIndex()));
           case CHANGED -> Text.of(ReplicasMsg.OUT_OF_DATE);
           default -> Text.of(ReplicasMsg.NO_CHECKSUM);
         };
@@ -101,7 +97,7 @@ record ColumnHead(
   private static Text describeScan(ConsoleState state, NodeView node) {
     FilesView files = state.detection().filesOf(node.node());
     Fact.NodeScrubbed scan = files.scan();
-    if (state.run().engine().isExternal()) {
+    if (!state.run().engine().has(EngineKind.Trait.READABLE_FILES)) {
       return Text.of(ReplicasMsg.FILES_UNOBSERVED);
     }
     if (scan == null) {

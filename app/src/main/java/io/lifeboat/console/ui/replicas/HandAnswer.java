@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.replicas;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
@@ -53,7 +54,7 @@ record HandAnswer(Text sentence, List<Text> details, boolean isTrouble) {
     }
     Fact.RequestAnswered answer = request.answer();
     if (request.command() instanceof OperatorCommand.ClientWrite write) {
-      Text at = ColumnHead.position(state, entry.index());
+      Text at = Text.of(ReplicasMsg.INDEX, entry.index());
       return new HandAnswer(
           answer == null
               ? Text.of(ReplicasMsg.WRITTEN, key, at)
@@ -94,7 +95,7 @@ record HandAnswer(Text sentence, List<Text> details, boolean isTrouble) {
     if (replica != null) {
       return List.of(Text.of(ReplicasMsg.ANSWERED_STALE, replica));
     }
-    if (state.run().engine().isExternal()
+    if (NotOffered.offers(state.run().engine(), SwitchName.QUORUM_READS)
         && !state.switchesOn().contains(SwitchName.QUORUM_READS)) {
       return List.of(Text.of(ReplicasMsg.ANSWERED_UNCONFIRMED));
     }

@@ -89,7 +89,7 @@ final class ReplicaTable extends VBox {
         NARROW, getWidth() < (heads.size() + 1) * COLUMN_EMS * footer.getFont().getSize());
     long index = state.nodes().stream().mapToLong(NodeView::digestIndex).max().orElse(0);
     position.setText(
-        index == 0 ? "" : i18n.text(ReplicasMsg.CHECKSUM_OF, ColumnHead.position(state, index)));
+        index == 0 ? "" : i18n.text(ReplicasMsg.CHECKSUM_OF, Text.of(ReplicasMsg.INDEX, index)));
     ActionItem item = actions.item("compare", new OperatorCommand.CompareReplicas());
     compare.show(i18n.text(ReplicasMsg.COMPARE), i18n.text(item.statusText()), item.isPossible());
     for (int i = 0; i < heads.size(); i++) {

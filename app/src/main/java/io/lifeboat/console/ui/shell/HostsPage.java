@@ -27,12 +27,15 @@ final class HostsPage extends BorderPane {
   }
 
   void show(ConsoleState state) {
-    if (state.run().engine().isExternal()) {
-      setCenter(etcd.get());
-      etcd.get().show(state);
-    } else {
-      setCenter(hosts.get());
-      hosts.get().show(state);
+    switch (state.run().engine()) {
+      case ATOMIX, PAXOS -> {
+        setCenter(hosts.get());
+        hosts.get().show(state);
+      }
+      case ETCD -> {
+        setCenter(etcd.get());
+        etcd.get().show(state);
+      }
     }
   }
 }

@@ -3,16 +3,16 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.command.NewClusterSettings;
-import io.lifeboat.console.application.text.EtcdMsg;
-import io.lifeboat.console.application.text.MessageKey;
-import io.lifeboat.console.application.text.PaxosMsg;
+import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,7 +41,6 @@ final class NewClusterView extends StackPane {
   NewClusterView(
       I18n i18n, NewClusterSettings now, Consumer<NewClusterSettings> start, Runnable cancel) {
     this.i18n = i18n;
-    EngineKind current = now.engine();
     processes.setId("new-cluster-processes");
     processes.setText(i18n.text(SurroundingsMsg.NEW_PROCESSES));
     processes.setSelected(now.processes());
@@ -55,14 +54,16 @@ final class NewClusterView extends StackPane {
     Label wait = label(UiMsg.NEW_CLUSTER_TIMEOUT, "panel-heading");
     wait.setLabelFor(timeout);
     Label pace = offerTimeouts(now.electionTimeoutMs());
-    RadioButton etcd = option(EngineKind.ETCD, EtcdMsg.NEW_CLUSTER, current);
-    NewClusterSettings.unavailableReason(EngineKind.ETCD)
-        .ifPresent(
-            reason -> {
-              etcd.setText(i18n.text(reason));
-              etcd.setDisable(true);
-            });
-    processes.disableProperty().bind(etcd.selectedProperty());
+    VBox options = new VBox(10);
+    for (EngineKind engine : EngineKind.values()) {
+      options.getChildren().add(option(engine, now.engine()));
+    }
+    processes
+        .disableProperty()
+        .bind(
+            engines
+                .selectedToggleProperty()
+                .map(chosen -> ((EngineKind) chosen.getUserData()).isExternal()));
     HBox buttons =
         new HBox(
             8,
@@ -73,9 +74,7 @@ final class NewClusterView extends StackPane {
             10,
             label(UiMsg.NEW_CLUSTER, "overlay-title"),
             label(UiMsg.NEW_CLUSTER_ALGORITHM, "panel-heading"),
-            option(EngineKind.ATOMIX, PaxosMsg.RAFT_LEADS, current),
-            option(EngineKind.PAXOS, PaxosMsg.PAXOS_LEADS, current),
-            etcd,
+            options,
             new HBox(24, new VBox(6, count, nodes), new VBox(6, wait, timeout)),
             pace,
             processes,
@@ -119,8 +118,12 @@ final class NewClusterView extends StackPane {
         timeout.getValue());
   }
 
-  private RadioButton option(EngineKind engine, MessageKey text, EngineKind current) {
-    RadioButton option = new RadioButton(i18n.text(text));
+  private RadioButton option(EngineKind engine, EngineKind current) {
+    Optional<Text> unavailable = NewClusterSettings.unavailableReason(engine);
+    RadioButton option =
+        new RadioButton(
+            i18n.text(unavailable.orElse(Text.of(EngineAdapter.of(engine).introduction()))));
+    option.setDisable(unavailable.isPresent());
     option.setId("new-cluster-" + engine.title().toLowerCase(Locale.ROOT));
     option.setWrapText(true);
     option.setUserData(engine);

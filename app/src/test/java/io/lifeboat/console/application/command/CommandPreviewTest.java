@@ -521,7 +521,10 @@ class CommandPreviewTest {
         lines.add("[" + picture + "]");
       }
       ConsoleState state = one.facts().state();
-      lines.add(messages.format(CommandPreview.preview(one.commands(), state)));
+      lines.add(
+          messages
+              .forEngine(state.run().engine())
+              .format(CommandPreview.preview(one.commands(), state)));
     }
     Golden.compare("previews", "previews." + language.tag() + ".txt", lines);
   }

@@ -37,6 +37,15 @@ class VocabularyTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void engineOverridesMatchExistingKeys(Language language) {
+    for (String name : bundle(Vocabulary.bundleOf(EngineKind.ETCD), language).keySet()) {
+      String[] parts = name.split("\\.", 2);
+      assertThat(bundle(parts[0], language).containsKey(parts[1])).as(name).isTrue();
+    }
+  }
+
   private static int arguments(String pattern) {
     return new MessageFormat(pattern).getFormatsByArgumentIndex().length;
   }

@@ -2,8 +2,6 @@ package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.protocols.raft.partition.impl.RaftClientCommunicator;
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.EmbeddedEngine;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.EngineFiles;
@@ -19,7 +17,6 @@ import io.lifeboat.cluster.network.MessageClassifier;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,11 +36,6 @@ public final class AtomixEngine implements EmbeddedEngine {
   @Override
   public boolean has(Capability capability) {
     return capability == Capability.MEMBERSHIP || capability == Capability.JOURNAL;
-  }
-
-  @Override
-  public Optional<Explanation> refusalReason(Command command) {
-    return Optional.empty();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.engine.etcd;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.ExternalCluster;
+import io.lifeboat.cluster.engine.ExternalCluster.Situation;
 import io.lifeboat.cluster.engine.ExternalSetup;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.NodeSetup;
@@ -195,6 +196,19 @@ final class EtcdCluster implements ExternalCluster {
   @Override
   public CompletableFuture<Hashes> hashStates() {
     return ClusterChanges.async(hashes::hashAll);
+  }
+
+  @Override
+  public Explanation explain(Situation situation) {
+    return switch (situation) {
+      case ADDED_OUTSIDE -> Explanation.ETCD_ADDED_OUTSIDE;
+      case NOT_A_MEMBER -> Explanation.ETCD_ADD_FIRST;
+      case QUOTA_ACTIVE -> Explanation.ETCD_QUOTA_ACTIVE;
+      case NO_SPACE -> Explanation.ETCD_NO_SPACE;
+      case SAME_HASH -> Explanation.ETCD_SAME_HASH;
+      case HASHES_DIFFER -> Explanation.ETCD_HASHES_DIFFER;
+      case TOO_FEW_HASHES -> Explanation.ETCD_TOO_FEW_HASHES;
+    };
   }
 
   // Processes

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.engine.ExternalEngine;
 import io.lifeboat.cluster.engine.ExternalSetup;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
@@ -74,6 +75,13 @@ public final class EtcdEngine implements ExternalEngine {
               };
           default -> null;
         });
+  }
+
+  @Override
+  public Optional<Explanation> refusalReason(Placement placement) {
+    return placement == Placement.HOSTS
+        ? Optional.of(Explanation.ETCD_ONLY_HERE)
+        : Optional.empty();
   }
 
   @Override

@@ -35,28 +35,33 @@ public final class PaxosEngine implements EmbeddedEngine {
   @Override
   public Optional<Explanation> refusalReason(Command command) {
     return Optional.ofNullable(
-        switch (command) {
-          case OperatorCommand.AddNode _,
-              OperatorCommand.RemoveNode _,
-              OperatorCommand.RecoverQuorum _,
-              OperatorCommand.ReplaceNode _ ->
-              Explanation.PAXOS_FIXED_MEMBERS;
-          case OperatorCommand.InspectLog _ -> Explanation.PAXOS_NO_JOURNAL;
-          case OperatorCommand.InspectRecords _, OperatorCommand.RepairRecords _ ->
-              Explanation.PAXOS_OWN_RECORDS;
-          case OperatorCommand.CompactLog _ -> Explanation.PAXOS_NO_COMPACTION;
-          case NemesisCommand.SplitVote _ -> Explanation.PAXOS_NO_TERMS;
-          case SwitchCommand.SetSwitch set ->
-              switch (set.name()) {
-                case VOTE_GUARD -> Explanation.PAXOS_NO_TERMS;
-                case CONFIGURATION_GUARD, CANDIDATE_GUARD -> Explanation.PAXOS_FIXED_MEMBERS;
-                case RECORD_GUARD -> Explanation.PAXOS_NO_JOURNAL;
-                case PRE_VOTE -> Explanation.PAXOS_ALWAYS_ASKS;
-                case SCAN_BEFORE_START, SCRUBBING, AUTO_REPAIR, SCHEDULED_BACKUP, QUORUM_READS ->
-                    null;
-              };
-          default -> null;
-        });
+            switch (command) {
+              case OperatorCommand.AddNode _,
+                  OperatorCommand.RemoveNode _,
+                  OperatorCommand.RecoverQuorum _,
+                  OperatorCommand.ReplaceNode _ ->
+                  Explanation.PAXOS_FIXED_MEMBERS;
+              case OperatorCommand.InspectLog _ -> Explanation.PAXOS_NO_JOURNAL;
+              case OperatorCommand.InspectRecords _, OperatorCommand.RepairRecords _ ->
+                  Explanation.PAXOS_OWN_RECORDS;
+              case OperatorCommand.CompactLog _ -> Explanation.PAXOS_NO_COMPACTION;
+              case NemesisCommand.SplitVote _ -> Explanation.PAXOS_NO_TERMS;
+              case SwitchCommand.SetSwitch set ->
+                  switch (set.name()) {
+                    case VOTE_GUARD -> Explanation.PAXOS_NO_TERMS;
+                    case CONFIGURATION_GUARD, CANDIDATE_GUARD -> Explanation.PAXOS_FIXED_MEMBERS;
+                    case RECORD_GUARD -> Explanation.PAXOS_NO_JOURNAL;
+                    case PRE_VOTE -> Explanation.PAXOS_ALWAYS_ASKS;
+                    case SCAN_BEFORE_START,
+                        SCRUBBING,
+                        AUTO_REPAIR,
+                        SCHEDULED_BACKUP,
+                        QUORUM_READS ->
+                        null;
+                  };
+              default -> null;
+            })
+        .or(() -> EmbeddedEngine.super.refusalReason(command));
   }
 
   @Override

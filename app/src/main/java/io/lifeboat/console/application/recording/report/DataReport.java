@@ -58,7 +58,7 @@ public final class DataReport {
     tree.put("startedAt", report.startedAt() == null ? null : report.startedAt().toString());
     tree.put("lengthMs", ms(report.lengthMicros()));
     tree.put("nodes", report.last().nodes().stream().map(n -> n.node().toString()).toList());
-    if (report.last().run().engine().isExternal()) {
+    if (!report.last().run().engine().isImplied()) {
       tree.put("engine", report.last().run().engine().word());
     }
     tree.put("electionTimeoutMs", report.last().electionTimeoutMs());

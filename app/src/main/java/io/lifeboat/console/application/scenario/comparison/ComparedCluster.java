@@ -5,6 +5,9 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Strategy;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.Variant;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.text.ComparisonMsg;
+import io.lifeboat.console.application.text.Text;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -29,7 +32,22 @@ public enum ComparedCluster {
   }
 
   public boolean isAlgorithm() {
-    return this == RAFT || this == PAXOS || this == ETCD;
+    return compareTo(RAFT) >= 0;
+  }
+
+  /** Whether it is an engine that its algorithm does not imply. */
+  public boolean isNamedEngine() {
+    return isAlgorithm() && !engine().isImplied();
+  }
+
+  /** The engine of an algorithm. Levels and strategies run on the engine of the scenario. */
+  EngineKind engine() {
+    return switch (this) {
+      case RAFT -> EngineKind.ATOMIX;
+      case PAXOS -> EngineKind.PAXOS;
+      case ETCD -> EngineKind.ETCD;
+      default -> throw new IllegalStateException(this + " is not an algorithm");
+    };
   }
 
   public boolean isStrategy() {
@@ -39,6 +57,21 @@ public enum ComparedCluster {
   /** The name on the command line and in reports. */
   public String id() {
     return variant(ToleranceLevel.LOW).name();
+  }
+
+  public Text title() {
+    return switch (this) {
+      case NONE -> DegradationFormatter.of(ToleranceLevel.NONE);
+      case LOW -> DegradationFormatter.of(ToleranceLevel.LOW);
+      case MEDIUM -> DegradationFormatter.of(ToleranceLevel.MEDIUM);
+      case HIGH -> DegradationFormatter.of(ToleranceLevel.HIGH);
+      case NOTHING -> Text.of(ComparisonMsg.CLUSTER_NOTHING);
+      case RETRY -> Text.of(ComparisonMsg.CLUSTER_RETRY);
+      case DEGRADE -> Text.of(ComparisonMsg.CLUSTER_DEGRADE);
+      case BACKUP -> Text.of(ComparisonMsg.CLUSTER_BACKUP);
+      case EVERYTHING -> Text.of(ComparisonMsg.CLUSTER_EVERYTHING);
+      case RAFT, PAXOS, ETCD -> Text.of(ComparisonMsg.CLUSTER_ALGORITHM, engine().title());
+    };
   }
 
   /** Algorithms are compared at the level of the scenario. */

@@ -177,11 +177,14 @@ public final class ComparisonController {
     try {
       Scenario scenario = ScenarioSummary.loadBuiltIn(order.scenario());
       for (ComparedCluster cluster : order.clusters()) {
-        EngineKind engine = cluster == ComparedCluster.ETCD ? EngineKind.ETCD : EngineKind.PAXOS;
+        if (!cluster.isAlgorithm() || cluster == ComparedCluster.RAFT) {
+          continue;
+        }
+        EngineKind engine = cluster.engine();
         Optional<Text> unfit =
             ScenarioCompatibility.findProblem(scenario.on(engine, scenario.hosting()))
                 .or(() -> ScenarioCompatibility.findProblem(scenario.config(0).withEngine(engine)));
-        if (unfit.isPresent() && cluster.isAlgorithm() && cluster != ComparedCluster.RAFT) {
+        if (unfit.isPresent()) {
           return new Note(unfit.get(), true);
         }
       }

@@ -32,8 +32,8 @@ public record ComparisonRequest(String scenario, List<ComparedCluster> clusters,
         + formatOption(" --levels ", ComparedCluster::isLevel)
         + formatOption(" --strategies ", ComparedCluster::isStrategy)
         + formatOption(
-            " --algorithms ", cluster -> cluster.isAlgorithm() && cluster != ComparedCluster.ETCD)
-        + formatOption(" --engines ", cluster -> cluster == ComparedCluster.ETCD)
+            " --algorithms ", cluster -> cluster.isAlgorithm() && !cluster.isNamedEngine())
+        + formatOption(" --engines ", ComparedCluster::isNamedEngine)
         + " --seed "
         + seed;
   }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param degradation the known degradation
  * @param fullDisks disks without space for a node's log
  * @param slowDisks running nodes that report slow writes
- * @param isOutOfSpace whether etcd has raised its alarm NOSPACE
+ * @param isOutOfSpace whether the engine refuses writes for lack of space
  * @param silent those of {@code down} that may run, but do not answer
  */
 public record AlarmContext(

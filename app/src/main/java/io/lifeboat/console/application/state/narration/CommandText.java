@@ -13,7 +13,6 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.CommandMsg;
-import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -53,7 +52,7 @@ public record CommandText(Text name, Text request) {
       case OperatorCommand.StartWithFlags c ->
           c.flags().isEmpty()
               ? same(CommandMsg.DO_START, c.node())
-              : same(EtcdMsg.DO_START_WITH_FLAGS, c.node(), String.join(" ", c.flags()));
+              : same(CommandMsg.DO_START_WITH_FLAGS, c.node(), String.join(" ", c.flags()));
       case OperatorCommand.StopNode c -> same(CommandMsg.DO_STOP, c.node());
       case OperatorCommand.RestartNode c -> same(CommandMsg.DO_RESTART, c.node());
       case OperatorCommand.RollingRestart _ ->

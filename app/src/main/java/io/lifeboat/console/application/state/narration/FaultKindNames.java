@@ -3,7 +3,6 @@ package io.lifeboat.console.application.state.narration;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.DetectionMsg;
-import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.NemesisMsg;
@@ -69,7 +68,7 @@ public final class FaultKindNames {
       case CERTIFICATE -> new FaultKindNames(SurroundingsMsg.FAULT_CERTIFICATE);
       case KEY -> new FaultKindNames(SurroundingsMsg.FAULT_KEY);
       case CONNECTIONS -> new FaultKindNames(SurroundingsMsg.FAULT_CONNECTIONS);
-      case QUOTA -> new FaultKindNames(EtcdMsg.FAULT_QUOTA);
+      case QUOTA -> new FaultKindNames(SurroundingsMsg.FAULT_QUOTA);
       case STRANGER -> new FaultKindNames(SurroundingsMsg.FAULT_STRANGER);
     };
   }

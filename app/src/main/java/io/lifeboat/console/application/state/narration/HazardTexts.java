@@ -2,7 +2,6 @@ package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.console.application.text.Capitalised;
-import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 
@@ -47,9 +46,9 @@ public record HazardTexts(MessageKey action, MessageKey request, MessageKey prev
               SurroundingsMsg.PREVIEW_REFUSE_CONNECTIONS);
       case SMALL_QUOTA ->
           new HazardTexts(
-              new Capitalised(EtcdMsg.DO_SMALL_QUOTA),
-              EtcdMsg.DO_SMALL_QUOTA,
-              EtcdMsg.PREVIEW_SMALL_QUOTA);
+              new Capitalised(SurroundingsMsg.DO_SMALL_QUOTA),
+              SurroundingsMsg.DO_SMALL_QUOTA,
+              SurroundingsMsg.PREVIEW_SMALL_QUOTA);
       case STRANGER ->
           new HazardTexts(
               SurroundingsMsg.ACTION_STRANGER,

@@ -2,7 +2,7 @@ package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.console.application.etcd.EtcdEvents;
+import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.narration.NarrationHistory.NarrationState;
 import io.lifeboat.console.application.state.timeline.Chronicle;
@@ -117,8 +117,8 @@ public final class Narrator {
       case Fact.LinkDisturbed f -> LinkEvents.disturbed(context, f);
       case Fact.MessageActedOn f -> MessageEvents.actedOn(context, f);
       case Fact.DiskLatency f -> SurroundingsEvents.describeDiskLatency(f);
-      case Fact.SpaceAlarm f -> EtcdEvents.spaceAlarm(f);
-      case Fact.HistoryRestarted f -> EtcdEvents.historyRestarted(f);
+      case Fact.SpaceAlarm _, Fact.HistoryRestarted _ ->
+          EngineAdapter.of(context.after()).describe(fact);
       case Fact.DiskSpace f -> ProcessEvents.diskSpaceChanged(context, f);
       case Fact.VoteRefused f -> VoteEvents.describeGuardRejection(context, f);
       case Fact.ConfigurationChanged f -> MembershipEvents.configurationChanged(context, f);

@@ -7,7 +7,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.model.ClusterReport;
-import io.lifeboat.console.application.text.EtcdMsg;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillController;
@@ -181,8 +181,8 @@ public final class InstructorController {
     if (busy || drilling.getAsBoolean()) {
       return Text.of(busy ? InstructorMsg.BUSY : InstructorMsg.TAKE_DRILL);
     }
-    if (cluster.config().engine().isExternal()) {
-      return Text.of(EtcdMsg.NO_CHECKPOINTS);
+    if (!cluster.config().engine().has(EngineKind.Trait.READABLE_FILES)) {
+      return Text.of(InstructorMsg.NO_CHECKPOINTS);
     }
     return CheckpointSaver.refusalReason(cluster.report(), faults.getAsInt());
   }

@@ -1,0 +1,61 @@
+package io.lifeboat.console.application.engine;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.console.application.etcd.EtcdAdapter;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.narration.EventText;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.PaxosMsg;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What an engine adds to the console. The defaults suit the engines that Lifeboat contains. */
+public interface EngineAdapter {
+  static EngineAdapter of(EngineKind engine) {
+    return switch (engine) {
+      case ATOMIX -> () -> PaxosMsg.RAFT_LEADS;
+      case PAXOS -> () -> PaxosMsg.PAXOS_LEADS;
+      case ETCD -> new EtcdAdapter();
+    };
+  }
+
+  static EngineAdapter of(ConsoleState state) {
+    return of(state.run().engine());
+  }
+
+  /** The line that introduces the engine where users choose one. */
+  MessageKey introduction();
+
+  /** The event for a fact that only this engine reports; null if there is none. */
+  default @Nullable EventText describe(Fact fact) {
+    return null;
+  }
+
+  /** The lines for a POSIX shell that do the same as the command. */
+  default List<String> terminalLines(Command command, ConsoleState state) {
+    return List.of();
+  }
+
+  /**
+   * Lets the user's terminal reach the cluster until the result is closed; null if the engine has
+   * no commands for a terminal.
+   *
+   * @param data the user's data folder
+   */
+  default @Nullable Terminal serveTerminal(
+      Path data, Cluster cluster, Supplier<ConsoleState> latest) throws IOException {
+    return null;
+  }
+
+  /** The user's terminal, as long as it can reach a cluster. */
+  interface Terminal extends AutoCloseable {
+    @Override
+    void close();
+  }
+}

@@ -1,0 +1,44 @@
+package io.lifeboat.console.application.etcd;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.console.application.engine.EngineAdapter;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.narration.EventText;
+import io.lifeboat.console.application.text.EtcdMsg;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.cli.common.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The rest of the console reaches this package only through this class. */
+public final class EtcdAdapter implements EngineAdapter {
+  @Override
+  public MessageKey introduction() {
+    return EtcdMsg.NEW_CLUSTER;
+  }
+
+  @Override
+  public @Nullable EventText describe(Fact fact) {
+    return switch (fact) {
+      case Fact.SpaceAlarm f -> EtcdEvents.spaceAlarm(f);
+      case Fact.HistoryRestarted f -> EtcdEvents.historyRestarted(f);
+      default -> null;
+    };
+  }
+
+  @Override
+  public List<String> terminalLines(Command command, ConsoleState state) {
+    return EtcdctlCommands.of(command, state);
+  }
+
+  @Override
+  public Terminal serveTerminal(Path data, Cluster cluster, Supplier<ConsoleState> latest)
+      throws IOException {
+    return new TerminalSocket(data, cluster, latest);
+  }
+}
