@@ -1,11 +1,13 @@
 package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -42,8 +44,11 @@ public interface ExternalCluster extends AutoCloseable {
     /** Called before the first member of the new history starts. */
     void onRestarted();
 
-    /** Called before its first leader is ready. Writes after this revision are lost. */
-    void onResumed(long revision);
+    /** The keys that {@link #onResumed} needs. */
+    Set<String> keys();
+
+    /** Called before its first leader is ready, with those of the keys that it has. */
+    void onResumed(NodeId leader, Map<String, Versioned> found);
   }
 
   /** Call this before a member is opened. */

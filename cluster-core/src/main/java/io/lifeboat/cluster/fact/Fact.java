@@ -479,6 +479,14 @@ public sealed interface Fact {
   @JsonTypeName("history-restarted")
   record HistoryRestarted(NodeId node, HistoryOrigin origin) implements Fact {}
 
+  /**
+   * The cluster of the last {@link HistoryRestarted} has its first leader.
+   *
+   * @param lostWrites how many of all acknowledged writes of this run it lacks
+   */
+  @JsonTypeName("history-resumed")
+  record HistoryResumed(long lostWrites) implements Fact {}
+
   // Membership
 
   /**

@@ -205,6 +205,7 @@ public final class FailoverTracker {
           Fact.BackupChecked _,
           Fact.BackupRestored _,
           Fact.QuorumRecovered _,
+          Fact.HistoryResumed _,
           Fact.SpaceAlarm _,
           Fact.OperationHistory _,
           Fact.OperationsJudged _,

@@ -259,7 +259,7 @@ final class ClusterComponents {
     ExternalParts external = null;
     if (program != null) {
       program.cluster.setHistoryListener(
-          new HistoryRestarts(context, sessions, gateway, writes, settings));
+          new HistoryRestarts(context, sessions, gateway, writes, operations, settings));
       external =
           new ExternalParts(
               new ExternalMembers(context, program.cluster, processes, membership),

@@ -17,7 +17,10 @@ final class AcknowledgedIndices {
 
   private static final int MAX_RETRIES = 16 * RETRIES_PER_TERM;
 
-  private final BitSet indices = new BitSet();
+  private static final int PAGE = 1 << 16;
+
+  /** In pages, because a restore can make the indices jump by billions. */
+  private final NavigableMap<Long, BitSet> pages = new TreeMap<>();
 
   /** The first writes of each term by their index, with shortened values. */
   private final NavigableMap<Long, Operation.Put> maybeRetried = new TreeMap<>();
@@ -42,11 +45,27 @@ final class AcknowledgedIndices {
   }
 
   private void set(long index) {
-    indices.set(Math.clamp(index, 0, Integer.MAX_VALUE - 1));
+    pages.computeIfAbsent(index / PAGE, _ -> new BitSet()).set(Math.floorMod(index, PAGE));
+  }
+
+  boolean contains(long index) {
+    BitSet page = pages.get(index / PAGE);
+    return page != null && page.get(Math.floorMod(index, PAGE));
+  }
+
+  long countUpTo(long index) {
+    BitSet last = pages.getOrDefault(index / PAGE, new BitSet());
+    return pages.headMap(index / PAGE).values().stream().mapToLong(BitSet::cardinality).sum()
+        + last.get(0, Math.floorMod(index, PAGE) + 1).cardinality();
+  }
+
+  long count() {
+    return countUpTo(Long.MAX_VALUE);
   }
 
   @Nullable Long highest() {
-    return indices.isEmpty() ? null : Long.valueOf(indices.length() - 1L);
+    Map.Entry<Long, BitSet> last = pages.lastEntry();
+    return last == null ? null : Long.valueOf(last.getKey() * PAGE + last.getValue().length() - 1);
   }
 
   /**
@@ -56,9 +75,12 @@ final class AcknowledgedIndices {
    *     survives
    */
   long truncate(long keptIndex, Map<Long, Operation.Put> firstAttempts) {
-    int from = Math.clamp(keptIndex + 1, 0, indices.length());
-    long lost = indices.get(from, indices.length()).cardinality();
-    indices.clear(from, indices.length());
+    long lost = count() - countUpTo(keptIndex);
+    pages.tailMap(keptIndex / PAGE, false).clear();
+    pages
+        .getOrDefault(keptIndex / PAGE, new BitSet())
+        .clear(Math.floorMod(keptIndex, PAGE) + 1, PAGE);
+    pages.values().removeIf(BitSet::isEmpty);
     Collection<Operation.Put> dropped = maybeRetried.tailMap(keptIndex, false).values();
     for (Map.Entry<Long, Operation.Put> attempt : firstAttempts.entrySet()) {
       Operation.Put put = attempt.getValue();

@@ -317,6 +317,10 @@ public final class OperationRecorder {
     }
   }
 
+  public synchronized Set<String> followedKeys() {
+    return Set.copyOf(followed.keySet());
+  }
+
   /**
    * Records a restore as one write or delete of each followed key. Call this before its commit is
    * sent.

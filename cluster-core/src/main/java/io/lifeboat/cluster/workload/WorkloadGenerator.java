@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestMix;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -248,12 +249,14 @@ public final class WorkloadGenerator {
       RequestKind kind = randomReadKind(mix);
       Operation read =
           kind == RequestKind.SCAN ? new Operation.Scan(keyPrefix) : new Operation.Get(key);
+      OptionalLong restores = ledger.settledRestores();
       long floor = ledger.acknowledgedRevision(key);
       submit(new RequestClass(kind, priority), read)
           .whenComplete(
               (result, error) -> {
                 if (read instanceof Operation.Get) {
-                  ledger.recordRead(floor, result);
+                  // A read that has waited through a restore need not see what that has replaced.
+                  ledger.recordRead(ledger.settledRestores().equals(restores) ? floor : 0, result);
                 }
                 inFlight.decrementAndGet();
               });

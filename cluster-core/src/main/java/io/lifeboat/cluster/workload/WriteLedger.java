@@ -8,11 +8,13 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +35,12 @@ public final class WriteLedger {
   /** The book that applies if the restore in progress takes effect. */
   private @Nullable Generation ifRestored;
 
-  private final AcknowledgedIndices indices = new AcknowledgedIndices();
+  private final AcknowledgedHistories histories = new AcknowledgedHistories();
 
   private long unaudited;
   private long lostInRecoveries;
+  private long beforeRestarts;
+  private long lostInRestarts;
   private long restores;
   private long linearizable;
   private long wrong;
@@ -188,13 +192,13 @@ public final class WriteLedger {
    */
   public synchronized void recordWrite(String key, String value, OperationResult result) {
     generations().forEach(each -> each.note(key, value, result));
-    indices.add(key, value, result);
+    histories.add(key, value, result);
   }
 
   /** Records a write whose key is not read back. It counts only if a recovery loses it. */
   public synchronized void recordUnauditedWrite(String key, String value, OperationResult result) {
     unaudited += result instanceof OperationResult.Ok ? 1 : 0;
-    indices.add(key, value, result);
+    histories.add(key, value, result);
   }
 
   private List<Generation> generations() {
@@ -223,9 +227,32 @@ public final class WriteLedger {
     for (Generation each : generations()) {
       each.accounts.values().forEach(account -> account.forgetAfter(keptIndex));
     }
-    long lost = indices.truncate(keptIndex, uncommitted);
+    long lost = histories.current().truncate(keptIndex, uncommitted);
     lostInRecoveries += lost;
     return lost;
+  }
+
+  /** The keys that {@link #onHistoryRestarted} needs. */
+  public synchronized Set<String> writtenKeys() {
+    return histories.keys();
+  }
+
+  /**
+   * The store continues from other files, such as a snapshot. Call this before it takes a write.
+   *
+   * @param found its entries, by key
+   * @return how many of all acknowledged writes it lacks
+   */
+  public synchronized long onHistoryRestarted(Map<String, Versioned> found) {
+    Map<String, Long> revisions = new HashMap<>();
+    found.forEach((key, entry) -> revisions.put(key, entry.revision()));
+    Generation next = new Generation(revisions, 0, null);
+    book.accounts.keySet().forEach(next::accountOf);
+    beforeRestarts += book.acknowledged;
+    book = next;
+    restores++;
+    lostInRestarts = histories.restart(found.values());
+    return lostInRestarts;
   }
 
   /**
@@ -300,13 +327,13 @@ public final class WriteLedger {
 
   /** What is known without reading the keys back: a revision that is given twice proves a loss. */
   public synchronized Fact.WritesCounted writeCounts() {
-    long lost = Math.max(book.acknowledgedTwice, lostInRecoveries);
+    long lost = lostInRestarts + Math.max(book.acknowledgedTwice, lostInRecoveries);
     boolean isRolledBack = book.restoredOver > 0 && lostInRecoveries == 0;
     boolean doubtful = isRolledBack || (wrong > 0 && lost == 0);
     return new Fact.WritesCounted(
-        book.restoredOver + book.acknowledged + unaudited,
+        beforeRestarts + book.restoredOver + book.acknowledged + unaudited,
         doubtful ? null : (Long) lost,
-        indices.highest(),
+        histories.current().highest(),
         isRolledBack ? true : null);
   }
 
@@ -332,7 +359,10 @@ public final class WriteLedger {
    * @param readBack the result for each of the {@link #keys}
    */
   public synchronized WriteAudit audit(Map<String, ReadBack> readBack) {
-    long acknowledged = book.restoredOver + (lostInRecoveries > 0 ? unaudited : 0);
+    long acknowledged =
+        beforeRestarts
+            + book.restoredOver
+            + (lostInRecoveries + lostInRestarts > 0 ? unaudited : 0);
     long notKnown = 0;
     long lost = 0;
     long notKnownApplied = 0;
@@ -392,10 +422,13 @@ public final class WriteLedger {
       details.addFirst(
           lostInRecoveries + " acknowledged writes were lost by recovering the quorum");
     }
+    if (lostInRestarts > 0) {
+      details.addFirst(lostInRestarts + " acknowledged writes were lost by starting a new cluster");
+    }
     return new WriteAudit(
         acknowledged,
         notKnown,
-        Math.max(lost, lostInRecoveries),
+        lostInRestarts + Math.max(lost, lostInRecoveries),
         doubled,
         unreadable,
         book.restoredOver,

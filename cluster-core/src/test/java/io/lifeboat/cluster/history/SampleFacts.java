@@ -184,6 +184,7 @@ public final class SampleFacts {
     facts.add(new Fact.KeysObserved(Map.of("drill/leader", "n1")));
     facts.add(new Fact.SpaceAlarm(true, 2_097_152));
     facts.add(new Fact.HistoryRestarted(N2, HistoryOrigin.SNAPSHOT));
+    facts.add(new Fact.HistoryResumed(925));
     facts.add(new Fact.StateReceived(N2, N1, 40));
     facts.add(new Fact.RepairWaiting(N2, Explanation.REPAIR_NEEDS_LEADER.of()));
     facts.add(

@@ -278,4 +278,30 @@ class WriteLedgerTest {
     ledger.onQuorumRecovered(1, 0, Map.of());
     assertThat(ledger.audit(Map.of()).lostIfKnown()).isEqualTo(1);
   }
+
+  @Test
+  void restartedHistoryLacksTheWritesAfterItsSnapshot() {
+    WriteLedger counted = new WriteLedger();
+    Versioned early = acknowledge(counted, "a", 2, 1);
+    Versioned late = acknowledge(counted, "b", 3, 2);
+    acknowledge(counted, "c", 4, 3);
+    assertThat(counted.onHistoryRestarted(Map.of("k", early))).isEqualTo(2);
+
+    // The versions are used again, and then jump.
+    Versioned second = acknowledge(counted, "d", 3, 2);
+    assertThat(counted.writeCounts().lost()).isEqualTo(2);
+    assertThat(counted.onHistoryRestarted(Map.of("k", late))).isEqualTo(2);
+    Versioned bumped = acknowledge(counted, "e", 10_000_000_000L, 3);
+    acknowledge(counted, "f", 10_000_000_001L, 4);
+    assertThat(counted.onHistoryRestarted(Map.of("k", bumped))).isEqualTo(3);
+    assertThat(counted.onHistoryRestarted(Map.of("k", second))).isEqualTo(4);
+    assertThat(counted.onHistoryRestarted(Map.of())).isEqualTo(6);
+    assertThat(counted.writeCounts().acknowledged()).isEqualTo(6);
+  }
+
+  private static Versioned acknowledge(WriteLedger to, String value, long version, long revision) {
+    Versioned entry = new Versioned(value, version, revision);
+    to.recordWrite("k", value, new OperationResult.Ok(entry, NodeId.of(1), 1));
+    return entry;
+  }
 }

@@ -8,9 +8,11 @@ import io.lifeboat.cluster.engine.ExternalSetup;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.ObservedNodeProcess;
+import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
@@ -19,6 +21,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +40,7 @@ final class EtcdCluster implements ExternalCluster {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdCluster.class);
   private static final long EXPIRE_MS = 100;
   private static final long SAMPLE_MS = 400;
+  private static final long READ_MS = 5_000;
 
   final EtcdPorts ports;
   final MemberList list;
@@ -52,6 +56,7 @@ final class EtcdCluster implements ExternalCluster {
   private final EtcdClient client;
   private final AtomicBoolean isOutOfSpace = new AtomicBoolean();
   private final AtomicBoolean awaitsResumption = new AtomicBoolean();
+  private final Object resuming = new Object();
 
   /** Identifies the pending request, so that the end of an earlier disarm cannot clear it. */
   private final AtomicReference<@Nullable Object> disarmRequest = new AtomicReference<>();
@@ -139,15 +144,39 @@ final class EtcdCluster implements ExternalCluster {
     if (status.appliedTerm() < list.highestLeaderTerm()) {
       return;
     }
-    if (awaitsResumption.getAndSet(false)) {
-      Objects.requireNonNull(listener).onResumed(status.revision());
-    }
     if (isOutOfSpace.getAndSet(status.isOutOfSpace()) != status.isOutOfSpace()) {
       setup
           .facts()
           .offer(
               FactRecord.CONDUCTOR,
               new Fact.SpaceAlarm(status.isOutOfSpace(), status.storeBytes()));
+    }
+  }
+
+  /**
+   * Reports what a new history starts with. Call this before a leader is marked as ready. The
+   * store's revision does not show what was kept, because a restore may raise it.
+   */
+  void resumeHistory(EtcdMember leader) throws IOException {
+    synchronized (resuming) {
+      if (!awaitsResumption.get()) {
+        return;
+      }
+      HistoryListener told = Objects.requireNonNull(listener);
+      Map<String, Versioned> found = new HashMap<>();
+      for (String key : told.keys()) {
+        KeyValueCall get = KeyValueCall.of(new Operation.Get(key), true);
+        try {
+          Optional.ofNullable(
+                  get.entry().apply(leader.api.post(get.path(), get.request(), READ_MS)))
+              .ifPresent(entry -> found.put(key, entry));
+        } catch (EtcdApi.ErrorAnswer e) {
+          LOG.debug("{} refuses reads, so the loss is counted later", leader.node, e);
+          return;
+        }
+      }
+      awaitsResumption.set(false);
+      told.onResumed(leader.node, found);
     }
   }
 

@@ -153,6 +153,7 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
       pollList();
     }
     if (status != null && leads) {
+      cluster.resumeHistory(this);
       monitor.markReady(status);
     }
     monitor.reportLevels();

@@ -34,12 +34,34 @@ final class HashSampler {
 
   private final Supplier<List<EtcdMember>> running;
   private final Set<EtcdMember> reported = new HashSet<>();
-  private long revision;
+  private Position position = Position.NONE;
   private @Nullable Long compaction;
-  private long nextRevision;
+  private Position next = Position.NONE;
   private long notBeforeNanos = System.nanoTime();
 
-  private record Hash(String digest, long compaction) {}
+  /**
+   * @param compaction null for a member that lacks the revision, so that it differs in any case
+   */
+  private record Hash(String digest, @Nullable Long compaction) {}
+
+  /** A member had this revision, and had committed no more than this index then. */
+  private record Position(long revision, long index, @Nullable EtcdMember member) {
+    static final Position NONE = new Position(0, 0, null);
+
+    boolean isReachedBy(EtcdMember other) {
+      return revision > 0
+          && other
+              .monitor
+              .lastStatus()
+              .filter(now -> now.revision() >= revision || isApplied(now))
+              .isPresent();
+    }
+
+    /** After a restore the index means something else, and the member has ended by then. */
+    private boolean isApplied(MemberStatus now) {
+      return member != null && !member.hasEnded() && now.appliedIndex() >= index;
+    }
+  }
 
   HashSampler(Supplier<List<EtcdMember>> running) {
     this.running = running;
@@ -51,24 +73,24 @@ final class HashSampler {
     if (startNanos - notBeforeNanos < 0) {
       return;
     }
-    if (nextRevision != revision) {
-      revision = nextRevision;
+    if (next.revision != position.revision) {
       compaction = null;
       reported.clear();
     }
+    position = next;
     reported.removeIf(EtcdMember::hasEnded);
     for (EtcdMember member : running.get()) {
-      Hash hash =
-          revision > 0 && revisionOf(member) >= revision && !reported.contains(member)
-              ? ask(member, revision)
-              : null;
-      if (hash != null && (compaction == null || compaction == hash.compaction)) {
-        compaction = hash.compaction;
+      Hash hash = reported.contains(member) ? null : ask(member, position);
+      if (hash != null
+          && (compaction == null
+              || hash.compaction == null
+              || compaction.equals(hash.compaction))) {
+        compaction = compaction == null ? hash.compaction : compaction;
         reported.add(member);
-        member.monitor.offer(new Fact.ReplicaDigest(member.node, revision, hash.digest));
+        member.monitor.offer(new Fact.ReplicaDigest(member.node, position.revision, hash.digest));
       }
     }
-    nextRevision = latestRevision();
+    next = latestPosition();
     notBeforeNanos =
         startNanos
             + Math.min(
@@ -78,44 +100,71 @@ final class HashSampler {
 
   /** Hashes at the latest revision, and waits a little for members that lack it. It blocks. */
   ExternalCluster.Hashes hashAll() {
-    long latest = latestRevision();
+    Position latest = latestPosition();
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ARRIVAL_MS);
-    while (running.get().stream().anyMatch(member -> revisionOf(member) < latest)
+    while (!running.get().stream().allMatch(latest::isReachedBy)
         && System.nanoTime() - deadline < 0) {
       Polling.pause(RETRY_MS);
     }
     Map<Long, Map<NodeId, String>> byCompaction = new HashMap<>();
+    Map<NodeId, String> compared = new TreeMap<>();
     for (EtcdMember member : running.get()) {
-      Hash hash = latest > 0 && revisionOf(member) >= latest ? ask(member, latest) : null;
+      Hash hash = ask(member, latest);
       if (hash != null) {
-        byCompaction
-            .computeIfAbsent(hash.compaction, _ -> new TreeMap<>())
+        (hash.compaction == null
+                ? compared
+                : byCompaction.computeIfAbsent(hash.compaction, _ -> new TreeMap<>()))
             .put(member.node, hash.digest);
       }
     }
-    return new ExternalCluster.Hashes(
-        latest,
-        byCompaction.values().stream().max(Comparator.comparingInt(Map::size)).orElse(Map.of()));
+    byCompaction.values().stream()
+        .max(Comparator.comparingInt(Map::size))
+        .ifPresent(compared::putAll);
+    return new ExternalCluster.Hashes(latest.revision, compared);
   }
 
-  private long latestRevision() {
-    return running.get().stream().mapToLong(HashSampler::revisionOf).max().orElse(0);
+  private Position latestPosition() {
+    return running.get().stream()
+        .flatMap(
+            member ->
+                member
+                    .monitor
+                    .lastStatus()
+                    .map(now -> new Position(now.revision(), now.commitIndex(), member))
+                    .stream())
+        .max(Comparator.comparingLong(Position::revision))
+        .orElse(Position.NONE);
   }
 
-  private static long revisionOf(EtcdMember member) {
-    return member.monitor.lastStatus().map(MemberStatus::revision).orElse(0L);
+  /**
+   * A member that has applied the same entries and still lacks the revision holds other data, as
+   * after a restore from an older snapshot. Its hash is then that of all it has.
+   */
+  private static @Nullable Hash ask(EtcdMember member, Position at) {
+    if (!at.isReachedBy(member)) {
+      return null;
+    }
+    try {
+      try {
+        return ask(member, at.revision);
+      } catch (EtcdApi.ErrorAnswer e) {
+        if (!e.says("future revision")) {
+          throw e;
+        }
+        return new Hash(ask(member, 0).digest, null);
+      }
+    } catch (IOException e) {
+      LOG.debug("{} has no hash at revision {}: {}", member.node, at.revision, e.toString());
+      return null;
+    }
   }
 
   /** The gateway of 3.4 lacks this call, so it asks as a peer does in its corruption check. */
-  private static @Nullable Hash ask(EtcdMember member, long at) {
-    try {
-      JsonNode answer = member.api.getAsPeer("members/hashkv", Map.of("revision", at), ANSWER_MS);
-      return new Hash(
-          HexFormat.of().toHexDigits((int) EtcdApi.number(answer.path("hash"))),
-          EtcdApi.number(answer.path("compact_revision")));
-    } catch (IOException e) {
-      LOG.debug("{} has no hash at revision {}: {}", member.node, at, e.toString());
-      return null;
-    }
+  private static Hash ask(EtcdMember member, long revision) throws IOException {
+    JsonNode answer =
+        member.api.getAsPeer("members/hashkv", Map.of("revision", revision), ANSWER_MS);
+    return new Hash(
+        HexFormat.of().toHexDigits((int) EtcdApi.number(answer.path("hash"))),
+        EtcdApi.number(answer.path("compact_revision")));
   }
 }

@@ -35,8 +35,9 @@ record CommitLag(Chronicle<Point> highest, NodeMap<Long> reported, NodeMap<Long>
   record Point(long atMicros, long index) {}
 
   CommitLag next(FactRecord record, NodeSet running) {
-    if (record.fact() instanceof Fact.QuorumRecovered) {
-      return NONE; // the survivor does not lag behind entries that were given up
+    if (record.fact() instanceof Fact.QuorumRecovered
+        || record.fact() instanceof Fact.HistoryRestarted) {
+      return NONE; // no node lags behind entries that were given up
     }
     CommitLag now = running.includes(reported.keySet()) ? this : retainRunning(running);
     if (record.fact() instanceof Fact.NodeLevels f && running.contains(f.node())) {

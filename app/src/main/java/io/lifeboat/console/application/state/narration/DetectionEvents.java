@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
+import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.text.DetectionMsg;
@@ -220,6 +221,17 @@ final class DetectionEvents {
             Text.of(DetectionMsg.BACKUP_RESTORED_WHY),
             Set.of())
         .withCauses(context.causeFinder().withCommand());
+  }
+
+  static EventText historyResumed(Fact.HistoryResumed f) {
+    return EventText.of(
+        ClusterEvent.Category.STATE,
+        f.lostWrites() > 0 ? ClusterEvent.Severity.ABNORMAL : ClusterEvent.Severity.NOTICE,
+        f.lostWrites() > 0
+            ? Text.of(DetectionMsg.HISTORY_LACKS_WRITES, f.lostWrites())
+            : Text.of(DetectionMsg.HISTORY_HAS_ALL_WRITES),
+        Text.of(DetectionMsg.HISTORY_RESUMED_WHY),
+        List.of());
   }
 
   static EventText quorumRecovered(NarrationContext context, Fact.QuorumRecovered f) {

@@ -119,6 +119,7 @@ public final class Narrator {
       case Fact.DiskLatency f -> SurroundingsEvents.describeDiskLatency(f);
       case Fact.SpaceAlarm _, Fact.HistoryRestarted _ ->
           EngineAdapter.of(context.after()).describe(fact);
+      case Fact.HistoryResumed f -> DetectionEvents.historyResumed(f);
       case Fact.DiskSpace f -> ProcessEvents.diskSpaceChanged(context, f);
       case Fact.VoteRefused f -> VoteEvents.describeGuardRejection(context, f);
       case Fact.ConfigurationChanged f -> MembershipEvents.configurationChanged(context, f);

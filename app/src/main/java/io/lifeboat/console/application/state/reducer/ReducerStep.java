@@ -222,7 +222,7 @@ final class ReducerStep {
               DetectionReducer.onBackupWritten(draft.detection, f, draft.at, isCausedByRestore());
       case Fact.BackupChecked f ->
           draft.detection = DetectionReducer.onBackupChecked(draft.detection, f);
-      case Fact.BackupRestored _ -> {}
+      case Fact.BackupRestored _, Fact.HistoryResumed _ -> {}
       case Fact.CommandRequested f -> onCommandRequested(f);
       case Fact.CommandCompleted f -> {
         draft.commands = FaultLedgerReducer.onCommandCompleted(draft.commands, f.id(), f.outcome());

@@ -187,6 +187,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
           Fact.BackupRestored _,
           Fact.QuorumRecovered _,
           Fact.HistoryRestarted _,
+          Fact.HistoryResumed _,
           Fact.SpaceAlarm _,
           Fact.MembersSetUp _,
           Fact.KeysObserved _,
