@@ -67,6 +67,28 @@ public enum Explanation implements Template {
   ETCD_EXITED("etcd exited: {0}"),
   ETCD_REFUSED("etcd refused: {0}"),
   ETCD_NO_SPACE("etcd refuses writes: database space exceeded"),
+  ETCD_CORRUPT("etcd refuses writes while its alarm CORRUPT is raised ({0})"),
+  ETCD_NO_CREDENTIALS(
+      "etcd requires authentication, and Lifeboat's client has no credentials ({0})"),
+  ETCD_BUSY("the member takes no requests until it has applied more of its log ({0})"),
+  ETCD_TOO_LARGE("the request exceeds a size limit of etcd ({0})"),
+  ETCD_INVALID("etcd rejects the request as invalid ({0})"),
+  ETCD_NO_REVISION("the member does not have this revision ({0})"),
+  ETCD_NO_LEADER("no leader takes requests from this member at the moment ({0})"),
+  ETCD_WRONG_MEMBER("this member cannot serve the request in its current state ({0})"),
+  ETCD_UNHEALTHY(
+      "etcd refuses, because too few voters have been connected for the last five seconds ({0})"),
+  ETCD_TOO_FEW_STARTED(
+      "after this change, too few members would have started to form a quorum ({0})"),
+  ETCD_MEMBER_EXISTS("a member with this ID or peer URL already exists ({0})"),
+  ETCD_NO_SUCH_MEMBER("etcd has no member with this ID ({0})"),
+  ETCD_LEARNER_BEHIND("the learner has not caught up with the leader yet ({0})"),
+  ETCD_NOT_A_LEARNER("the member is already a voter ({0})"),
+  ETCD_TOO_MANY_LEARNERS("etcd allows no further learner; promote or remove one first ({0})"),
+  ETCD_BAD_TRANSFEREE("only a voting member can become the leader ({0})"),
+  ETCD_TIMED_OUT("the request timed out in etcd, and may still take effect ({0})"),
+  ETCD_INTERRUPTED("the request was interrupted in etcd, and may still take effect ({0})"),
+  ETCD_OTHER_ERROR("etcd answered with an error, and the request may still take effect ({0})"),
   ETCD_QUOTA_ACTIVE("a member already has a small quota"),
   ETCD_BAD_FLAG("{0} is not accepted; these flags are: {1*}"),
   ETCD_BAD_DIRECTORY("the data directory of {0} must be in {1}, and be named {2} or {3}-SOMETHING"),
@@ -463,6 +485,7 @@ public enum Explanation implements Template {
   /** Only in recordings of versions whose gateway had a rate limit. */
   RATE_LIMITED("too many requests in this second; nothing was sent"),
   NO_SOUND_REPLICA("no running replica that is known to be sound answers"),
+  REFUSED_BY_STORE("the store refused the request"),
   CONNECTION_REFUSED("the node refused the connection"),
   MEMORY_DAMAGED(
       "a value in the memory of this node is not as it was applied, so it answers nothing until it"

@@ -29,8 +29,14 @@ public sealed interface OperationResult {
    * The operation certainly had no effect.
    *
    * @param cause why the gateway refused it; null for other reasons
+   * @param answer what the store said, or null
    */
-  record Fail(Reason reason, @Nullable TreatmentCause cause) implements OperationResult {
+  record Fail(Reason reason, @Nullable TreatmentCause cause, @Nullable Phrase answer)
+      implements OperationResult {
+    public Fail(Reason reason, @Nullable TreatmentCause cause) {
+      this(reason, cause, null);
+    }
+
     public Fail(Reason reason) {
       this(reason, null);
     }
@@ -38,6 +44,10 @@ public sealed interface OperationResult {
 
   /** The operation may or may not have taken effect. */
   record NotKnown(Phrase why) implements OperationResult {}
+
+  default boolean isRefusedByStore() {
+    return this instanceof Fail fail && fail.reason() == Reason.REFUSED_BY_STORE;
+  }
 
   /** Why an operation certainly had no effect. */
   enum Reason {
@@ -61,8 +71,8 @@ public sealed interface OperationResult {
     UNREACHABLE,
     /** The only node that was asked does not answer, because its memory was damaged. */
     DAMAGED,
-    /** The store refuses writes, because it has exceeded its quota. */
-    NO_SPACE,
+    /** The store has answered with a refusal, for instance because it has exceeded its quota. */
+    REFUSED_BY_STORE,
     /** The write does not fit into a log entry. */
     TOO_LARGE,
     CLOSED

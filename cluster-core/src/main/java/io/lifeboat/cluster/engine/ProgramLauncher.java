@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 public interface ProgramLauncher {
   /** A program that was started. */
   interface Running {
+    long pid();
+
     /** Asks it to end. */
     void terminate();
 

@@ -53,6 +53,7 @@ import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SegmentSummary;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SlotRow;
+import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.TermRun;
@@ -471,6 +472,14 @@ public sealed interface Fact {
    */
   @JsonTypeName("space-alarm")
   record SpaceAlarm(boolean raised, long storeBytes) implements Fact {}
+
+  /**
+   * Another condition of an external store has started or ended.
+   *
+   * @param subject the member that it names, or the text of an unknown alarm; may be empty
+   */
+  @JsonTypeName("store-alarm")
+  record StoreAlarm(StoreAlarmKind type, String subject, boolean raised) implements Fact {}
 
   /**
    * All members have stopped, and this one starts another cluster. Terms, indices and revisions may

@@ -207,6 +207,7 @@ public final class FailoverTracker {
           Fact.QuorumRecovered _,
           Fact.HistoryResumed _,
           Fact.SpaceAlarm _,
+          Fact.StoreAlarm _,
           Fact.OperationHistory _,
           Fact.OperationsJudged _,
           Fact.MessageAnswered _,

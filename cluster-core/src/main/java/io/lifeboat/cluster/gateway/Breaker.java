@@ -128,9 +128,10 @@ final class Breaker {
       case OperationResult.Fail fail -> {
         if (fail.reason() == OperationResult.Reason.NO_LEADER) {
           breaker.onError(nanos, TimeUnit.NANOSECONDS, new FailedCallException());
+        } else if (fail.isRefusedByStore()) {
+          breaker.onSuccess(nanos, TimeUnit.NANOSECONDS); // the cluster answers
         } else {
-          // This result says nothing about the cluster's health: the request was not sent, or it
-          // was answered.
+          // This result says nothing about the cluster's health, because nothing was sent.
           breaker.releasePermission();
         }
       }

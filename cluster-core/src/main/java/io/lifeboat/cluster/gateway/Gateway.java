@@ -280,7 +280,9 @@ public final class Gateway {
         .submit(operation, timeoutMs)
         .thenCompose(
             result ->
-                prioritizes && result.equals(new OperationResult.Fail(Reason.OVERLOADED))
+                prioritizes
+                        && result instanceof OperationResult.Fail fail
+                        && fail.reason() == Reason.OVERLOADED
                     ? serve(request, operation)
                     : CompletableFuture.completedFuture(result));
   }
@@ -315,7 +317,14 @@ public final class Gateway {
    */
   static boolean isRefusal(OperationResult.Fail fail) {
     return switch (fail.reason()) {
-      case READ_ONLY, SHED, QUEUED_TOO_LONG, BREAKER_OPEN, OVERLOADED, NO_SPACE, TOO_LARGE -> true;
+      case READ_ONLY,
+          SHED,
+          QUEUED_TOO_LONG,
+          BREAKER_OPEN,
+          OVERLOADED,
+          REFUSED_BY_STORE,
+          TOO_LARGE ->
+          true;
       case NO_SOUND_REPLICA, NO_LEADER, EXPIRED, UNREACHABLE, DAMAGED, CLOSED -> false;
     };
   }
@@ -348,6 +357,8 @@ public final class Gateway {
         result instanceof OperationResult.Ok || result instanceof OperationResult.Stale;
     if (inFlight == 0 && !served) {
       onIdle();
+    } else if (result.isRefusedByStore()) {
+      unservedSinceMicros = now; // a refusal is an answer
     }
   }
 

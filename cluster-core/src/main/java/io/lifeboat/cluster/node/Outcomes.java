@@ -10,6 +10,7 @@ import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.cluster.text.Phrase;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
@@ -45,7 +46,10 @@ public final class Outcomes {
       case OperationResult.Ok ok -> new Outcome.Ok(describe(ok.entry(), null));
       case OperationResult.Stale stale -> new Outcome.Ok(describe(stale.entry(), stale.node()));
       case OperationResult.Fail fail ->
-          new Outcome.Fail(toFailReason(fail.reason()), describe(fail.reason(), fail.cause()));
+          new Outcome.Fail(
+              toFailReason(fail.reason()),
+              Objects.requireNonNullElseGet(
+                  fail.answer(), () -> describe(fail.reason(), fail.cause())));
       case OperationResult.NotKnown unknown -> new Outcome.Info(unknown.why());
     };
   }
@@ -61,7 +65,7 @@ public final class Outcomes {
       case NO_LEADER -> FailReason.NO_LEADER;
       case READ_ONLY -> FailReason.READ_ONLY;
       case SHED, QUEUED_TOO_LONG, BREAKER_OPEN -> FailReason.SHED;
-      case OVERLOADED, EXPIRED, NO_SPACE -> FailReason.ENGINE;
+      case OVERLOADED, EXPIRED, REFUSED_BY_STORE -> FailReason.ENGINE;
       case UNREACHABLE, NO_SOUND_REPLICA -> FailReason.WRONG_STATE;
       case DAMAGED -> FailReason.UNSAFE;
       case TOO_LARGE -> FailReason.BAD_ARGUMENT;
@@ -87,7 +91,7 @@ public final class Outcomes {
       case OVERLOADED -> Explanation.TOO_MANY_OPERATIONS.of();
       case UNREACHABLE -> Explanation.CONNECTION_REFUSED.of();
       case DAMAGED -> Explanation.MEMORY_DAMAGED.of();
-      case NO_SPACE -> Explanation.ETCD_NO_SPACE.of();
+      case REFUSED_BY_STORE -> Explanation.REFUSED_BY_STORE.of();
       case TOO_LARGE -> Explanation.WRITE_TOO_LARGE.of();
       case CLOSED -> Explanation.CLUSTER_CLOSING.of();
     };

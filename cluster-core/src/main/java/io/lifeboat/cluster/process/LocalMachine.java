@@ -71,6 +71,11 @@ public final class LocalMachine implements Machine, ProgramLauncher {
       ProcessHandle process, @Nullable Reaper reaper, CompletableFuture<Integer> onExit)
       implements Running {
     @Override
+    public long pid() {
+      return process.pid();
+    }
+
+    @Override
     public void terminate() {
       process.destroy();
     }

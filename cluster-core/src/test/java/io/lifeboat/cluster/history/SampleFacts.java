@@ -38,6 +38,7 @@ import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.model.ReplicationProgress;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SlotRow;
+import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -196,6 +197,7 @@ public final class SampleFacts {
             "p",
             List.of(new KeySample("price", List.of(new KeySample.Held("100", 38, List.of(N1)))))));
     facts.add(new Fact.RequestAnswered(new CommandId("c1"), N1, 4_000));
+    facts.add(new Fact.StoreAlarm(StoreAlarmKind.CORRUPT, "n2 (8e9e05c52164694d)", true));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

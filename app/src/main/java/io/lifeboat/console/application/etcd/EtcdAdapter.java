@@ -25,7 +25,8 @@ public final class EtcdAdapter implements EngineAdapter {
   @Override
   public @Nullable EventText describe(Fact fact) {
     return switch (fact) {
-      case Fact.SpaceAlarm f -> EtcdEvents.spaceAlarm(f);
+      case Fact.StoreAlarm f -> EtcdEvents.storeAlarm(f);
+ case Fact.SpaceAlarm f -> EtcdEvents.spaceAlarm(f);
       case Fact.HistoryRestarted f -> EtcdEvents.historyRestarted(f);
       default -> null;
     };

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.etcd;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmMsg;
 import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.EtcdMsg;
@@ -21,6 +22,29 @@ public final class EtcdEvents {
             f.storeBytes() / 1e6),
         Text.of(AlarmMsg.NO_SPACE_CAUSE),
         List.of());
+  }
+
+  public static EventText storeAlarm(Fact.StoreAlarm f) {
+    Text title =
+        switch (f.type()) {
+          case NO_CREDENTIALS -> Text.of(f.raised() ? EtcdMsg.AUTH_ENABLED : EtcdMsg.AUTH_DISABLED);
+          case CORRUPT ->
+              f.subject().isEmpty()
+                  ? alarmTitle(f, "CORRUPT")
+                  : Text.of(
+                      f.raised() ? EtcdMsg.CORRUPT_RAISED : EtcdMsg.CORRUPT_DISARMED, f.subject());
+          case OTHER -> alarmTitle(f, "“" + f.subject() + "”");
+        };
+    return EventText.of(
+        ClusterEvent.Category.STATE,
+        f.raised() ? ClusterEvent.Severity.ABNORMAL : ClusterEvent.Severity.NOTICE,
+        title,
+        f.raised() ? AlarmKind.of(f.type()).cause() : Text.of(EtcdMsg.ALARM_ENDED_WHY),
+        List.of());
+  }
+
+  private static Text alarmTitle(Fact.StoreAlarm f, String name) {
+    return Text.of(f.raised() ? EtcdMsg.ALARM_RAISED : EtcdMsg.ALARM_DISARMED, name);
   }
 
   public static EventText historyRestarted(Fact.HistoryRestarted f) {

@@ -6,8 +6,8 @@ public enum ServiceStatus {
   UNKNOWN,
   UP,
   /**
-   * The service works with a restriction: a degrade switch is on, or no further failure is
-   * tolerated.
+   * The service works with a restriction: a degrade switch is on, the store refuses writes, or no
+   * further failure is tolerated.
    */
   DEGRADED,
   DOWN

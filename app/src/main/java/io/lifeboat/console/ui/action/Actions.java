@@ -61,6 +61,7 @@ import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -244,6 +245,12 @@ public final class Actions {
     boolean idle = reason != null && reason.key() == FactsMsg.CANNOT_NOTHING_TO_HEAL;
     return new ActionItem(
         "heal-all", name(command), command, idle ? null : reason, HealingProcedure.plan(state));
+  }
+
+  /** Whether the window shows a recording, which has no cluster. */
+  public boolean isRecording() {
+    Text reason = service.check(new HealAll(""), latest.get()).reason();
+    return reason != null && reason.key() == ReplayMsg.CANNOT_COMMAND;
   }
 
   /** Whether a command is possible in this state. */

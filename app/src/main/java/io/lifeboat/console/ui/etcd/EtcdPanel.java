@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.etcd.EtcdEnvironment;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -50,6 +52,7 @@ public final class EtcdPanel extends ScrollPane {
   private final Label flagsLabel = new Label();
   private final TextField endpoints = new TextField();
   private final TextField flags = new TextField();
+  private final FlowPane copies;
   private final ActionGrid buttons;
   private final NodeTable table;
 
@@ -82,7 +85,7 @@ public final class EtcdPanel extends ScrollPane {
     HBox start = new HBox(8, flagsLabel, flags);
     start.setAlignment(Pos.CENTER_LEFT);
     EtcdEnvironment.Shell shell = EtcdEnvironment.Shell.usual();
-    FlowPane copies =
+    copies =
         new FlowPane(
             8,
             6,
@@ -124,7 +127,13 @@ public final class EtcdPanel extends ScrollPane {
   }
 
   private void show(EtcdEnvironment environment) {
-    summary.setText(i18n.text(EtcdMsg.SUMMARY, environment.setUp().version()));
+    boolean runs = !actions.isRecording() && display.latest().phase() != Phase.STOPPED;
+    for (Node forTerminal : List.of(endpoints, copies, files)) {
+      forTerminal.setVisible(runs);
+      forTerminal.setManaged(runs);
+    }
+    summary.setText(
+        i18n.text(runs ? EtcdMsg.SUMMARY : EtcdMsg.SUMMARY_PAST, environment.setUp().version()));
     files.setText(i18n.text(EtcdMsg.FILES, environment.setUp().directory()));
     String line = environment.endpointsLine(EtcdEnvironment.Shell.usual());
     if (!line.equals(endpoints.getText())) {

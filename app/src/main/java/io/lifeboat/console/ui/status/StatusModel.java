@@ -14,7 +14,6 @@ import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
-import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.FrameMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -118,8 +117,9 @@ record StatusModel(
   }
 
   private static StateLabel servingLabel(ConsoleState state) {
-    if (WriteRefusal.of(state).isPresent()) {
-      return new StateLabel(Text.of(HeadlineMsg.STATE_NO_WRITES), Tone.DOWN);
+    WriteRefusal refusal = WriteRefusal.of(state).orElse(null);
+    if (refusal != null) {
+      return new StateLabel(refusal.label(), Tone.DOWN);
     }
     // Damage comes first, because a policy may degrade the service in response to it.
     Fact.ReplicasDiffer difference = state.detection().difference();

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -112,6 +113,14 @@ class StatusModelTest {
     assertThat(row(Facts.healthy(3).cut(NodeId.CLIENT, NodeId.of(2)))).startsWith("Up");
     assertThat(row(Facts.healthy(3).cut(NodeId.CLIENT, NodeId.of(1)))).startsWith("No writes");
     assertThat(row(Facts.healthyEtcd(3).add(new Fact.SpaceAlarm(true, 1)))).startsWith("No writes");
+    assertThat(row(Facts.healthyEtcd(3).add(new Fact.StoreAlarm(StoreAlarmKind.CORRUPT, "", true))))
+        .startsWith("No writes");
+    assertThat(
+            row(
+                Facts.healthyEtcd(3)
+                    .add(new Fact.ServiceUnavailable(1))
+                    .add(new Fact.StoreAlarm(StoreAlarmKind.NO_CREDENTIALS, "", true))))
+        .startsWith("Refused");
     assertThat(
             row(
                 Facts.healthy(3)

@@ -1,6 +1,5 @@
 package io.lifeboat.cluster.engine.etcd;
 
-import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.JsonMappers;
@@ -35,21 +34,25 @@ final class EtcdApi implements AutoCloseable {
 
   private record Connection(Socket socket, InputStream in) {}
 
-  /** An answer that is an error, with its gRPC code; 0 if it has none. */
+  /** An answer that is an error. */
   static final class ErrorAnswer extends ExplainedIOException {
-
-    private static final int UNAVAILABLE = 14;
     private static final long serialVersionUID = 1L;
-    private static final int UNKNOWN = 2;
-    private static final int DEADLINE_EXCEEDED = 4;
 
-    private final int code;
+    private final EtcdError error;
     private final String text;
 
     ErrorAnswer(int code, String text) {
-      super(Explanation.ETCD_REFUSED.of(text));
-      this.code = code;
+      this(EtcdError.of(code, text), text);
+    }
+
+    private ErrorAnswer(EtcdError error, String text) {
+      super(error.describe(text));
+      this.error = error;
       this.text = text;
+    }
+
+    EtcdError error() {
+      return error;
     }
 
     boolean says(String words) {
@@ -58,8 +61,7 @@ final class EtcdApi implements AutoCloseable {
 
     /** Whether the request may have had an effect all the same, as after a timeout. */
     boolean isIndefinite() {
-      return !says("unhealthy cluster")
-          && (code <= UNKNOWN || code == DEADLINE_EXCEEDED || code == UNAVAILABLE);
+      return !error.isDefinite();
     }
   }
 
@@ -71,6 +73,11 @@ final class EtcdApi implements AutoCloseable {
   /** Calls the gRPC gateway. A member serves it only once it has been part of a quorum. */
   JsonNode post(String path, Map<String, ?> request, long timeoutMs) throws IOException {
     return call(client, "POST /v3/" + path, request, timeoutMs);
+  }
+
+  /** Reads a page for monitoring. */
+  JsonNode get(String path, long timeoutMs) throws IOException {
+    return call(client, "GET /" + path, Map.of(), timeoutMs);
   }
 
   /** Asks as a peer would. That needs no quorum, and is the same in all versions. */

@@ -175,7 +175,7 @@ final class EtcdClient implements EngineClient {
           } catch (IOException e) {
             return e instanceof Http.NotSentException
                 ? new OperationResult.Fail(OperationResult.Reason.UNREACHABLE)
-                : notKnown(e);
+                : toResult(e, false);
           }
         });
   }
@@ -208,10 +208,10 @@ final class EtcdClient implements EngineClient {
             call.entry().apply(send(attempt, call, limitMs)), attempt.node, attempt.term);
       } catch (IOException e) {
         if (!(e instanceof Http.NotSentException)) {
-          if (operation.isWrite()) {
-            return toResultOfWrite(e, wasOutOfSpace);
+          unanswered = toResult(e, wasOutOfSpace);
+          if (operation.isWrite() || unanswered.isRefusedByStore()) {
+            return unanswered;
           }
-          unanswered = notKnown(e);
         }
         Polling.pause(RETRY_MS);
       } finally {
@@ -222,21 +222,20 @@ final class EtcdClient implements EngineClient {
   }
 
   /** The write that exceeds the quota is applied, although it gets the same error as later ones. */
-  static OperationResult toResultOfWrite(IOException error, boolean wasOutOfSpace) {
-    if (error instanceof EtcdApi.ErrorAnswer answer) {
-      if (wasOutOfSpace && answer.says("space exceeded")) {
-        return new OperationResult.Fail(OperationResult.Reason.NO_SPACE);
-      }
-      if (answer.says("too many requests")) {
-        return new OperationResult.Fail(OperationResult.Reason.OVERLOADED);
-      }
+  static OperationResult toResult(IOException failure, boolean wasOutOfSpace) {
+    if (!(failure instanceof EtcdApi.ErrorAnswer answer)) {
+      return new OperationResult.NotKnown(Explanation.NO_ANSWER.of());
     }
-    return notKnown(error);
-  }
-
-  private static OperationResult notKnown(IOException error) {
-    return new OperationResult.NotKnown(
-        error instanceof EtcdApi.ErrorAnswer answer ? answer.phrase() : Explanation.NO_ANSWER.of());
+    if (answer.isIndefinite() || (answer.error() == EtcdError.NO_SPACE && !wasOutOfSpace)) {
+      return new OperationResult.NotKnown(answer.phrase());
+    }
+    OperationResult.Reason reason =
+        switch (answer.error()) {
+          case BUSY -> OperationResult.Reason.OVERLOADED;
+          case NO_LEADER, WRONG_MEMBER -> OperationResult.Reason.NO_LEADER;
+          default -> OperationResult.Reason.REFUSED_BY_STORE;
+        };
+    return new OperationResult.Fail(reason, null, answer.phrase());
   }
 
   // Links

@@ -54,7 +54,7 @@ final class EtcdCluster implements ExternalCluster {
   private final HashSampler hashes = new HashSampler(this::runningMembers);
   private final PeerProxy proxy;
   private final EtcdClient client;
-  private final AtomicBoolean isOutOfSpace = new AtomicBoolean();
+  private final StoreAlarms alarms;
   private final AtomicBoolean awaitsResumption = new AtomicBoolean();
   private final Object resuming = new Object();
 
@@ -71,6 +71,7 @@ final class EtcdCluster implements ExternalCluster {
     this.list = new MemberList(ports, setup.members(), this::reportSettings);
     this.flags = new MemberFlags(setup, ports, list);
     this.keys = new ObservedKeys(setup.facts());
+    this.alarms = new StoreAlarms(setup.facts(), list);
     this.changes = new ClusterChanges(ports, list, this::leader);
     this.client =
         new EtcdClient(
@@ -78,12 +79,17 @@ final class EtcdCluster implements ExternalCluster {
             node -> find(node).map(member -> member.api),
             list::nodes,
             () -> setup.isOn().test(SwitchName.QUORUM_READS),
-            isOutOfSpace::get);
+            alarms::isOutOfSpace);
     MessageMonitor messages =
         new MessageMonitor(
             setup.network(), node -> find(node).map(member -> member.monitor).orElse(null));
     this.proxy =
-        new PeerProxy(ports, setup.network(), messages, () -> leader().map(member -> member.node));
+        new PeerProxy(
+            ports,
+            setup.network(),
+            messages,
+            () -> leader().map(member -> member.node),
+            node -> find(node).map(EtcdMember::pid));
     repeat(EXPIRE_MS, messages::expire);
     repeat(SAMPLE_MS, hashes::sample);
     repeat(SAMPLE_MS, this::readKeys);
@@ -132,25 +138,24 @@ final class EtcdCluster implements ExternalCluster {
       Optional<EtcdMember> leader = leader();
       if (leader.isPresent()) {
         keys.read(leader.get());
+        alarms.setNeedsCredentials(false);
       } else {
         keys.forget();
       }
     } catch (IOException e) {
+      if (e instanceof EtcdApi.ErrorAnswer answer && answer.error() == EtcdError.NO_CREDENTIALS) {
+        alarms.setNeedsCredentials(true);
+      }
       LOG.debug("The leader has not answered: {}", e.toString());
     }
   }
 
   void onLeadersStatus(MemberStatus status) {
-    if (status.appliedTerm() < list.highestLeaderTerm()) {
+    List<String> listed = status.alarms();
+    if (listed == null || status.appliedTerm() < list.highestLeaderTerm()) {
       return;
     }
-    if (isOutOfSpace.getAndSet(status.isOutOfSpace()) != status.isOutOfSpace()) {
-      setup
-          .facts()
-          .offer(
-              FactRecord.CONDUCTOR,
-              new Fact.SpaceAlarm(status.isOutOfSpace(), status.storeBytes()));
-    }
+    alarms.onAlarms(listed, status.storeBytes());
   }
 
   /**

@@ -99,6 +99,10 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
     return !ended && !frozen;
   }
 
+  long pid() {
+    return process.pid();
+  }
+
   boolean hasEnded() {
     return ended;
   }
@@ -164,7 +168,7 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
    */
   private @Nullable MemberStatus askStatus() {
     try {
-      return MemberStatus.of(api.post("maintenance/status", Map.of(), ANSWER_MS));
+      return MemberStatus.ask(api, monitor.lastStatus().orElse(null), ANSWER_MS);
     } catch (IOException e) {
       LOG.trace("{} has no status", node, e);
       return null;

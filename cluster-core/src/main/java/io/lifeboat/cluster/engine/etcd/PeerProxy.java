@@ -19,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +49,7 @@ final class PeerProxy implements AutoCloseable {
   private final ClusterNetwork network;
   private final MessageMonitor monitor;
   private final Supplier<Optional<NodeId>> leader;
+  private final Function<NodeId, Optional<Long>> pids;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
   private interface Exchange {
@@ -58,11 +60,13 @@ final class PeerProxy implements AutoCloseable {
       EtcdPorts ports,
       ClusterNetwork network,
       MessageMonitor monitor,
-      Supplier<Optional<NodeId>> leader) {
+      Supplier<Optional<NodeId>> leader,
+      Function<NodeId, Optional<Long>> pids) {
     this.ports = ports;
     this.network = network;
     this.monitor = monitor;
     this.leader = leader;
+    this.pids = pids;
     ports.proxySockets().forEach((node, server) -> spawn(() -> accept(node, server)));
   }
 
@@ -107,11 +111,7 @@ final class PeerProxy implements AutoCloseable {
     NodeId caller = ports.nodeWithPeerUrl(request.head.header("X-PeerURLs")).orElse(null);
     String path = request.head.subject();
     if (caller == null) {
-      // Probes and questions about members and versions do not name their sender.
-      if (!network.refuses(callee, callee)
-          && !(path.equals("/members") && isCutFromLeader(callee))) {
-        pass(request, new byte[0]);
-      }
+      passUnnamed(request);
     } else if (path.startsWith("/raft/stream/")) {
       stream(request, caller);
     } else if (path.equals("/raft/snapshot")) {
@@ -119,6 +119,65 @@ final class PeerProxy implements AutoCloseable {
     } else {
       post(request, caller);
     }
+  }
+
+  /**
+   * Only Raft messages name their sender. Renewals of leases, promotions, probes and questions
+   * about members, hashes and versions do not. Each needs both directions of its link.
+   */
+  private void passUnnamed(Request request) throws IOException, InterruptedException {
+    NodeId to = request.callee;
+    String path = request.head.subject();
+    if (path.equals("/members") && isCutFromLeader(to)) {
+      return;
+    }
+    NodeId from = findCallerOnFaultyLink(request).orElse(null);
+    if (from != null) {
+      boolean isForClient = path.startsWith("/leases") || path.startsWith("/members/promote/");
+      if (network.refuses(from, to)
+          || !stallWhileCut(from, to)
+          || !stallWhileCut(to, from)
+          || (isForClient && !(arrives(from, to) && arrives(to, from)))) {
+        return;
+      }
+    }
+    if (!network.refuses(to, to)) {
+      pass(request, new byte[0]);
+    }
+  }
+
+  private Optional<NodeId> findCallerOnFaultyLink(Request request) throws IOException {
+    NodeId to = request.callee;
+    List<NodeId> suspects =
+        EtcdPorts.NODES.stream()
+            .filter(
+                from ->
+                    !network.isFaultFree(from, to)
+                        || !network.isFaultFree(to, from)
+                        || network.refuses(from, to))
+            .toList();
+    if (suspects.isEmpty() || network.refuses(to, to)) {
+      return Optional.empty();
+    }
+    return SocketOwners.callerOf(request.socket)
+        .flatMap(
+            socket ->
+                suspects.stream()
+                    .filter(
+                        from ->
+                            pids.apply(from)
+                                .filter(pid -> SocketOwners.owns(pid, socket))
+                                .isPresent())
+                    .findFirst());
+  }
+
+  /** Waits as long as a client's message takes on this link. False if it is lost. */
+  private boolean arrives(NodeId from, NodeId to) throws InterruptedException {
+    CountDownLatch arrived = new CountDownLatch(1);
+    MessageClassifier.Classification what =
+        new MessageClassifier.Classification(MessageKind.CLIENT, null);
+    network.relay(new MessageEnvelope(from, to, what, true, 0), arrived::countDown);
+    return arrived.await(STALL_MS, TimeUnit.MILLISECONDS);
   }
 
   /**

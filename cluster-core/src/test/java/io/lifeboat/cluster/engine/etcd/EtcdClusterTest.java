@@ -33,6 +33,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -45,6 +46,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real etcd processes, changed by commands and by the real etcdctl. */
@@ -207,6 +210,42 @@ class EtcdClusterTest {
     cluster.close();
     assertThat(processes).isNotEmpty().noneMatch(ProcessHandle::isAlive);
     assertThat(Path.of(facts.all(Fact.MembersSetUp.class).getLast().directory())).doesNotExist();
+  }
+
+  /** The follower still hears its leader, so it goes on forwarding. */
+  @Test
+  @Tag("slow")
+  @EnabledOnOs(OS.LINUX)
+  void leaseIsNotRenewedAcrossCutLink() throws Exception {
+    start(CONFIG);
+    NodeId cut = FactWatch.otherThan(leader, 3);
+    NodeId linked =
+        CONFIG.nodes().stream().filter(n -> !n.equals(cut) && !n.equals(leader)).findFirst().get();
+    String lease = output(leader, "lease", "grant", "600").split(" ", -1)[1];
+    assertThat(etcdctl(cut, "lease", "keep-alive", "--once", lease)).isTrue();
+
+    Set<Link> toLeader = Set.of(new Link(cut, leader));
+    LinkEffect broken = new LinkEffect(true, 0, 0, DelayShape.UNIFORM, 0, 0, 0, 0, 0);
+    carryOut(new NemesisCommand.DisturbLinks(toLeader, Set.of(), broken, 0));
+    assertThat(etcdctl(cut, "lease", "keep-alive", "--once", lease)).isFalse();
+    assertThat(etcdctl(linked, "lease", "keep-alive", "--once", lease)).isTrue();
+
+    carryOut(new NemesisCommand.HealAll(""));
+    carryOut(new NemesisCommand.RearmFaults());
+    LinkEffect lossy = new LinkEffect(false, 0, 0, DelayShape.UNIFORM, 100, 0, 0, 0, 0);
+    carryOut(new NemesisCommand.DisturbLinks(toLeader, Set.of(), lossy, 0));
+    assertThat(etcdctl(cut, "lease", "keep-alive", "--once", lease)).isFalse();
+
+    carryOut(new NemesisCommand.HealAll(""));
+    assertThat(etcdctl(cut, "lease", "keep-alive", "--once", lease)).isTrue();
+  }
+
+  private String output(NodeId via, String... arguments) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder("etcdctl", "--endpoints", settings(via).clientUrl());
+    builder.command().addAll(List.of(arguments));
+    builder.environment().remove("ETCDCTL_ENDPOINTS");
+    return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.lifeboat.cluster.engine.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lifeboat.cluster.engine.OperationResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,15 +54,5 @@ class EtcdProgramTest {
   void flagThatNamesFileOrHostOrLacksValueIsRefused(String flag) {
     assertThatThrownBy(() -> MemberFlags.parse(List.of(flag)))
         .hasMessageStartingWith(flag + " is not accepted");
-  }
-
-  @Test
-  void writeThatExceedsQuotaIsNotKnown() {
-    IOException error = new EtcdApi.ErrorAnswer(8, "etcdserver: mvcc: database space exceeded");
-
-    assertThat(EtcdClient.toResultOfWrite(error, false))
-        .isInstanceOf(OperationResult.NotKnown.class);
-    assertThat(EtcdClient.toResultOfWrite(error, true))
-        .isEqualTo(new OperationResult.Fail(OperationResult.Reason.NO_SPACE));
   }
 }

@@ -57,7 +57,7 @@ public final class DataReport {
     tree.put("title", report.title());
     tree.put("startedAt", report.startedAt() == null ? null : report.startedAt().toString());
     tree.put("lengthMs", ms(report.lengthMicros()));
-    tree.put("nodes", report.last().nodes().stream().map(n -> n.node().toString()).toList());
+    tree.put("nodes", report.nodes().stream().map(Object::toString).toList());
     if (!report.last().run().engine().isImplied()) {
       tree.put("engine", report.last().run().engine().word());
     }

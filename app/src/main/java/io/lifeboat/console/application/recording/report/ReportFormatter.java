@@ -93,7 +93,7 @@ final class ReportFormatter {
     said.add(
         get(
             ReportMsg.SUMMARY_RUN,
-            report.last().nodes().size(),
+            report.nodes().size(),
             timestamp(report.lengthMicros()),
             faults));
     List<Failover> failovers = report.failovers();
@@ -210,7 +210,7 @@ final class ReportFormatter {
   String cluster(RunReport report) {
     return get(
         ReportMsg.CLUSTER_VALUE,
-        report.last().nodes().size(),
+        report.nodes().size(),
         report.last().electionTimeoutMs(),
         report.last().heartbeatMs(),
         String.valueOf(report.last().seed()),

@@ -13,6 +13,7 @@ import io.lifeboat.console.application.recording.SideNotes.SideNote;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.state.timeline.NodeLanes;
 import io.lifeboat.console.application.text.Text;
 import java.time.Instant;
 import java.util.List;
@@ -66,6 +67,14 @@ public record RunReport(
     deeds = List.copyOf(deeds);
     repairs = List.copyOf(repairs);
     notes = List.copyOf(notes);
+  }
+
+  /** The nodes that ran at some time. A node that was added but never started is not among them. */
+  public List<NodeId> nodes() {
+    return last.timeline().nodes().stream()
+        .filter(lanes -> !lanes.roles().within(0, Long.MAX_VALUE).isEmpty())
+        .map(NodeLanes::node)
+        .toList();
   }
 
   /**

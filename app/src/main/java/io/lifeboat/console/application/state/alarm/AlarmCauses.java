@@ -47,6 +47,10 @@ final class AlarmCauses {
   private static final Set<AlarmKind> DAMAGE =
       Set.of(REPLICA_DIFFERS, AlarmKind.CANNOT_TELL, AlarmKind.CORRUPTION_FOUND, QUARANTINED);
 
+  /** These look like overload at the gateway, which counts their refusals. */
+  private static final Set<AlarmKind> REFUSING_STORE =
+      Set.of(AlarmKind.NO_SPACE, AlarmKind.STORE_CORRUPT, AlarmKind.NO_CREDENTIALS);
+
   /** A failure raises its client-facing alarms within this time. */
   private static final long AT_ONCE_MICROS = 15_000_000;
 
@@ -133,6 +137,7 @@ final class AlarmCauses {
           FORCE_EXPIRING ->
           SERVICE.getOrDefault(of.key().kind(), Set.of()).contains(kind)
               || isRecentDisruption(cause, of)
+              || (REFUSING_STORE.contains(kind) && OVERLOAD.contains(of.key().kind()))
               || (DAMAGE.contains(kind)
                   && (of.key().kind() == DEGRADED || of.key().kind() == AlarmKind.SHED_RATE));
       case QUORUM_MARGIN_ZERO -> !severalMissing && canExplainMissingMembers(cause.key());
@@ -152,6 +157,9 @@ final class AlarmCauses {
           DISK_FULL,
           SLOW_DISK,
           NO_SPACE,
+          STORE_CORRUPT,
+          NO_CREDENTIALS,
+          STORE_ALARM,
           CERTIFICATE_REFUSED,
           CERTIFICATE_EXPIRING,
           QUARANTINED,

@@ -158,6 +158,7 @@ record AlarmConditionMonitor(
     after.degradation().addSignalsTo(found);
     after.fullDisks().forEach(found::addDiskFull);
     found.addClusterCondition(AlarmKind.NO_SPACE, after.isOutOfSpace());
+    found.addStoreAlarms(after.storeAlarms());
     after.slowDisks().forEach(node -> found.addNodeCondition(AlarmKind.SLOW_DISK, node, true));
     found.addClusterCondition(
         AlarmKind.CERTIFICATE_REFUSED, !after.certificates().refused().isEmpty());

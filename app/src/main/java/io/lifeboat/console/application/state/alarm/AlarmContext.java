@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param fullDisks disks without space for a node's log
  * @param slowDisks running nodes that report slow writes
  * @param isOutOfSpace whether the engine refuses writes for lack of space
+ * @param storeAlarms the other conditions that it reports
  * @param silent those of {@code down} that may run, but do not answer
  */
 public record AlarmContext(
@@ -44,6 +45,7 @@ public record AlarmContext(
     Set<AlarmSubject.Disk> fullDisks,
     Set<NodeId> slowDisks,
     boolean isOutOfSpace,
+    List<Fact.StoreAlarm> storeAlarms,
     Fact.Certificates certificates,
     Set<NodeId> silent) {
 

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.alarm;
 
+import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.console.application.text.Text;
 import java.util.Locale;
 
@@ -81,6 +82,17 @@ public enum AlarmKind {
       AlarmMsg.CANNOT_TELL_CAUSE,
       AlarmMsg.CANNOT_TELL_CONSEQUENCE,
       AlarmMsg.CANNOT_TELL_GUIDANCE),
+  STORE_CORRUPT(
+      AlarmPriority.CRITICAL,
+      AlarmDisplay.DETECTION,
+      0,
+      0,
+      1_000,
+      AlarmMsg.STORE_CORRUPT,
+      AlarmMsg.STORE_CORRUPT_CONDITION,
+      AlarmMsg.STORE_CORRUPT_CAUSE,
+      AlarmMsg.STORE_CORRUPT_CONSEQUENCE,
+      AlarmMsg.STORE_CORRUPT_GUIDANCE),
   EMERGENCY(
       AlarmPriority.CRITICAL,
       AlarmDisplay.DEGRADATION,
@@ -147,6 +159,28 @@ public enum AlarmKind {
       AlarmMsg.NO_SPACE_CAUSE,
       AlarmMsg.NO_SPACE_CONSEQUENCE,
       AlarmMsg.NO_SPACE_GUIDANCE),
+  NO_CREDENTIALS(
+      AlarmPriority.HIGH,
+      AlarmDisplay.OVERVIEW,
+      0,
+      0,
+      1_000,
+      AlarmMsg.NO_CREDENTIALS,
+      AlarmMsg.NO_CREDENTIALS_CONDITION,
+      AlarmMsg.NO_CREDENTIALS_CAUSE,
+      AlarmMsg.NO_CREDENTIALS_CONSEQUENCE,
+      AlarmMsg.NO_CREDENTIALS_GUIDANCE),
+  STORE_ALARM(
+      AlarmPriority.HIGH,
+      AlarmDisplay.OVERVIEW,
+      0,
+      0,
+      1_000,
+      AlarmMsg.STORE_ALARM,
+      AlarmMsg.STORE_ALARM_CONDITION,
+      AlarmMsg.STORE_ALARM_CAUSE,
+      AlarmMsg.STORE_ALARM_CONSEQUENCE,
+      AlarmMsg.STORE_ALARM_GUIDANCE),
   SLOW_DISK(
       AlarmPriority.HIGH,
       AlarmDisplay.LOGS,
@@ -363,6 +397,14 @@ public enum AlarmKind {
     this.guidance = guidance;
   }
 
+  public static AlarmKind of(StoreAlarmKind kind) {
+    return switch (kind) {
+      case CORRUPT -> STORE_CORRUPT;
+      case NO_CREDENTIALS -> NO_CREDENTIALS;
+      case OTHER -> STORE_ALARM;
+    };
+  }
+
   /** The stable name, such as "no-leader". */
   public String id() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -416,6 +458,8 @@ public enum AlarmKind {
     return this == NODE_DOWN
         || this == LINK_DEGRADED
         || this == CERTIFICATE_REFUSED
+        || this == STORE_CORRUPT
+        || this == STORE_ALARM
         || this == QUARANTINED
         || this == CORRUPTION_FOUND;
   }

@@ -1,12 +1,15 @@
 package io.lifeboat.console.application.state.alarm;
 
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.alarm.AlarmContext.ViolatedProperty;
 import io.lifeboat.console.application.text.Text;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,6 +115,26 @@ final class SignalCollector {
     AlarmSubject subject = new AlarmSubject.Property(property.name(), property.label());
     AlarmKey key = new AlarmKey(AlarmKind.SAFETY_BROKEN, subject);
     put(key, startMicros(key), Signal.NO_END, property.evidence());
+  }
+
+  /** Adds one condition for each kind, with all its subjects in the title. */
+  void addStoreAlarms(List<Fact.StoreAlarm> alarms) {
+    for (Fact.StoreAlarm alarm : alarms) {
+      AlarmKind kind = AlarmKind.of(alarm.type());
+      addClusterCondition(kind, true);
+      String subjects =
+          alarms.stream()
+              .filter(each -> each.type() == alarm.type() && !each.subject().isEmpty())
+              .map(Fact.StoreAlarm::subject)
+              .collect(Collectors.joining(", "));
+      if (!subjects.isEmpty()) {
+        AlarmMsg title =
+            kind == AlarmKind.STORE_CORRUPT
+                ? AlarmMsg.STORE_CORRUPT_FOR
+                : AlarmMsg.STORE_ALARM_QUOTED;
+        setTitle(AlarmKey.cluster(kind), Text.of(title, subjects));
+      }
+    }
   }
 
   void addDiskFull(AlarmSubject.Disk full) {

@@ -66,7 +66,7 @@ final class ServiceHeadline {
     }
     Optional<WriteRefusal> refusal = WriteRefusal.of(state);
     if (refusal.isPresent()) {
-      return Text.of(HeadlineMsg.NO_WRITES, refusal.get().reason());
+      return refusal.get().sentence();
     }
     if (!service.marginKnown() || service.status() == ServiceStatus.UNKNOWN) {
       return Text.of(HeadlineMsg.ELECTED_UNTIMED, leader);

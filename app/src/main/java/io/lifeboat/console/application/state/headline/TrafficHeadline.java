@@ -65,7 +65,7 @@ final class TrafficHeadline {
   static Text describe(ConsoleState state) {
     Optional<WriteRefusal> refusal = WriteRefusal.of(state);
     if (refusal.isPresent()) {
-      return Text.of(HeadlineMsg.NO_WRITES, refusal.get().reason());
+      return refusal.get().sentence();
     }
     TrafficSummary traffic = TrafficSummary.of(state).orElse(null);
     if (traffic == null || traffic.total().ended() == 0) {

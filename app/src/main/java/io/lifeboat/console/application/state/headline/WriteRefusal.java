@@ -5,11 +5,13 @@ import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.state.ExternalView;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
@@ -17,6 +19,8 @@ import java.util.Optional;
 
 /** Why no write is accepted although a leader is ready. It is known without any load. */
 public enum WriteRefusal {
+  NO_CREDENTIALS(HeadlineMsg.REFUSED_NO_CREDENTIALS),
+  CORRUPT(HeadlineMsg.REFUSED_CORRUPT),
   NO_SPACE(HeadlineMsg.REFUSED_NO_SPACE),
   CLIENTS_CUT(HeadlineMsg.REFUSED_CLIENTS_CUT),
   OPERATOR(HeadlineMsg.REFUSED_OPERATOR),
@@ -33,12 +37,32 @@ public enum WriteRefusal {
     return Text.of(reason);
   }
 
+  /** The word for the status band. Without credentials, reads are refused too. */
+  public Text label() {
+    return Text.of(
+        this == NO_CREDENTIALS ? HeadlineMsg.STATE_REFUSED : HeadlineMsg.STATE_NO_WRITES);
+  }
+
+  /** Clients that have credentials can still write. */
+  Text sentence() {
+    return this == NO_CREDENTIALS
+        ? Text.of(HeadlineMsg.NO_CREDENTIALS)
+        : Text.of(HeadlineMsg.NO_WRITES, reason());
+  }
+
   public static Optional<WriteRefusal> of(ConsoleState state) {
     NodeId leader = state.service().leader();
     if (leader == null || !state.service().leaderReady()) {
       return Optional.empty();
     }
-    if (state.run().surroundings().external().isOutOfSpace()) {
+    ExternalView store = state.run().surroundings().external();
+    if (store.has(StoreAlarmKind.NO_CREDENTIALS)) {
+      return Optional.of(NO_CREDENTIALS);
+    }
+    if (store.has(StoreAlarmKind.CORRUPT)) {
+      return Optional.of(CORRUPT);
+    }
+    if (store.isOutOfSpace()) {
       return Optional.of(NO_SPACE);
     }
     if (ServiceHeadline.isCutFromClients(leader, state) && state.client().writesPerSecond() == 0) {

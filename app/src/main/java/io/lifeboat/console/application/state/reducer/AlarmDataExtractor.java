@@ -73,6 +73,7 @@ final class AlarmDataExtractor {
         fullDisks(state),
         state.run().surroundings().slowDisks(),
         state.run().surroundings().external().isOutOfSpace(),
+        state.run().surroundings().external().alarms(),
         state.run().surroundings().certificates(),
         nodes(
             state,

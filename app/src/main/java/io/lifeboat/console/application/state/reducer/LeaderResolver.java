@@ -44,8 +44,9 @@ public final class LeaderResolver {
       @Nullable ElectionWinner elected,
       boolean served,
       boolean givenUp,
+      boolean storeRefuses,
       boolean complete,
-      @Nullable Long downSinceMicros) {
+      @Nullable Long unacknowledgedSinceMicros) {
     NodeView leader = currentLeader(nodes, topology, elected);
     NodeId leaderId = leader == null ? null : leader.node();
     boolean ready = leader != null && leader.ready();
@@ -54,7 +55,9 @@ public final class LeaderResolver {
     int quorum = voters == 0 ? 0 : topology.quorum();
     int margin = available - quorum;
     boolean bare = margin == 0 && available < voters;
-    boolean degraded = bare || givenUp;
+    boolean degraded = bare || givenUp || storeRefuses;
+    // Only an acknowledgement ends an outage, and a store that refuses gives none.
+    Long downSinceMicros = ready && storeRefuses ? null : unacknowledgedSinceMicros;
     boolean down = downSinceMicros != null || margin < 0 || !ready;
     return new ServiceView(
         !served

@@ -150,7 +150,7 @@ final class ReducerStep {
         NodeLifecycleReducer.onHistoryRestarted(draft, f);
         onExternalFact(f);
       }
-      case Fact.MembersSetUp _, Fact.KeysObserved _, Fact.SpaceAlarm _ ->
+      case Fact.MembersSetUp _, Fact.KeysObserved _, Fact.SpaceAlarm _, Fact.StoreAlarm _ ->
           onExternalFact(record.fact());
       case Fact.NodeFrozen f ->
           draft.nodes.update(f.node(), card -> card.status = NodeStatus.FROZEN);
@@ -495,6 +495,7 @@ final class ReducerStep {
             draft.elected,
             draft.run.phase() == Phase.RUNNING && !draft.run.unserved(),
             draft.degradation.isDegraded(),
+            draft.run.surroundings().external().refusesWrites(),
             !draft.ledger.hidden() || draft.reachability.isComplete(),
             isIdle() ? null : draft.downSinceMicros);
     draft.timeline =

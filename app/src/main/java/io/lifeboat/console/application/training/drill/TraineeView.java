@@ -189,6 +189,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
           Fact.HistoryRestarted _,
           Fact.HistoryResumed _,
           Fact.SpaceAlarm _,
+          Fact.StoreAlarm _,
           Fact.MembersSetUp _,
           Fact.KeysObserved _,
           Fact.ValuesSampled _,

@@ -109,6 +109,19 @@ class RunReportTest {
   }
 
   @Test
+  void nodeThatNeverRanIsNotCounted() throws IOException {
+    NodeId n4 = NodeId.of(4);
+    write(
+        Facts.healthy(3).add(new Fact.NodeStarting(n4)).add(new Fact.NodeRemoved(n4)).records(),
+        true);
+    RunReport report = RunReader.read(file);
+
+    assertThat(DataReport.toJson(report, ENGLISH).replaceAll("\\s", ""))
+        .contains("\"nodes\":[\"n1\",\"n2\",\"n3\"]");
+    assertThat(HtmlReport.of(report, ENGLISH)).contains("3 nodes").doesNotContain("4 nodes");
+  }
+
+  @Test
   void metricsMatchRecordedFacts() throws IOException {
     RunReport report = RunReader.read(file);
 

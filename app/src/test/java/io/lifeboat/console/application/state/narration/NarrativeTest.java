@@ -29,6 +29,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SlotRow;
+import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.Golden;
@@ -112,6 +113,14 @@ class NarrativeTest {
         Facts.healthyEtcd(3)
             .add(new Fact.SpaceAlarm(true, 2_097_152))
             .add(new Fact.SpaceAlarm(false, 65_536))
+            .add(new Fact.StoreAlarm(StoreAlarmKind.CORRUPT, "n2 (8e9e05c52164694d)", true))
+            .add(new Fact.StoreAlarm(StoreAlarmKind.CORRUPT, "n2 (8e9e05c52164694d)", false))
+            .add(new Fact.StoreAlarm(StoreAlarmKind.NO_CREDENTIALS, "", true))
+            .add(new Fact.StoreAlarm(StoreAlarmKind.NO_CREDENTIALS, "", false))
+            .add(new Fact.StoreAlarm(StoreAlarmKind.OTHER, "alarm:NEW", true))
+            .add(new Fact.StoreAlarm(StoreAlarmKind.OTHER, "alarm:NEW", false))
+            .add(new Fact.RoleChanged(N3, Role.PROMOTABLE, 1))
+            .add(new Fact.RoleChanged(N3, Role.FOLLOWER, 1))
             .killed(1)
             .killed(2)
             .killed(3)

@@ -87,6 +87,7 @@ class AlarmDataExtractorTest {
             Set.of(),
             Set.of(),
             false,
+            List.of(),
             SurroundingsView.NONE.certificates(),
             Set.of());
     Fact told = new Fact.ReplicaDigest(NodeId.of(1), 7, "00");

@@ -1,0 +1,43 @@
+package io.lifeboat.console.gui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.console.application.command.CommandService;
+import io.lifeboat.console.application.recording.replay.RecordedCluster;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.etcd.EtcdPanel;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.List;
+import javafx.scene.control.Label;
+import org.junit.jupiter.api.Test;
+
+class EtcdPageTest extends GuiTest {
+  @Test
+  void replayOffersNoLineForTerminal() throws Exception {
+    ConsoleState state =
+        Facts.healthyEtcd(3).add(new Fact.MembersSetUp("3.4.23", "data", List.of())).state();
+    CommandService commands =
+        CommandService.ofRecording(new RecordedCluster(() -> state), () -> state);
+    openAlone(
+        () -> {
+          EtcdPanel page =
+              new EtcdPanel(
+                  new Display(state),
+                  new Actions(commands, () -> state),
+                  new I18n(Language.ENGLISH));
+          page.show(state);
+          return page;
+        },
+        900,
+        600);
+
+    assertThat(onFx(() -> ((Label) find("etcd").lookup(".surroundings-summary")).getText()))
+        .startsWith("The members ran etcd 3.4.23.");
+    assertThat(onFx(() -> find("etcd").lookup("#etcd-endpoints").isVisible())).isFalse();
+  }
+}
