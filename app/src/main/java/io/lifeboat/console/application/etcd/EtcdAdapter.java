@@ -26,7 +26,7 @@ public final class EtcdAdapter implements EngineAdapter {
   public @Nullable EventText describe(Fact fact) {
     return switch (fact) {
       case Fact.StoreAlarm f -> EtcdEvents.storeAlarm(f);
- case Fact.SpaceAlarm f -> EtcdEvents.spaceAlarm(f);
+      case Fact.SpaceAlarm f -> EtcdEvents.spaceAlarm(f);
       case Fact.HistoryRestarted f -> EtcdEvents.historyRestarted(f);
       default -> null;
     };
