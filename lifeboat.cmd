@@ -27,7 +27,7 @@ if defined WINDOW set PURPOSE="@%BUILT%\window.args"
 call :replays %*
 if not errorlevel 1 set PURPOSE="@%BUILT%\replay.args"
 if exist "%BUILT%\start.aot" set CACHE="-XX:AOTCache=%BUILT%\start.aot" "-Xlog:aot*=off" "-Xlog:cds*=off"
-"%JAVA_HOME%\bin\java.exe" %CACHE% "@%BUILT%\lifeboat.args" %PURPOSE% %LIFEBOAT_JAVA_OPTS% io.lifeboat.console.Launcher %*
+"%JAVA_HOME%\bin\java.exe" %CACHE% "@%BUILT%\lifeboat.args" %PURPOSE% "-Dlifeboat.launcher=%ROOT%." %LIFEBOAT_JAVA_OPTS% io.lifeboat.console.Launcher %*
 set "CODE=%ERRORLEVEL%"
 if defined WINDOW if not exist "%BUILT%\start.tried" start "Lifeboat prepares quick starts" /min /low cmd /c call "%SELF%" --make-start-cache
 exit /b %CODE%

@@ -337,6 +337,7 @@ public enum Explanation implements Template {
   BITS_CHANGED("{0}, from byte {1#}: {2#} of {3#} bits differ, read back"),
   RECORD_BITS_CHANGED("{0}, index {1#}, from byte {2#}: {3#} of {4#} bits differ, read back"),
   NO_SUCH_KEY("{0} holds no such key"),
+  STORES_DIFFER("the members already differ in {0}; replace the wrong one first"),
   VALUE_CHANGED("{0} holds {1} under {2}, where it held {3}"),
   WRONG_WRITE_PENDING("{0} waits for a write to apply wrongly already"),
   ENDED_BEFORE_WRITE("the life of {0} ended before a write came"),

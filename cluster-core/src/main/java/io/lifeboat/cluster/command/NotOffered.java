@@ -56,7 +56,8 @@ public final class NotOffered {
                 REPLACE_KEY,
                 STRANGER,
                 REFUSE_CONNECTIONS,
-                SMALL_QUOTA ->
+                SMALL_QUOTA,
+                CORRUPT_STORE ->
                 null;
           };
       default -> null;

@@ -22,7 +22,8 @@ public non-sealed interface EmbeddedEngine extends Engine {
   default Optional<Explanation> refusalReason(Command command) {
     boolean isRefused =
         command instanceof OperatorCommand.StartWithFlags
-            || (command instanceof NemesisCommand.CauseHazard c && c.hazard() == Hazard.SMALL_QUOTA)
+            || (command instanceof NemesisCommand.CauseHazard c
+                && (c.hazard() == Hazard.SMALL_QUOTA || c.hazard() == Hazard.CORRUPT_STORE))
             || (command instanceof SwitchCommand.SetSwitch set
                 && set.name() == SwitchName.QUORUM_READS);
     return isRefused ? Optional.of(Explanation.NEEDS_ETCD) : Optional.empty();

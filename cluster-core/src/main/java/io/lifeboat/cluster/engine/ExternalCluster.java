@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
@@ -79,6 +80,9 @@ public interface ExternalCluster extends AutoCloseable {
 
   /** Hashes the states of the running members at the latest revision. */
   CompletableFuture<Hashes> hashStates();
+
+  /** Changes one value in the database file of a running member. */
+  CompletableFuture<StateCorruptor.Change> corruptStore(NodeId node);
 
   /** Gives the node a small quota from its next start on, or the usual one again. */
   void setSmallQuota(NodeId node, boolean small);

@@ -455,7 +455,7 @@ public sealed interface Fact {
     }
   }
 
-  /** The first keys under {@value #PREFIX} according to the leader; none without a leader. */
+  /** The first keys under {@value #PREFIX} according to the latest leader. */
   @JsonTypeName("keys-observed")
   record KeysObserved(Map<String, String> values) implements Level {
     public static final String PREFIX = "drill/";
@@ -464,6 +464,22 @@ public sealed interface Fact {
       values = Map.copyOf(values);
     }
   }
+
+  /** These keys under {@value KeysObserved#PREFIX} had a value, and the leader now has none. */
+  @JsonTypeName("keys-deleted")
+  record KeysDeleted(List<String> keys) implements Fact {
+    public KeysDeleted {
+      keys = List.copyOf(keys);
+    }
+  }
+
+  /**
+   * The size of the database file of an external engine's member.
+   *
+   * @param compacted the revision up to which its history is compacted; 0 if it is whole
+   */
+  @JsonTypeName("store-measured")
+  record StoreMeasured(NodeId node, long bytes, long quotaBytes, long compacted) implements Level {}
 
   /**
    * The alarm NOSPACE was raised or disarmed. While it is raised, all members refuse writes.

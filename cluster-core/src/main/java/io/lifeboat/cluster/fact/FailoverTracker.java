@@ -208,6 +208,7 @@ public final class FailoverTracker {
           Fact.HistoryResumed _,
           Fact.SpaceAlarm _,
           Fact.StoreAlarm _,
+          Fact.KeysDeleted _,
           Fact.OperationHistory _,
           Fact.OperationsJudged _,
           Fact.MessageAnswered _,

@@ -119,7 +119,10 @@ final class Moves {
                     DURATION,
                     d.randomDuration())));
     for (Hazard hazard : Hazard.values()) {
-      moves.add(hazardMove(hazard));
+      // Only an operator ends this one, so every check after it would be broken.
+      if (hazard != Hazard.CORRUPT_STORE) {
+        moves.add(hazardMove(hazard));
+      }
     }
     moves.add(
         new Move(

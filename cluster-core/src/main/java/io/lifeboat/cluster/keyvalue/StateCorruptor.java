@@ -93,7 +93,7 @@ public final class StateCorruptor {
     return reversed.equals(value) ? value + "?" : reversed;
   }
 
-  private static String flipOneBit(String value) {
+  public static String flipOneBit(String value) {
     if (value.isEmpty()) {
       return "\u0001";
     }

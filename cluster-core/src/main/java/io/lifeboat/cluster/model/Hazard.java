@@ -21,7 +21,9 @@ public enum Hazard {
   /** New connections to and from it are refused, while established ones keep working. */
   REFUSE_CONNECTIONS(FaultKind.CONNECTIONS, 0),
   /** A member is restarted with a small quota, and a client then writes until it is full. */
-  SMALL_QUOTA(FaultKind.QUOTA, 0);
+  SMALL_QUOTA(FaultKind.QUOTA, 0),
+  /** One value in the database file of an external engine's member is changed. */
+  CORRUPT_STORE(FaultKind.FILES, 0);
 
   /** One year, forwards or backwards. */
   public static final long MOST_SECONDS = 365L * 24 * 3_600;

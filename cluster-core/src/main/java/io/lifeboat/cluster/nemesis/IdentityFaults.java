@@ -64,7 +64,7 @@ public record IdentityFaults(
                 book -> book.restore(node),
                 Explanation.KEY_REPLACED.of(node));
         case STRANGER -> connectAsStranger(id, node);
-        case LOSE_HOST, EXHAUST_MEMORY, FILL_DISK, REFUSE_CONNECTIONS, SMALL_QUOTA ->
+        case LOSE_HOST, EXHAUST_MEMORY, FILL_DISK, REFUSE_CONNECTIONS, SMALL_QUOTA, CORRUPT_STORE ->
             throw new IllegalArgumentException(hazard + " does not concern an identity");
       };
     } catch (IOException e) {

@@ -129,12 +129,13 @@ public final class StateFaults {
                       if (soundBefore && change == null && isCertain(error)) {
                         copies.markStateIntact(slot.node);
                       }
-                      result.complete(completeChange(id, slot, fault, change, error));
+                      result.complete(complete(faults, id, slot, fault, change, error));
                     }));
     return result;
   }
 
-  private Outcome completeChange(
+  static Outcome complete(
+      FaultLifecycle faults,
       CommandId id,
       NodeHandle slot,
       ActiveFault fault,

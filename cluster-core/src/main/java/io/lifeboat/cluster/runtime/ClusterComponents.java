@@ -46,6 +46,7 @@ import io.lifeboat.cluster.nemesis.NewMemberFault;
 import io.lifeboat.cluster.nemesis.ProcessFaults;
 import io.lifeboat.cluster.nemesis.QuotaFaults;
 import io.lifeboat.cluster.nemesis.StateFaults;
+import io.lifeboat.cluster.nemesis.StoreFaults;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.node.ClusterContext;
@@ -264,6 +265,7 @@ final class ClusterComponents {
           new ExternalParts(
               new ExternalMembers(context, program.cluster, processes, membership),
               new QuotaFaults(context, faults, processes, program.cluster),
+              new StoreFaults(context, faults, program.cluster),
               new HashComparison(context, program.cluster));
     }
     this.handlers =

@@ -187,6 +187,8 @@ record CommandHandlers(
                     id, context.nodeHandle(c.node()), c.hazard().fault(), c.durationMs());
             case REFUSE_CONNECTIONS ->
                 connections.refuse(id, context.nodeHandle(c.node()), c.durationMs());
+            case CORRUPT_STORE ->
+                Objects.requireNonNull(external).stores().corrupt(id, context.nodeHandle(c.node()));
             case SMALL_QUOTA ->
                 Objects.requireNonNull(external)
                     .quotas()

@@ -184,6 +184,8 @@ public final class SampleFacts {
                     flags))));
     facts.add(new Fact.KeysObserved(Map.of("drill/leader", "n1")));
     facts.add(new Fact.SpaceAlarm(true, 2_097_152));
+    facts.add(new Fact.KeysDeleted(List.of("drill/price")));
+    facts.add(new Fact.StoreMeasured(N2, 2_097_152, 4_000_000, 12));
     facts.add(new Fact.HistoryRestarted(N2, HistoryOrigin.SNAPSHOT));
     facts.add(new Fact.HistoryResumed(925));
     facts.add(new Fact.StateReceived(N2, N1, 40));

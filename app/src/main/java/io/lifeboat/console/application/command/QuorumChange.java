@@ -94,7 +94,8 @@ record QuorumChange(Effect effect, Topology after) {
             case EXPIRE_CERTIFICATE, REPLACE_KEY ->
                 new QuorumChange(Effect.LOSS, now.withIsolated(c.node()));
             case SMALL_QUOTA -> new QuorumChange(Effect.PAUSE, now.withoutRunning(c.node()));
-            case SKEW_CLOCK, STRANGER, REFUSE_CONNECTIONS -> new QuorumChange(Effect.NONE, now);
+            case SKEW_CLOCK, STRANGER, REFUSE_CONNECTIONS, CORRUPT_STORE ->
+                new QuorumChange(Effect.NONE, now);
           };
       case NemesisCommand.UnfreezeNode c ->
           new QuorumChange(Effect.BACK, now.withRunning(c.node()));

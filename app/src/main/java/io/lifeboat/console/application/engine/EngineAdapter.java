@@ -42,6 +42,11 @@ public interface EngineAdapter {
     return List.of();
   }
 
+  /** Lines for a shell, with the programs that the cluster's version of the engine has. */
+  default List<String> forInstalledVersion(List<String> lines, ConsoleState state) {
+    return lines;
+  }
+
   /**
    * Lets the user's terminal reach the cluster until the result is closed; null if the engine has
    * no commands for a terminal.

@@ -28,6 +28,7 @@ public final class EtcdAdapter implements EngineAdapter {
       case Fact.StoreAlarm f -> EtcdEvents.storeAlarm(f);
       case Fact.SpaceAlarm f -> EtcdEvents.spaceAlarm(f);
       case Fact.HistoryRestarted f -> EtcdEvents.historyRestarted(f);
+      case Fact.KeysDeleted f -> EtcdEvents.keysDeleted(f);
       default -> null;
     };
   }
@@ -35,6 +36,13 @@ public final class EtcdAdapter implements EngineAdapter {
   @Override
   public List<String> terminalLines(Command command, ConsoleState state) {
     return EtcdctlCommands.of(command, state);
+  }
+
+  @Override
+  public List<String> forInstalledVersion(List<String> lines, ConsoleState state) {
+    return EtcdEnvironment.of(state)
+        .map(environment -> EtcdctlCommands.forVersion(lines, environment.setUp().version()))
+        .orElse(lines);
   }
 
   @Override

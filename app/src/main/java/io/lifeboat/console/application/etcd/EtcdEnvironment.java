@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** What a terminal or Prometheus needs to reach an etcd cluster. */
 public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
-  private static final String ENDPOINTS = "ETCDCTL_ENDPOINTS";
+  private static final String ETCDCTL_ENDPOINTS = "ETCDCTL_ENDPOINTS";
 
   /** The shells differ in how they set a variable. */
   public enum Shell {
@@ -25,6 +25,15 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
 
     public static Shell usual() {
       return File.separatorChar == '/' ? SH : POWERSHELL;
+    }
+
+    String unset(String name) {
+      return switch (this) {
+        case SH -> "unset " + name;
+        case FISH -> "set -e " + name;
+        case POWERSHELL -> "$env:" + name + " = $null";
+        case CMD -> set(name, "");
+      };
     }
 
     String set(String name, String value) {
@@ -52,12 +61,23 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
   }
 
   public String endpointsLine(Shell shell) {
-    return shell.set(ENDPOINTS, join(",", MemberSettings::clientUrl));
+    return shell.set("ENDPOINTS", join(",", MemberSettings::clientUrl));
   }
 
   /** The endpoints, the cluster's directory, and the URLs of all nodes that can become members. */
   public List<String> lines(Shell shell) {
-    List<String> lines = new ArrayList<>();
+    return linesAfter(shell.set(ETCDCTL_ENDPOINTS, join(",", MemberSettings::clientUrl)), shell);
+  }
+
+  /**
+   * The same without a variable that etcdctl reads, next to which it refuses {@code --endpoints}.
+   */
+  public List<String> plainLines(Shell shell) {
+    return linesAfter(shell.unset(ETCDCTL_ENDPOINTS), shell);
+  }
+
+  private List<String> linesAfter(String first, Shell shell) {
+    List<String> lines = new ArrayList<>(List.of(first));
     lines.add(endpointsLine(shell));
     lines.add(shell.set("LIFEBOAT_DATA", setUp.directory()));
     lines.add(shell.set("LIFEBOAT_CLUSTER", join(",", each -> each.node() + "=" + each.peerUrl())));

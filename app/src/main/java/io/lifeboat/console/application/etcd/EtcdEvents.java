@@ -13,7 +13,7 @@ import java.util.List;
 public final class EtcdEvents {
   private EtcdEvents() {}
 
-  public static EventText spaceAlarm(Fact.SpaceAlarm f) {
+  static EventText spaceAlarm(Fact.SpaceAlarm f) {
     return EventText.of(
         ClusterEvent.Category.STATE,
         f.raised() ? ClusterEvent.Severity.ABNORMAL : ClusterEvent.Severity.NOTICE,
@@ -24,7 +24,7 @@ public final class EtcdEvents {
         List.of());
   }
 
-  public static EventText storeAlarm(Fact.StoreAlarm f) {
+  static EventText storeAlarm(Fact.StoreAlarm f) {
     Text title =
         switch (f.type()) {
           case NO_CREDENTIALS -> Text.of(f.raised() ? EtcdMsg.AUTH_ENABLED : EtcdMsg.AUTH_DISABLED);
@@ -47,7 +47,16 @@ public final class EtcdEvents {
     return Text.of(f.raised() ? EtcdMsg.ALARM_RAISED : EtcdMsg.ALARM_DISARMED, name);
   }
 
-  public static EventText historyRestarted(Fact.HistoryRestarted f) {
+  static EventText keysDeleted(Fact.KeysDeleted f) {
+    return EventText.of(
+        ClusterEvent.Category.STATE,
+        ClusterEvent.Severity.NOTICE,
+        Text.of(EtcdMsg.KEYS_DELETED, f.keys()),
+        Text.of(EtcdMsg.KEYS_DELETED_WHY),
+        List.of());
+  }
+
+  static EventText historyRestarted(Fact.HistoryRestarted f) {
     EtcdMsg title =
         switch (f.origin()) {
           case SNAPSHOT -> EtcdMsg.FROM_SNAPSHOT;

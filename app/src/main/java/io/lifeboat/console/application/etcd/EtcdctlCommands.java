@@ -14,7 +14,11 @@ import java.util.stream.Stream;
 
 /** The commands in a terminal that do the same as a command of the console. */
 public final class EtcdctlCommands {
+  private static final String ETCDCTL = "etcdctl --endpoints=$ENDPOINTS ";
   private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./:=,+-]+");
+
+  private static final Pattern OFFLINE_COMMAND =
+      Pattern.compile("\\betcd[cu]tl(?= snapshot (restore|status)\\b)");
 
   private EtcdctlCommands() {}
 
@@ -37,7 +41,7 @@ public final class EtcdctlCommands {
       case OperatorCommand.RestartNode c ->
           List.of(member("stop", c.node()), member("start", c.node()));
       case OperatorCommand.TransferLeadership c ->
-          List.of("etcdctl move-leader " + id(c.node(), etcd));
+          List.of(ETCDCTL + "move-leader " + id(c.node(), etcd));
       case OperatorCommand.AddNode c -> add(c.node(), etcd);
       case OperatorCommand.RemoveNode c -> List.of(remove(c.node(), etcd));
       case OperatorCommand.ReplaceNode c ->
@@ -52,18 +56,24 @@ public final class EtcdctlCommands {
                               .orElse(c.node().value())),
                   add(c.node(), etcd).stream())
               .toList();
-      case OperatorCommand.CompareReplicas _ -> List.of("etcdctl endpoint hashkv --rev REVISION");
+      case OperatorCommand.CompareReplicas _ -> List.of(ETCDCTL + "endpoint hashkv --rev REVISION");
       case OperatorCommand.ClientWrite c ->
-          List.of("etcdctl put -- " + quote(c.key()) + " " + quote(c.value()));
-      case OperatorCommand.ClientRead c -> List.of("etcdctl get -- " + quote(c.key()));
+          List.of(ETCDCTL + "put -- " + quote(c.key()) + " " + quote(c.value()));
+      case OperatorCommand.ClientRead c -> List.of(ETCDCTL + "get -- " + quote(c.key()));
       case OperatorCommand.LocalRead c ->
           List.of(
-              "ETCDCTL_ENDPOINTS="
+              "etcdctl --endpoints="
                   + etcd.settingsOf(c.node()).map(MemberSettings::clientUrl).orElse("URL")
-                  + " etcdctl get --consistency=s -- "
+                  + " get --consistency=s -- "
                   + quote(c.key()));
       default -> List.of();
     };
+  }
+
+  /** Version 3.5 moved the commands that work on files to etcdutl, and 3.6 has them only there. */
+  static List<String> forVersion(List<String> lines, String version) {
+    String program = version.startsWith("3.4.") ? "etcdctl" : "etcdutl";
+    return lines.stream().map(line -> OFFLINE_COMMAND.matcher(line).replaceAll(program)).toList();
   }
 
   private static String member(String action, NodeId node) {
@@ -75,17 +85,18 @@ public final class EtcdctlCommands {
   }
 
   private static String remove(NodeId node, ExternalView etcd) {
-    return "etcdctl member remove " + id(node, etcd);
+    return ETCDCTL + "member remove " + id(node, etcd);
   }
 
   private static List<String> add(NodeId node, ExternalView etcd) {
     return List.of(
-        "etcdctl member add "
+        ETCDCTL
+            + "member add "
             + node
             + " --learner --peer-urls="
             + etcd.settingsOf(node).map(MemberSettings::peerUrl).orElse("URL"),
         member("start", node),
-        "etcdctl member promote ID");
+        ETCDCTL + "member promote ID");
   }
 
   static String quote(String word) {

@@ -48,6 +48,9 @@ public final class EtcdCommands {
     @Option(names = "--shell", paramLabel = "NAME", description = "${etcd.option-shell}")
     private EtcdEnvironment.Shell shell = EtcdEnvironment.Shell.usual();
 
+    @Option(names = "--plain", arity = "0", description = "${etcd.option-plain}")
+    private boolean plain;
+
     @Option(names = "--prometheus", arity = "0", description = "${etcd.option-prometheus}")
     private boolean prometheus;
 
@@ -64,7 +67,7 @@ public final class EtcdCommands {
       List<String> lines =
           prometheus
               ? environment.scrapeConfiguration().lines().toList()
-              : environment.lines(shell);
+              : plain ? environment.plainLines(shell) : environment.lines(shell);
       lines.forEach(terminal.out()::println);
       return ExitCode.HOLDS;
     }

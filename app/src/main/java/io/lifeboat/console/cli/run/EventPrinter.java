@@ -216,7 +216,11 @@ final class EventPrinter implements RunListener, AutoCloseable {
       case Fact.VoteRefused f -> true;
       case Fact.RecordWithheld f -> true;
       case Fact.DiskLatency f -> true;
-      case Fact.SpaceAlarm _, Fact.StoreAlarm _, Fact.HistoryRestarted _, Fact.HistoryResumed _ ->
+      case Fact.SpaceAlarm _,
+          Fact.StoreAlarm _,
+          Fact.KeysDeleted _,
+          Fact.HistoryRestarted _,
+          Fact.HistoryResumed _ ->
           true;
       case Fact.DiskSpace f -> true;
       case Fact.ConfigurationChanged f -> f.index() > 0;

@@ -1,7 +1,6 @@
 package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.training.drill.Debrief;
@@ -119,7 +118,7 @@ public final class DebriefView extends BorderPane {
     solution.setEditable(false);
     solution.setWrapText(true);
     solution.getStyleClass().add("command-line");
-    solution.accessibleTextProperty().bind(i18n.bind(EtcdMsg.COMMANDS_ABOUT));
+    solution.accessibleTextProperty().bind(i18n.bind(DrillMsg.COMMANDS_ABOUT));
     details.setMinHeight(0);
     VBox.setVgrow(details, Priority.ALWAYS);
     content = new VBox(head, lessons, details);
@@ -175,12 +174,18 @@ public final class DebriefView extends BorderPane {
         .getChildren()
         .setAll(
             debrief.tasks().stream().map(each -> createTaskView(each, debrief.drill())).toList());
-    showSolution(debrief.drill());
+    showSolution(debrief.solution());
     showIncident(debrief.drill());
     List<Node> did = new ArrayList<>();
     debrief.effects().forEach(each -> did.add(createEffectView(each)));
+    debrief.observed().forEach(each -> did.add(Labels.of(i18n.text(each))));
     if (did.isEmpty()) {
-      did.add(Labels.of(i18n.text(DrillMsg.DEBRIEF_NO_ACTIONS)));
+      did.add(
+          Labels.of(
+              i18n.text(
+                  debrief.drill().needsTerminal()
+                      ? DrillMsg.DEBRIEF_NOTHING_OBSERVED
+                      : DrillMsg.DEBRIEF_NO_ACTIONS)));
     }
     effects.getChildren().setAll(did);
     lessons
@@ -198,10 +203,9 @@ public final class DebriefView extends BorderPane {
     showNext();
   }
 
-  private void showSolution(Drill drill) {
-    solution.setText(
-        "# " + i18n.text(EtcdMsg.COMMANDS_ABOUT) + "\n" + String.join("\n", drill.solution()));
-    setTab(SOLUTION, EtcdMsg.TAB_COMMANDS, solution, !drill.solution().isEmpty());
+  private void showSolution(List<String> lines) {
+    solution.setText("# " + i18n.text(DrillMsg.COMMANDS_ABOUT) + "\n" + String.join("\n", lines));
+    setTab(SOLUTION, DrillMsg.TAB_COMMANDS, solution, !lines.isEmpty());
   }
 
   private void showIncident(Drill drill) {
@@ -303,7 +307,7 @@ public final class DebriefView extends BorderPane {
     VBox box = new VBox();
     box.getStyleClass().add("drill-task");
     box.setId("debrief-task-" + state.task().id());
-    boolean done = state.stage() == TaskState.Stage.MET || state.stage() == TaskState.Stage.LATE;
+    boolean done = state.isCompleted();
     boolean cutShort = state.isUndecidedStanding();
     boolean given = state.stage() != TaskState.Stage.WAITING && !cutShort;
     String words =

@@ -1,7 +1,6 @@
 package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Difficulty;
@@ -51,7 +50,7 @@ public final class DrillCatalogue extends BorderPane {
   private final ActionButton blind;
   private final ActionButton lead;
   private final ActionButton next = new ActionButton("drill-next", this::startNext);
-  private final CheckBox withEtcd = new CheckBox();
+  private final CheckBox inTerminal = new CheckBox();
   private List<ListEntry> shown = List.of();
   private Optional<Drill> shownNext = Optional.empty();
   private DrillHistory.@Nullable LoadResult shownDone;
@@ -103,13 +102,13 @@ public final class DrillCatalogue extends BorderPane {
   private HBox createCourseRow() {
     next.setOnPreview(() -> shownNext.ifPresent(this::showStory));
     completed.setId("drill-completed");
-    withEtcd.setId("drill-with-etcd");
-    withEtcd.textProperty().bind(i18n.bind(EtcdMsg.DRILLS));
-    withEtcd.setMinWidth(USE_PREF_SIZE);
-    withEtcd.selectedProperty().addListener((o, was, is) -> rebuildCards());
+    inTerminal.setId("drill-in-terminal");
+    inTerminal.textProperty().bind(i18n.bind(DrillMsg.IN_TERMINAL));
+    inTerminal.setMinWidth(USE_PREF_SIZE);
+    inTerminal.selectedProperty().addListener((o, was, is) -> rebuildCards());
     completed.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(completed, Priority.ALWAYS);
-    HBox row = new HBox(next, completed, withEtcd);
+    HBox row = new HBox(next, completed, inTerminal);
     row.setId("drill-course");
     return row;
   }
@@ -163,7 +162,9 @@ public final class DrillCatalogue extends BorderPane {
     cards.clear();
     columns.values().forEach(column -> column.getChildren().clear());
     List<ListEntry> listed =
-        shown.stream().filter(offer -> offer.drill().needsEtcd() == withEtcd.isSelected()).toList();
+        shown.stream()
+            .filter(offer -> offer.drill().needsTerminal() == inTerminal.isSelected())
+            .toList();
     for (ListEntry offer : listed) {
       Drill drill = offer.drill();
       boolean isNext = shownNext.equals(Optional.of(drill));
@@ -178,7 +179,7 @@ public final class DrillCatalogue extends BorderPane {
             listed.stream().filter(offer -> offer.isPassed()).count(),
             listed.size()));
     shownNext
-        .filter(drill -> drill.needsEtcd() == withEtcd.isSelected())
+        .filter(drill -> drill.needsTerminal() == inTerminal.isSelected())
         .or(() -> listed.stream().map(ListEntry::drill).findFirst())
         .ifPresent(this::showStory);
     updateStartButtons();

@@ -13,6 +13,7 @@ import io.lifeboat.console.application.training.drill.DrillView.Phase;
 import io.lifeboat.console.application.training.drill.Standard;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
+import io.lifeboat.console.application.training.drill.Workplace;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Labels;
@@ -49,6 +50,7 @@ public final class DrillPanel extends BorderPane {
   private final ScrollPane scroll;
   private final DiagnosisForm diagnosis;
   private final NamePrompt name;
+  private final TerminalLine terminal;
   private final VBox given = new VBox();
   private final Label rules = Labels.wrapping("muted");
   private final ActionButton begin;
@@ -79,6 +81,7 @@ public final class DrillPanel extends BorderPane {
     ask.setOnClose(this::show);
     tasksHead = Labels.bound(i18n.bind(DrillMsg.TASKS), "column-head");
     name = new NamePrompt(desk, i18n);
+    terminal = new TerminalLine(i18n);
     rules.setId("drill-rules");
     begin = new ActionButton("drill-begin", desk::begin);
     begin.setVisible(false);
@@ -88,7 +91,8 @@ public final class DrillPanel extends BorderPane {
       next.getStyleClass().add("drill-next-step");
     }
     VBox content =
-        new VBox(current, name, title, story, rules, tasksHead, tasks, given, giveUp, ask);
+        new VBox(
+            current, name, title, story, terminal, rules, tasksHead, tasks, given, giveUp, ask);
     content.getStyleClass().add("drill-content");
     current.getStyleClass().add("drill-tasks");
     scroll = new LiveScrollPane(content);
@@ -144,7 +148,8 @@ public final class DrillPanel extends BorderPane {
     Labels.setShown(tasksHead, view != null && !view.tasks().isEmpty());
     showNextStep(view);
     boolean running = view != null && view.phase() == Phase.RUNNING;
-    Labels.setShown(diagnosis, running && !watching);
+    Labels.setShown(diagnosis, running && !watching && view != null && !view.choices().isEmpty());
+    Labels.setShown(terminal, view != null && view.workplace() != Workplace.CONSOLE);
     Labels.setShown(state, !running || watching); // A trainee has the clock above the page.
     name.show(!watching && (view == null ? waiting != null : view.phase() != Phase.OVER));
     if (view == null) {

@@ -90,7 +90,7 @@ public final class EtcdPanel extends ScrollPane {
             8,
             6,
             copyButton(EtcdMsg.COPY, each -> each.endpointsLine(shell)),
-            copyButton(EtcdMsg.COPY_ALL, each -> String.join("\n", each.lines(shell)) + "\n"),
+            copyButton(EtcdMsg.COPY_ALL, each -> String.join("\n", each.plainLines(shell)) + "\n"),
             copyButton(EtcdMsg.COPY_PROMETHEUS, EtcdEnvironment::scrapeConfiguration),
             copied);
     VBox body = new VBox(10, summary, endpoints, copies, table, start, buttons, preview, files);
@@ -184,6 +184,7 @@ public final class EtcdPanel extends ScrollPane {
         actions.item(
             "etcd-reads", new SwitchCommand.SetSwitch(SwitchName.QUORUM_READS, !readsNeedQuorum)),
         actions.hazard(Hazard.SMALL_QUOTA, node),
+        actions.hazard(Hazard.CORRUPT_STORE, node),
         actions.wipeDisk(node),
         actions.hazard(Hazard.REFUSE_CONNECTIONS, node));
   }

@@ -8,6 +8,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
@@ -208,7 +209,7 @@ public final class ConsoleWindow {
                 user));
     frames =
         new FrameLoop(
-            states,
+            () -> user.hidesCluster() ? ConsoleReducer.initial().state() : states.get(),
             scene,
             display,
             panels,

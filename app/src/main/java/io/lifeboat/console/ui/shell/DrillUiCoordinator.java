@@ -3,12 +3,15 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.Workplace;
 import io.lifeboat.console.ui.control.Deck;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.drill.DrillFrame;
 import io.lifeboat.console.ui.drill.DrillPane;
 import io.lifeboat.console.ui.drill.DrillPanel;
+import io.lifeboat.console.ui.drill.TerminalOnlyPage;
 import io.lifeboat.console.ui.frame.Panels;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -29,6 +32,7 @@ final class DrillUiCoordinator {
   private final I18n i18n;
   private final WindowRole role;
   private final Lazy<DrillPane> pane;
+  private final Lazy<TerminalOnlyPage> cover;
   private @Nullable DrillFrame frame;
   private @Nullable Runnable focusDiagnosis;
   private boolean shown;
@@ -56,6 +60,7 @@ final class DrillUiCoordinator {
       desk.refresh();
     }
     pane = new Lazy<>(() -> pane(desk, role, i18n, look));
+    cover = new Lazy<>(() -> new TerminalOnlyPage(desk, i18n));
     panels.add(centre, PANEL, DrillMsg.PANEL, pane, (s, now) -> pane.get().show());
   }
 
@@ -94,9 +99,25 @@ final class DrillUiCoordinator {
           open.run();
           FxThread.later(tasks::focusDiagnosis);
         };
-    DrillFrame made = new DrillFrame(desk, i18n, open, () -> panels.isOnScreen(TAB), !led);
+    DrillFrame made =
+        new DrillFrame(desk, i18n, open, () -> hidesCluster() || panels.isOnScreen(TAB), !led);
     frame = made;
     return made;
+  }
+
+  /** Whether the window must show nothing of the cluster. */
+  boolean hidesCluster() {
+    DrillView view = frame == null ? null : desk.view();
+    return view != null && view.workplace() == Workplace.TERMINAL_ONLY;
+  }
+
+  /** The page that replaces all others while the cluster is hidden; null at other times. */
+  @Nullable Node showCover() {
+    if (!hidesCluster()) {
+      return null;
+    }
+    cover.get().show();
+    return cover.get();
   }
 
   /** The palette entries that start drills. */
@@ -131,7 +152,7 @@ final class DrillUiCoordinator {
               true,
               frame::askToLeave));
     }
-    if (focusDiagnosis != null && desk.isRunning()) {
+    if (focusDiagnosis != null && desk.isRunning() && !hidesCluster()) {
       all.add(
           new PaletteEntry(
               i18n.text(DrillMsg.DIAGNOSIS),

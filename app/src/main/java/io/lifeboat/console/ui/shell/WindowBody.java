@@ -12,6 +12,8 @@ import io.lifeboat.console.ui.status.StatusBand;
 import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Themes;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
@@ -38,6 +40,8 @@ final class WindowBody extends BorderPane implements PresentationHost {
   private final StackPane page;
   private final BorderPane stage;
   private final List<Node> chrome;
+  private final Parts parts;
+  private @Nullable Node cover;
 
   /**
    * The parts of a window.
@@ -55,6 +59,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
 
   WindowBody(Parts parts, Panels panels, Display display, Appearance look) {
     this.panels = panels;
+    this.parts = parts;
     arrangement = parts.arrangement;
     rail = parts.rail;
     setId("console");
@@ -97,6 +102,16 @@ final class WindowBody extends BorderPane implements PresentationHost {
   /** Shows a control below the status band, on every page. */
   void showAbovePage(Node control) {
     head.getChildren().add(control);
+  }
+
+  /** Shows this instead of the rail, the band, the pages and the footer; null shows them again. */
+  void setCover(@Nullable Node next) {
+    if (!Objects.equals(next, cover)) {
+      cover = next;
+      page.getChildren()
+          .setAll(next == null ? List.of(arrangement.pane(), parts.advice) : List.of(next));
+      Stream.of(rail, parts.band, parts.foot).forEach(part -> Labels.setShown(part, next == null));
+    }
   }
 
   @Override

@@ -194,10 +194,15 @@ final class WindowRoleController {
     return place;
   }
 
+  boolean hidesCluster() {
+    return drills != null && drills.hidesCluster();
+  }
+
   /** Draws the panels that only some users have. */
   void show() {
     if (drills != null) {
       drills.show();
+      body.setCover(drills.showCover());
     }
     if (banner != null) {
       banner.show();

@@ -85,11 +85,28 @@ class TerminalSocketTest {
   }
 
   @Test
+  void plainEnvironmentLeavesEndpointsToTheFlag() {
+    assertThat(EtcdEnvironment.of(STATE).orElseThrow().plainLines(EtcdEnvironment.Shell.SH))
+        .contains("unset ETCDCTL_ENDPOINTS", "export N4_PEER=http://127.0.0.1:20014")
+        .anyMatch(line -> line.startsWith("export ENDPOINTS=http://127.0.0.1:20001,"))
+        .noneMatch(line -> line.startsWith("export ETCD"));
+  }
+
+  @Test
+  void restoreUsesTheProgramOfTheInstalledVersion() {
+    List<String> old = List.of("etcdctl snapshot save f", "etcdctl snapshot restore f");
+    List<String> current = List.of("etcdctl snapshot save f", "etcdutl snapshot restore f");
+
+    assertThat(EtcdctlCommands.forVersion(old, "3.6.14")).isEqualTo(current);
+    assertThat(EtcdctlCommands.forVersion(current, "3.4.23")).isEqualTo(old);
+  }
+
+  @Test
   void actionsShowTheirCommandsOnlyWithEtcd() {
     assertThat(EtcdctlCommands.of(new OperatorCommand.TransferLeadership(N2), STATE))
-        .containsExactly("etcdctl move-leader a2");
+        .containsExactly("etcdctl --endpoints=$ENDPOINTS move-leader a2");
     assertThat(EtcdctlCommands.of(new OperatorCommand.ClientWrite("k", "$(x)"), STATE))
-        .containsExactly("etcdctl put -- k '$(x)'");
+        .containsExactly("etcdctl --endpoints=$ENDPOINTS put -- k '$(x)'");
     assertThat(EtcdctlCommands.of(new OperatorCommand.RemoveNode(N2), Facts.healthy(3).state()))
         .isEmpty();
   }

@@ -12,6 +12,7 @@ import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.MemberSettings;
@@ -301,6 +302,18 @@ final class EtcdCluster implements ExternalCluster {
     } catch (CompletionException e) {
       throw new ExplainedIOException(Phrase.of(e), e);
     }
+  }
+
+  @Override
+  public CompletableFuture<StateCorruptor.Change> corruptStore(NodeId node) {
+    return ClusterChanges.async(
+        () ->
+            StoreCorruptor.corrupt(
+                find(node)
+                    .orElseThrow(
+                        () -> new RefusedByNodeException(Explanation.NOT_RUNNING.of(node))),
+                setup.data().of(node),
+                runningMembers()));
   }
 
   // The quota

@@ -60,7 +60,7 @@ public final class EtcdEngine implements ExternalEngine {
                 case SKEW_CLOCK, EXPIRE_CERTIFICATE, REPLACE_KEY, STRANGER ->
                     Explanation.ETCD_NO_TLS;
                 case LOSE_HOST -> Explanation.ETCD_ONLY_HERE;
-                case REFUSE_CONNECTIONS, SMALL_QUOTA -> null;
+                case REFUSE_CONNECTIONS, SMALL_QUOTA, CORRUPT_STORE -> null;
               };
           case SwitchCommand.SetTolerance(ToleranceLevel level) ->
               level.isSecure() ? Explanation.ETCD_NO_TLS : null;

@@ -44,6 +44,7 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
 
   final NodeId node;
   final EtcdApi api;
+  final long quotaBytes;
   final MemberMonitor monitor;
   private final EtcdCluster cluster;
   private final ProgramLauncher.Running process;
@@ -62,6 +63,7 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
       throws IOException {
     this.node = setup.node();
     this.cluster = cluster;
+    this.quotaBytes = MemberFlags.quotaBytes(command.command());
     this.api = new EtcdApi(cluster.ports.clientPort(node), cluster.ports.peerPort(node));
     this.monitor =
         new MemberMonitor(

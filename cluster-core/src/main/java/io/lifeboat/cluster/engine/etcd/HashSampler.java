@@ -6,11 +6,9 @@ import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -33,7 +31,8 @@ final class HashSampler {
   private static final int TIME_SHARE = 10;
 
   private final Supplier<List<EtcdMember>> running;
-  private final Set<EtcdMember> reported = new HashSet<>();
+  private final Map<EtcdMember, Hash> reported = new HashMap<>();
+  private final Map<EtcdMember, Long> compactions = new HashMap<>();
   private Position position = Position.NONE;
   private @Nullable Long compaction;
   private Position next = Position.NONE;
@@ -67,7 +66,7 @@ final class HashSampler {
     this.running = running;
   }
 
-  /** Hashes at the latest revision of the previous call, which all healthy members have by now. */
+  /** Hashes at the revision that the previous call chose, which all healthy members have by now. */
   void sample() {
     long startNanos = System.nanoTime();
     if (startNanos - notBeforeNanos < 0) {
@@ -78,15 +77,21 @@ final class HashSampler {
       reported.clear();
     }
     position = next;
-    reported.removeIf(EtcdMember::hasEnded);
+    reported.keySet().removeIf(EtcdMember::hasEnded);
+    compactions.keySet().removeIf(EtcdMember::hasEnded);
     for (EtcdMember member : running.get()) {
-      Hash hash = reported.contains(member) ? null : ask(member, position);
+      Hash hash = ask(member, position);
+      if (hash != null && hash.compaction != null) {
+        compactions.put(member, Math.max(0, hash.compaction));
+      }
+      reportSize(member);
       if (hash != null
+          && !hash.equals(reported.get(member))
           && (compaction == null
               || hash.compaction == null
               || compaction.equals(hash.compaction))) {
         compaction = compaction == null ? hash.compaction : compaction;
-        reported.add(member);
+        reported.put(member, hash);
         member.monitor.offer(new Fact.ReplicaDigest(member.node, position.revision, hash.digest));
       }
     }
@@ -96,6 +101,15 @@ final class HashSampler {
             + Math.min(
                 (System.nanoTime() - startNanos) * TIME_SHARE,
                 TimeUnit.SECONDS.toNanos(TIME_SHARE));
+  }
+
+  private void reportSize(EtcdMember member) {
+    MemberStatus status = member.monitor.lastStatus().orElse(null);
+    Long compacted = compactions.get(member);
+    if (status != null && compacted != null) {
+      member.monitor.offerIfNew(
+          new Fact.StoreMeasured(member.node, status.storeBytes(), member.quotaBytes, compacted));
+    }
   }
 
   /** Hashes at the latest revision, and waits a little for members that lack it. It blocks. */

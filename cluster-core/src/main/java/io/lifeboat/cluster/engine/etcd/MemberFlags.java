@@ -52,6 +52,7 @@ final class MemberFlags {
           "metrics");
   private static final Pattern FLAG = Pattern.compile("--?([a-z-]+)(?:=(.*))?");
   private static final Pattern PLAIN_VALUE = Pattern.compile("[\\w.-]{1,64}");
+  private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
   private static final long SMALL_QUOTA_BYTES = 4_000_000;
 
   private final ExternalSetup setup;
@@ -151,6 +152,18 @@ final class MemberFlags {
     if (ports.nodeWithPeerUrl(url).isEmpty()) {
       throw new ExplainedIOException(Explanation.ETCD_FOREIGN_URL.of(url));
     }
+  }
+
+  /** The quota of a member with this command line. A negative one turns the check off. */
+  static long quotaBytes(List<String> command) {
+    String flag = "--" + QUOTA + "=";
+    long given =
+        command.stream()
+            .filter(word -> word.matches(flag + "-?\\d{1,18}"))
+            .mapToLong(word -> Long.parseLong(word.substring(flag.length())))
+            .findFirst()
+            .orElse(0);
+    return given == 0 ? DEFAULT_QUOTA_BYTES : given < 0 ? Long.MAX_VALUE : given;
   }
 
   synchronized void setSmallQuota(NodeId node, boolean small) {

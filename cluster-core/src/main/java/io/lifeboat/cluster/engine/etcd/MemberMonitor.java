@@ -85,7 +85,7 @@ final class MemberMonitor {
     }
   }
 
-  private void offerIfNew(@Nullable Fact level) {
+  synchronized void offerIfNew(@Nullable Fact level) {
     if (level != null && !level.equals(reported.put(level.getClass(), level))) {
       offer(level);
     }

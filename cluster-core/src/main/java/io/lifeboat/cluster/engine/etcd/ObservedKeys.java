@@ -6,6 +6,7 @@ import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -70,10 +71,15 @@ final class ObservedKeys {
   /** Call this while there is no leader. */
   synchronized void forget() {
     settings = Map.of();
-    report(Map.of());
   }
 
   private void report(Map<String, String> values) {
+    List<String> deleted =
+        reported.keySet().stream().filter(key -> !values.containsKey(key)).sorted().toList();
+    // Beyond the limit, a key may only have left the range that is read.
+    if (!deleted.isEmpty() && values.size() < MOST_KEYS) {
+      facts.offer(FactRecord.CONDUCTOR, new Fact.KeysDeleted(deleted));
+    }
     if (!values.equals(reported)) {
       reported = values;
       facts.offer(FactRecord.CONDUCTOR, new Fact.KeysObserved(values));

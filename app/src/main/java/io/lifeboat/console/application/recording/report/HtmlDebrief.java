@@ -3,7 +3,6 @@ package io.lifeboat.console.application.recording.report;
 import io.lifeboat.console.application.recording.report.DrillReport.Entry;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
-import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ReportMsg;
@@ -97,14 +96,16 @@ final class HtmlDebrief {
     appendLessons();
     IncidentParser.of(drill).ifPresent(this::appendIncident);
     if (!drill.solution().isEmpty()) {
-      out.append(tag("h2", messages.get(EtcdMsg.TAB_COMMANDS)))
-          .append(tag("p", messages.get(EtcdMsg.COMMANDS_ABOUT)));
-      drill
+      out.append(tag("h2", messages.get(DrillMsg.TAB_COMMANDS)))
+          .append(tag("p", messages.get(DrillMsg.COMMANDS_ABOUT)));
+      report
+          .debrief()
           .solution()
           .forEach(line -> out.append("<div>").append(tag("code", line)).append("</div>\n"));
     }
     appendScore();
     appendTimeline();
+    report.debrief().observed().forEach(each -> out.append(tag("div", messages.format(each))));
     return out.append("</section>\n").toString();
   }
 

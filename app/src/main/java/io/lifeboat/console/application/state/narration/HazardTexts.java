@@ -49,6 +49,11 @@ public record HazardTexts(MessageKey action, MessageKey request, MessageKey prev
               new Capitalised(SurroundingsMsg.DO_SMALL_QUOTA),
               SurroundingsMsg.DO_SMALL_QUOTA,
               SurroundingsMsg.PREVIEW_SMALL_QUOTA);
+      case CORRUPT_STORE ->
+          new HazardTexts(
+              new Capitalised(SurroundingsMsg.DO_CORRUPT_STORE),
+              SurroundingsMsg.DO_CORRUPT_STORE,
+              SurroundingsMsg.PREVIEW_CORRUPT_STORE);
       case STRANGER ->
           new HazardTexts(
               SurroundingsMsg.ACTION_STRANGER,

@@ -132,6 +132,7 @@ final class FactInbox {
           Fact.RequestAnswered _ ->
           new Subject(level.getClass(), "");
       case Fact.ProcessFigures f -> new Subject(Fact.ProcessFigures.class, f.node().value());
+      case Fact.StoreMeasured f -> new Subject(Fact.StoreMeasured.class, f.node().value());
       case Fact.HostClock f -> new Subject(Fact.HostClock.class, f.host());
       case Fact.Slots f -> new Subject(Fact.Slots.class, f.row().node().value());
       case Fact.LogBlock f -> new Subject(Fact.LogBlock.class, f.node().value());

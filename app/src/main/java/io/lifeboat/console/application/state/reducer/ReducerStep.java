@@ -120,7 +120,11 @@ final class ReducerStep {
       }
       case Fact.Replication f -> draft.logs = LogsReducer.onReplication(draft.logs, f, draft.at);
       case Fact.LogBlock _, Fact.BallotOvertaken _, Fact.NodeDied _, Fact.ConnectionRefused _ -> {}
-      case Fact.ClientTally _, Fact.ValuesSampled _, Fact.RequestAnswered _ -> {}
+      case Fact.ClientTally _,
+          Fact.ValuesSampled _,
+          Fact.RequestAnswered _,
+          Fact.KeysDeleted _,
+          Fact.StoreMeasured _ -> {}
       case Fact.WritesCounted f -> draft.client = draft.client.with(f);
       case Fact.Traffic f -> draft.links = LinksReducer.onTraffic(draft.links, f);
       case Fact.ClientOperations f -> onClientOperations(f);

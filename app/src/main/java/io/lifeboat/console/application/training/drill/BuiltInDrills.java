@@ -41,6 +41,7 @@ public final class BuiltInDrills {
           "etcd-dead-member",
           "etcd-already-bootstrapped",
           "etcd-nospace",
+          "etcd-corrupt-member",
           "etcd-snapshot",
           "etcd-lost-quorum");
 

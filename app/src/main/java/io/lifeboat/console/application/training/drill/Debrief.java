@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param seen alarms, tasks and the trainee's actions, sorted by time
  * @param truth what really happened, in three lanes
+ * @param observed the changes that were seen in a cluster with its own tools
+ * @param solution the drill's solution, for the version of those tools that ran
  */
 public record Debrief(
     Drill drill,
@@ -36,7 +39,9 @@ public record Debrief(
     List<Mark> seen,
     List<Span> truth,
     List<TaskState> tasks,
-    List<Effect> effects) {
+    List<Effect> effects,
+    List<Text> observed,
+    List<String> solution) {
 
   /** The maximum number of consequences shown for an action. */
   private static final int CONSEQUENCES = 8;
@@ -46,6 +51,8 @@ public record Debrief(
     truth = List.copyOf(truth);
     tasks = List.copyOf(tasks);
     effects = List.copyOf(effects);
+    observed = List.copyOf(observed);
+    solution = List.copyOf(solution);
   }
 
   /** An event that the trainee saw, or an action. */
@@ -109,7 +116,15 @@ public record Debrief(
         seen(fold, course, to),
         truth(fold.actualState(), course, to),
         course.tasks(),
-        effects(fold.actualState(), course));
+        effects(fold.actualState(), course),
+        course.store().changes().stream().map(change -> describe(change, course)).toList(),
+        EngineAdapter.of(fold.actualState())
+            .forInstalledVersion(course.drill().solution(), fold.actualState()));
+  }
+
+  private static Text describe(ObservedStore.Change change, DrillProgress course) {
+    long elapsed = course.holds().elapsedMicros(course.begunMicros(), change.atMicros());
+    return Text.of(DrillMsg.OBSERVED, elapsed / 1e6, change.words());
   }
 
   // What the trainee saw

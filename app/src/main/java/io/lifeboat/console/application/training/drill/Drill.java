@@ -159,8 +159,19 @@ public record Drill(
     return tasks.stream().mapToInt(DrillTask::points).sum();
   }
 
-  /** Whether it is solved with etcd's own tools. */
-  public boolean needsEtcd() {
+  boolean asksForDiagnosis() {
+    return tasks.stream().anyMatch(task -> task.standard() instanceof Standard.Diagnose);
+  }
+
+  boolean asksForNewCluster() {
+    return expects(CommandNames.RECOVER_QUORUM)
+        || tasks.stream()
+            .anyMatch(
+                task -> task.standard() instanceof Standard.Members asks && !asks.from().isEmpty());
+  }
+
+  /** Whether it is solved with the tools of an external engine. */
+  public boolean needsTerminal() {
     return beginning.engine().isExternal();
   }
 

@@ -317,7 +317,7 @@ public final class DrillController {
     return offers.stream()
         .filter(offer -> !offer.isPassed())
         .map(ListEntry::drill)
-        .filter(drill -> drill.needsEtcd() == (open != null && open.drill().needsEtcd()))
+        .filter(drill -> drill.needsTerminal() == (open != null && open.drill().needsTerminal()))
         .filter(drill -> open == null || !drill.id().equals(open.drill().id()))
         .findFirst();
   }

@@ -5,7 +5,6 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +104,9 @@ public final class DrillFormatter {
             .anyMatch(task -> task.standard() instanceof Standard.Acknowledge)) {
       lines.add(time(DrillMsg.TIME_ACKNOWLEDGE, times.acknowledgeMicros()));
     }
-    lines.add(time(DrillMsg.TIME_DIAGNOSE, times.diagnoseMicros()));
+    if (times.diagnoseMicros() != null || !drill.needsTerminal() || drill.asksForDiagnosis()) {
+      lines.add(time(DrillMsg.TIME_DIAGNOSE, times.diagnoseMicros()));
+    }
     if (drill.tasks().stream().anyMatch(task -> task.standard().isRecovery())) {
       lines.add(time(DrillMsg.TIME_RESTORE, times.restoreMicros()));
     }
@@ -143,12 +144,19 @@ public final class DrillFormatter {
       case Standard.ReplicasAgree _ -> Text.of(DrillMsg.STANDARD_AGREE, within);
       case Standard.NothingBroken nothing ->
           Text.of(DrillMsg.STANDARD_NOTHING_BROKEN, nothing.heldMs() / MS_PER_SECOND, within);
-      case Standard.KeyHas key -> Text.of(EtcdMsg.STANDARD_KEY_HAS, key.key(), within);
-      case Standard.KeyNames key -> Text.of(EtcdMsg.STANDARD_KEY_NAMES, key.key(), within);
-      case Standard.Members members ->
-          Text.of(EtcdMsg.STANDARD_MEMBERS, members.nodes().stream().sorted().toList(), within);
+      case Standard.KeyHas key -> Text.of(DrillMsg.STANDARD_KEY_HAS, key.key(), within);
+      case Standard.KeyNames key ->
+          Text.of(
+              key.once() ? DrillMsg.STANDARD_KEY_NAMES_ONCE : DrillMsg.STANDARD_KEY_NAMES,
+              key.key(),
+              within);
+      case Standard.Members members -> {
+        Text voters =
+            Text.of(DrillMsg.STANDARD_MEMBERS, members.nodes().stream().sorted().toList(), within);
+        yield members.newIds() ? Text.of(DrillMsg.STANDARD_MEMBERS_NEW, voters) : voters;
+      }
       case Standard.HasSpace space ->
-          Text.of(EtcdMsg.STANDARD_SPACE, space.heldMs() / MS_PER_SECOND, within);
+          Text.of(DrillMsg.STANDARD_SPACE, space.heldMs() / MS_PER_SECOND, within);
       case Standard.KeepServing keep ->
           Text.of(DrillMsg.STANDARD_KEEP_SERVING, keep.mostMs() / MS_PER_SECOND);
       case Standard.KeepData _ -> Text.of(DrillMsg.STANDARD_KEEP_DATA);

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -57,6 +58,7 @@ final class DrillProgressReducer {
   private List<Acknowledgement> acknowledged;
   private IntactReplicaTracker copies;
   private StoredValues values;
+  private final ObservedStore store;
   private Outages outages;
   private @Nullable Long riskMicros;
   private long missing;
@@ -74,6 +76,7 @@ final class DrillProgressReducer {
     acknowledged = was.acknowledged();
     copies = was.copies();
     values = was.values();
+    store = was.store().next(moment);
     outages = was.outages();
     riskMicros = was.riskMicros();
     missing = was.missing();
@@ -109,6 +112,7 @@ final class DrillProgressReducer {
           List.of(),
           IntactReplicaTracker.ALL_INTACT,
           StoredValues.RIGHT,
+          ObservedStore.of(moment.after()),
           moment.after().members().voters().size(),
           downSince == null ? Outages.NONE : Outages.NONE.startedAt(moment.at()),
           null,
@@ -150,6 +154,9 @@ final class DrillProgressReducer {
                   moment.after().detection().backups(),
                   was.drill().expects("restore-backup") && !malfunctions.isEmpty(),
                   moment.at());
+      case Fact.KeysObserved f -> f.values().forEach(this::onValue);
+      case Fact.HistoryResumed f -> values = values.withRollback(isOlderThanSurvivor(f));
+      case Fact.KeysDeleted f -> onDeleted(f.keys());
       case Fact.MachinePaused f when !was.holds().isHeld() ->
           postpone(moment.at(), moment.at() + f.pausedMs() * 1_000);
       case Fact.FactsDropped f -> missing += f.count();
@@ -210,6 +217,7 @@ final class DrillProgressReducer {
         acknowledged,
         copies,
         values,
+        store,
         moment.after().members().voters().size(),
         outages,
         riskMicros,
@@ -351,11 +359,31 @@ final class DrillProgressReducer {
     if (riskMicros == null && was.drill().isDataDestroyedBy(write)) {
       riskMicros = moment.at();
     }
+    onValue(write.key(), write.value());
+  }
+
+  private void onValue(String key, String value) {
     was.drill()
-        .rightValue(write.key())
-        .ifPresent(
-            right ->
-                values = values.withWrite(write.key(), right.equals(write.value()), moment.at()));
+        .rightValue(key)
+        .ifPresent(right -> values = values.withWrite(key, right.equals(value), moment.at()));
+  }
+
+  /** A survivor may lack the last writes, but not as many as a second has requests. */
+  private boolean isOlderThanSurvivor(Fact.HistoryResumed resumed) {
+    return was.drill().expects(CommandNames.RECOVER_QUORUM)
+        && moment.after().run().surroundings().external().origin() == HistoryOrigin.SNAPSHOT
+        && resumed.lostWrites() > was.drill().beginning().workload().operationsPerSecond();
+  }
+
+  /** A value that a bad write has already destroyed may be deleted. */
+  private void onDeleted(List<String> keys) {
+    if (riskMicros == null
+        && keys.stream()
+            .anyMatch(
+                key ->
+                    was.drill().rightValue(key).isPresent() && !values.wrongKeys().contains(key))) {
+      riskMicros = moment.at();
+    }
   }
 
   /** Only facts that name the command as their cause count as its consequences. */

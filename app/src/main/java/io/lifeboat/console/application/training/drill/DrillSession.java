@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -457,17 +458,31 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         drill.limits().timeMs(),
         drill.passPercent(),
         shown,
+        workplace(course, shown),
         course != null && isStopped ? course.nowMicros() : now,
         course == null ? null : (Long) course.begunMicros(),
         course == null ? null : (Long) course.deadlineMicros(),
         course == null ? List.of() : course.tasks().stream().filter(DrillSession::isKnown).toList(),
         course == null ? List.of() : course.diagnoses(),
         due.traineeState().members().all().stream().sorted().toList(),
-        choices,
+        !drill.needsTerminal() || drill.asksForDiagnosis() ? choices : List.of(),
         course != null && course.isVoid() ? DrillFormatter.endReason(course.end()) : obstacle,
         course == null ? null : course.end(),
         score == null ? 0 : score.points(),
         shown == Phase.OVER ? score : null);
+  }
+
+  private Workplace workplace(@Nullable DrillProgress course, Phase shown) {
+    Stream<DrillTask> open =
+        course == null
+            ? drill.tasks().stream()
+            : course.tasks().stream().filter(task -> !task.stage().isOver()).map(TaskState::task);
+    if (!drill.needsTerminal() || shown == Phase.OVER || shown == Phase.FAILED) {
+      return Workplace.CONSOLE;
+    }
+    return open.anyMatch(task -> task.standard() instanceof Standard.KeyNames)
+        ? Workplace.TERMINAL_ONLY
+        : Workplace.TERMINAL;
   }
 
   private Phase visiblePhase(@Nullable DrillProgress course) {

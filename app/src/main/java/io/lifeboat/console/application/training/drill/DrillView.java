@@ -27,6 +27,7 @@ public record DrillView(
     long timeMs,
     int passPercent,
     Phase phase,
+    Workplace workplace,
     long nowMicros,
     @Nullable Long begunMicros,
     @Nullable Long untilMicros,

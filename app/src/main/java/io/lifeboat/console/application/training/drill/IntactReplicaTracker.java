@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.quorum.Topology;
@@ -51,6 +52,8 @@ record IntactReplicaTracker(
       case Fact.NodeStarting f ->
           lacking.get(f.node()) == Defect.MEMORY ? without(f.node(), atMicros) : this;
       case Fact.NodeRemoved f -> without(f.node(), atMicros);
+      // All members of the new cluster start from the files that it continues.
+      case Fact.HistoryRestarted _ -> withoutAll(atMicros);
       case Fact.RepairChanged f ->
           switch (f.phase()) {
             case STARTED ->
@@ -97,6 +100,8 @@ record IntactReplicaTracker(
         switch (command) {
           case NemesisCommand.DamageFiles c -> new Damage(c.node(), Defect.FILES);
           case NemesisCommand.WipeDisk c -> new Damage(c.node(), Defect.FILES);
+          case NemesisCommand.CauseHazard c when c.hazard() == Hazard.CORRUPT_STORE ->
+              new Damage(c.node(), Defect.FILES);
           case NemesisCommand.ChangeState c -> new Damage(c.node(), Defect.MEMORY);
           case NemesisCommand.ApplyWrongly c -> new Damage(c.node(), Defect.MEMORY);
           default -> null;
@@ -124,6 +129,14 @@ record IntactReplicaTracker(
     Map<NodeId, Defect> next = new HashMap<>(lacking);
     next.merge(node, lack, (was, is) -> was.compareTo(is) > 0 ? was : is);
     return new IntactReplicaTracker(next, asked, repairedMicros);
+  }
+
+  private IntactReplicaTracker withoutAll(long atMicros) {
+    IntactReplicaTracker next = this;
+    for (NodeId node : lacking.keySet()) {
+      next = next.without(node, atMicros);
+    }
+    return next;
   }
 
   private IntactReplicaTracker without(NodeId node, long atMicros) {

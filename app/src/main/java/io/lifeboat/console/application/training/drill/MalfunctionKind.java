@@ -156,6 +156,7 @@ public enum MalfunctionKind {
                 case REPLACE_KEY -> KEY_REPLACED;
                 case REFUSE_CONNECTIONS -> CONNECTIONS_REFUSED;
                 case SMALL_QUOTA -> QUOTA_EXCEEDED;
+                case CORRUPT_STORE -> FILE_DAMAGE;
                 case STRANGER -> null;
               };
           default -> null;

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,9 @@ public final class ScoreCalculator {
 
   /** No trainee responds this fast, and the time would be shown as 0.0 s. */
   private static final double AT_ONCE_SECONDS = 0.05;
+
+  private static final Set<String> TERMINAL_WORK =
+      Set.of("rebuild", "add-node", "remove-node", "replace-node", "heal-all");
 
   private ScoreCalculator() {}
 
@@ -70,6 +75,15 @@ public final class ScoreCalculator {
     if (!course.copies().damaged().isEmpty()) {
       return Text.of(DrillMsg.FAILED_REPLICA, course.copies().damaged());
     }
+    if (course.store().hasDifferentHashes()) {
+      return Text.of(DrillMsg.FAILED_HASHES);
+    }
+    if (course.store().restartedMicros() != null && !course.drill().asksForNewCluster()) {
+      return Text.of(DrillMsg.FAILED_NEW_CLUSTER);
+    }
+    if (isRepairedByButton(course)) {
+      return Text.of(DrillMsg.FAILED_BUTTONS);
+    }
     if (!course.values().wrongKeys().isEmpty()) {
       return Text.of(
           DrillMsg.FAILED_VALUES, course.values().wrongKeys().stream().sorted().toList());
@@ -78,6 +92,15 @@ public final class ScoreCalculator {
       return Text.of(DrillMsg.FAILED_ROLLED_BACK);
     }
     return hasShrunk(course) ? Text.of(DrillMsg.FAILED_MEMBERS) : null;
+  }
+
+  /** Whether the console did the work of a drill that is about the cluster's own tools. */
+  private static boolean isRepairedByButton(DrillProgress course) {
+    return course.drill().needsTerminal()
+        && course.actions().stream()
+            .filter(each -> each.outcome() instanceof Outcome.Ok)
+            .map(each -> CommandNames.of(each.command()))
+            .anyMatch(name -> TERMINAL_WORK.contains(name) && !course.drill().expects(name));
   }
 
   /**
@@ -271,8 +294,14 @@ public final class ScoreCalculator {
   }
 
   private static @Nullable Long restoredMicros(DrillProgress course, long brokeMicros) {
+    // A change of members is one step of a recovery.
+    if (course.tasks().stream()
+        .anyMatch(
+            task -> task.task().standard() instanceof Standard.Members && !task.isCompleted())) {
+      return null;
+    }
     return course.tasks().stream()
-        .filter(task -> task.stage() == Stage.MET || task.stage() == Stage.LATE)
+        .filter(TaskState::isCompleted)
         .filter(task -> task.task().standard().isRecovery())
         .flatMap(task -> Stream.ofNullable(restoredMicros(task, brokeMicros)))
         .map(Objects::requireNonNull)

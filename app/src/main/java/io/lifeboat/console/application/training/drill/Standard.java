@@ -19,7 +19,10 @@ public sealed interface Standard {
         || this instanceof NodesRunning
         || this instanceof Margin
         || this instanceof ReplicasAgree
-        || this instanceof NothingBroken;
+        || this instanceof NothingBroken
+        || this instanceof Members
+        || this instanceof HasSpace
+        || this instanceof KeyHas;
   }
 
   /** A requirement that must be met within a time limit. */
@@ -95,11 +98,15 @@ public sealed interface Standard {
   /** No injected fault or damage is left. */
   record NothingBroken(long heldMs) implements Timed {}
 
-  /** A key of an etcd cluster has this value. */
+  /** An observed key has this value. */
   record KeyHas(String key, String value) implements Timed {}
 
-  /** The value of a key of an etcd cluster is the name of this node. */
-  record KeyNames(String key, Answer node) implements Timed {
+  /**
+   * The value of an observed key is the name of this node.
+   *
+   * @param once whether the name of another node fails the task
+   */
+  record KeyNames(String key, Answer node, boolean once) implements Timed {
     /** The node that is asked for. */
     public enum Answer {
       LEADER,
@@ -109,20 +116,23 @@ public sealed interface Standard {
   }
 
   /**
-   * Clients are served, and these nodes run, vote and know the leader.
+   * Clients are served, and these nodes run, vote, know the leader and have equal hashes.
    *
    * @param without nodes that must not be members
-   * @param from what the cluster must have continued from; null for anything
+   * @param from the cluster must have continued from one of these; empty if it need not
+   * @param newIds whether the nodes that a malfunction has hit must have new IDs
    */
-  record Members(Set<NodeId> nodes, Set<NodeId> without, @Nullable HistoryOrigin from, long heldMs)
+  record Members(
+      Set<NodeId> nodes, Set<NodeId> without, Set<HistoryOrigin> from, boolean newIds, long heldMs)
       implements Timed {
     public Members {
       nodes = Set.copyOf(nodes);
       without = Set.copyOf(without);
+      from = Set.copyOf(from);
     }
   }
 
-  /** etcd's alarm NOSPACE is disarmed, and stays so for some time. */
+  /** The alarm NOSPACE is disarmed, and no file takes more than half its quota, for some time. */
   record HasSpace(long heldMs) implements Timed {}
 
   /** The service is unavailable for no longer than this in total. */

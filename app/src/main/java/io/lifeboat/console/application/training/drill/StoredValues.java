@@ -42,6 +42,10 @@ record StoredValues(
         isRolledBackNeedlessly);
   }
 
+  StoredValues withRollback(boolean isNeedless) {
+    return new StoredValues(wrongKeys, changedMicros, wrongKeysByBackup, isNeedless);
+  }
+
   StoredValues withBackup(String name) {
     Map<String, Set<String>> next = new HashMap<>(wrongKeysByBackup);
     next.put(name, wrongKeys);

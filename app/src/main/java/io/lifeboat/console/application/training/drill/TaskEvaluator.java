@@ -45,6 +45,9 @@ final class TaskEvaluator {
     if (task.stage() == Stage.WAITING) {
       return now;
     }
+    if (asked instanceof Standard.KeyNames asks && isWrongAnswer(asks, course, moment)) {
+      return now.markMissed(moment.at());
+    }
     Long done = doneMicros(task, asked, course, moment);
     Long since = asked instanceof Standard.ReplicasAgree ? null : now.heldSinceMicros();
     if (done == null && since != null) {
@@ -196,11 +199,13 @@ final class TaskEvaluator {
           case Standard.NothingBroken _ ->
               moment.after().ledger().active().isEmpty() && course.copies().lacking().isEmpty();
           case Standard.KeyHas asks ->
-              asks.value().equals(etcd(moment.after()).keys().get(asks.key()));
+              asks.value().equals(external(moment.after()).keys().get(asks.key()));
           case Standard.KeyNames asks -> namesNode(asks, moment.after(), course);
-          case Standard.Members members -> hasMembers(members, moment.after());
+          case Standard.Members members -> hasMembers(members, moment.after(), course);
           case Standard.HasSpace _ ->
-              !etcd(moment.after()).isOutOfSpace() && isServiceAvailable(moment.after());
+              !external(moment.after()).isOutOfSpace()
+                  && course.store().hasRoom()
+                  && isServiceAvailable(moment.after());
           case Standard.ReplicasAgree _ ->
               course.copies().lacking().isEmpty()
                   && (task.heldSinceMicros() != null
@@ -236,12 +241,12 @@ final class TaskEvaluator {
     };
   }
 
-  private static ExternalView etcd(ConsoleState now) {
+  private static ExternalView external(ConsoleState now) {
     return now.run().surroundings().external();
   }
 
   private static boolean namesNode(Standard.KeyNames asks, ConsoleState now, DrillProgress course) {
-    String given = etcd(now).keys().getOrDefault(asks.key(), "").strip();
+    String given = external(now).keys().getOrDefault(asks.key(), "").strip();
     Stream<NodeId> right =
         switch (asks.node()) {
           case LEADER -> Stream.ofNullable(now.service().leader());
@@ -250,9 +255,37 @@ final class TaskEvaluator {
     return right.anyMatch(node -> node.value().equalsIgnoreCase(given));
   }
 
-  private static boolean hasMembers(Standard.Members asks, ConsoleState now) {
+  /** A node that led when the trainee looked is no wrong answer. */
+  private static boolean isWrongAnswer(
+      Standard.KeyNames asks, DrillProgress course, Transition moment) {
+    ConsoleState now = moment.after();
+    String given = external(now).keys().getOrDefault(asks.key(), "").strip();
+    return asks.once()
+        && given.matches("[nN][1-9]")
+        && !namesNode(asks, now, course)
+        && (asks.node() != Standard.KeyNames.Answer.LEADER
+            || now.timeline().leadership().within(course.begunMicros(), moment.at()).stream()
+                .noneMatch(span -> given.equalsIgnoreCase(String.valueOf(span.value().leader()))));
+  }
+
+  private static boolean hasContinuedAsAsked(
+      Standard.Members asks, ConsoleState now, DrillProgress course) {
+    Long restarted = course.store().restartedMicros();
+    return asks.from().isEmpty()
+        || (restarted != null
+            && !course.malfunctions().isEmpty()
+            && restarted >= firstMalfunctionMicros(course)
+            && asks.from().contains(external(now).origin()));
+  }
+
+  private static boolean hasMembers(Standard.Members asks, ConsoleState now, DrillProgress course) {
     return isServiceAvailable(now)
-        && (asks.from() == null || asks.from() == etcd(now).origin())
+        && hasContinuedAsAsked(asks, now, course)
+        && !course.store().hasDifferentHashes()
+        && (!asks.newIds()
+            || course.malfunctions().stream()
+                .flatMap(each -> each.nodes().stream())
+                .allMatch(node -> course.store().hasNewId(node, now)))
         && now.members().voters().containsAll(asks.nodes())
         && Collections.disjoint(now.members().all(), asks.without())
         && asks.nodes().stream()

@@ -32,6 +32,7 @@ final class TaskReader {
   private static final String WITHIN = "withinMs";
   private static final String DO = "do";
   private static final String ALARMS = "alarms";
+  private static final String FROM = "from";
   private static final String HELD = "heldMs";
 
   private static final Map<String, List<String>> STANDARDS = standards();
@@ -61,8 +62,8 @@ final class TaskReader {
     standards.put("replicas-agree", List.of(WITHIN));
     standards.put("nothing-broken", List.of(HELD, WITHIN));
     standards.put("key-has", List.of("key", "value", WITHIN));
-    standards.put("key-names", List.of("key", "node", WITHIN));
-    standards.put("members", List.of("nodes", "without", "from", HELD, WITHIN));
+    standards.put("key-names", List.of("key", "node", "once", WITHIN));
+    standards.put("members", List.of("nodes", "without", FROM, "newIds", HELD, WITHIN));
     standards.put("has-space", List.of(HELD, WITHIN));
     standards.put("keep-serving", List.of("mostMs"));
     standards.put("keep-data", List.of());
@@ -189,12 +190,15 @@ final class TaskReader {
               fields.text("value", FileError.A_VALUE.of(), MAX_VALUE_CHARS));
       case "key-names" ->
           new Standard.KeyNames(
-              readObservedKey(fields), fields.constant("node", Standard.KeyNames.Answer.class));
+              readObservedKey(fields),
+              fields.constant("node", Standard.KeyNames.Answer.class),
+              fields.yesOrNo("once", false));
       case "members" ->
           new Standard.Members(
               readNodes(fields, "nodes"),
               fields.has("without") ? readNodes(fields, "without") : Set.of(),
-              fields.has("from") ? fields.constant("from", HistoryOrigin.class) : null,
+              readOrigins(fields),
+              fields.yesOrNo("newIds", false),
               readHoldMs(fields));
       case "has-space" -> new Standard.HasSpace(readHoldMs(fields));
       case "keep-serving" ->
@@ -236,6 +240,15 @@ final class TaskReader {
   private static Set<NodeId> readNodes(Fields fields, String field) throws BadScenarioException {
     List<String> names = IntStream.rangeClosed(1, 9).mapToObj(number -> "n" + number).toList();
     return readNames(fields, field, names).stream().map(NodeId::named).collect(Collectors.toSet());
+  }
+
+  private static Set<HistoryOrigin> readOrigins(Fields fields) throws BadScenarioException {
+    if (!fields.has(FROM)) {
+      return Set.of();
+    }
+    return fields.value(FROM, Phrase.EMPTY) instanceof Located.Text
+        ? Set.of(fields.constant(FROM, HistoryOrigin.class))
+        : readConstants(fields, FROM, HistoryOrigin.class);
   }
 
   private static long readHoldMs(Fields fields) throws BadScenarioException {

@@ -109,6 +109,11 @@ public record TaskState(
         : given + pausedMicros + 2 * task.withinMs() * MICROS_PER_MS;
   }
 
+  /** Whether it was done, in time or late. */
+  public boolean isCompleted() {
+    return stage == Stage.MET || stage == Stage.LATE;
+  }
+
   /** Its points. */
   public int points() {
     return switch (stage) {

@@ -192,6 +192,8 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
           Fact.StoreAlarm _,
           Fact.MembersSetUp _,
           Fact.KeysObserved _,
+          Fact.KeysDeleted _,
+          Fact.StoreMeasured _,
           Fact.ValuesSampled _,
           Fact.SwitchChanged _,
           Fact.DegradeSwitchChanged _,

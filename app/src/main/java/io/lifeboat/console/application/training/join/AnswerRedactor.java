@@ -32,6 +32,7 @@ final class AnswerRedactor {
         view.timeMs(),
         view.passPercent(),
         view.phase(),
+        view.workplace(),
         view.nowMicros(),
         view.begunMicros(),
         view.untilMicros(),

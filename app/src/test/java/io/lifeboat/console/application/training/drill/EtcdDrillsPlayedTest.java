@@ -1,26 +1,21 @@
 package io.lifeboat.console.application.training.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.contentOf;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.CommandSupport;
-import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.model.EngineKind;
-import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.Phrase;
-import io.lifeboat.console.application.etcd.TerminalSocket;
-import io.lifeboat.console.application.state.reducer.ConsoleStore;
-import java.nio.charset.StandardCharsets;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Text;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -31,19 +26,149 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Plays each drill on real etcd: once with the very commands that its debrief lists, in a shell
- * with the real etcdctl and the real {@code lifeboat}, and once doing nothing.
+ * The trainees of {@link FourTraineesTest} in the drills on real etcd. {@code -Detcd.drills=REGEX}
+ * selects drills.
  */
 @Tag("slow")
 @Timeout(1_800)
 class EtcdDrillsPlayedTest {
-  private static final long SEED = 36;
-  private static final int AT_ONCE = 3;
-  private static final Duration LIMIT = Duration.ofMinutes(10);
+  private static final Logger log = LoggerFactory.getLogger(EtcdDrillsPlayedTest.class);
+  private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
+  private static final int AT_ONCE = Integer.getInteger("drill.atOnce", 3);
+
+  private static final List<Script> OTHER_WAYS =
+      List.of(
+          new Script(
+              "etcd-lost-quorum",
+              """
+              on 1 snapshot save s.db
+              lifeboat member stop n1
+              for n in 1 2 3; do restore $n s.db; done
+              """,
+              "n1 started a new cluster from a snapshot"),
+          new Script(
+              "etcd-nospace",
+              """
+              for n in n1 n2 n3; do
+                lifeboat member stop $n
+                lifeboat member start $n --quota-backend-bytes=100000000
+              done
+              retry all alarm disarm
+              """,
+              "the alarm NOSPACE was disarmed"),
+          new Script(
+              "etcd-dead-member",
+              """
+              retry on 1 member remove $(id_of n3)
+              retry on 1 member add n4 --learner --peer-urls=$N4_PEER
+              lifeboat member start n4 --initial-cluster-state=existing
+              retry on 1 member promote $(on 1 member list | grep $N4_PEER | cut -d, -f1)
+              """,
+              "n4 was added with the ID"),
+          new Script(
+              "etcd-snapshot",
+              """
+              on 3 snapshot save s.db
+              await_migration
+              for n in n1 n2 n3; do lifeboat member kill $n; done
+              for n in 3 2 1; do restore $n s.db; done
+              """,
+              "drill/price became “42”"));
+
+  private static final List<Script> HARMFUL =
+      List.of(
+          new Script(
+              "etcd-snapshot",
+              """
+              for n in 1 2 3; do on $n snapshot save $n.db; on $n put after/$n x; done
+              await_migration
+              stop_all
+              for n in 1 2 3; do restore $n $n.db; done
+              """,
+              "the members were left with different data"),
+          new Script(
+              "etcd-already-bootstrapped",
+              """
+              for n in n1 n3; do
+                lifeboat member start n2 --initial-cluster-state=existing && break
+                etcdctl --endpoints=$N1_CLIENT,$N3_CLIENT move-leader $(id_of $n) || true
+              done
+              lifeboat member start n2 --initial-cluster-state=existing || true
+              """,
+              "the data of n2 was left wrong or damaged"),
+          new Script(
+              "etcd-lost-quorum",
+              """
+              until all get drill/orders | grep -q 5120; do sleep 1; done
+              on 1 snapshot save old.db
+              # Start the clock
+              lifeboat member stop n1
+              for n in 1 2 3; do restore $n old.db; done
+              """,
+              "a restore lost writes that could have been kept"),
+          new Script("etcd-nospace", "all alarm disarm", "the pass mark is"),
+          new Script(
+              "etcd-nospace",
+              """
+              all del --prefix ""
+              all compact --physical $(revision)
+              all defrag
+              all alarm disarm
+              """,
+              "acknowledged data was at risk"),
+          new Script(
+              "etcd-first-look",
+              """
+              leader=$(all endpoint status | grep ", true, " | cut -d, -f1)
+              for n in n4 n1 n2 n3; do etcdctl --endpoints=$leader put drill/sick $n; sleep 2; done
+              """,
+              "the pass mark is"),
+          new Script(
+              "etcd-corrupt-member",
+              """
+              for n in 1 2 3; do
+                on $n get drill/price | grep -qx 100 || bad=n$n
+              done
+              all put drill/corrupt $bad
+              lifeboat member stop $bad
+              lifeboat member start $bad
+              """,
+              "was left wrong or damaged"),
+          new Script(
+              "etcd-dead-member",
+              """
+              lifeboat member stop n1
+              lifeboat member stop n2
+              lifeboat member start n1 --force-new-cluster
+              """,
+              "the cluster was replaced"),
+          new Script(
+              "etcd-lost-quorum",
+              """
+              lifeboat member stop n1
+              for n in n1 n2 n3; do
+                lifeboat member start $n --data-dir $n-empty --initial-cluster-state=new
+              done
+              retry all endpoint health
+              """,
+              "acknowledged data was at risk"));
 
   @TempDir Path folder;
+
+  private final SoftAssertions softly = new SoftAssertions();
+
+  /**
+   * @param shows words of the debrief: an observed change of a solution, or else the verdict
+   */
+  private record Script(String drill, String lines, String shows) {}
+
+  private interface Check {
+    void run(Script script, Path home) throws Exception;
+  }
 
   @BeforeAll
   static void requireEtcd() {
@@ -51,116 +176,108 @@ class EtcdDrillsPlayedTest {
     assumeTrue(missing.isEmpty(), missing::toString);
   }
 
-  private interface Play {
-    DrillScore run(Drill drill) throws Exception;
-  }
-
-  private static void assertAll(Play play, Predicate<DrillScore> isRight) {
-    Map<String, Future<DrillScore>> scores = new TreeMap<>();
-    try (ExecutorService pool = Executors.newFixedThreadPool(AT_ONCE)) {
-      BuiltInDrills.WITH_ETCD.reversed().stream()
-          .filter(name -> name.matches(System.getProperty("etcd.drills", ".*")))
-          .forEach(name -> scores.put(name, pool.submit(() -> play.run(BuiltInDrills.load(name)))));
-    }
-    SoftAssertions softly = new SoftAssertions();
-    scores.forEach(
-        (name, score) ->
-            softly
-                .assertThatCode(() -> assertThat(score.get()).matches(isRight))
-                .as(name + ", seed " + SEED)
-                .doesNotThrowAnyException());
-    softly.assertAll();
-  }
-
   @Test
   void listedCommandsEarnFullPoints() {
-    assertAll(this::solve, score -> score.end() == DrillEnd.DONE && score.percent() == 100);
+    checkAll(
+        BuiltInDrills.WITH_ETCD.reversed().stream()
+            .map(name -> new Script(name, String.join("\n", load(name).solution()), "Observed"))
+            .toList(),
+        EtcdDrillsPlayedTest::assertSolves);
   }
 
-  /** All times are cut to a few seconds, so that each task is given and runs out. */
   @Test
-  void doingNothingEarnsNoPoints() {
-    assertAll(
-        drill -> {
-          String text =
-              drill
-                  .text()
-                  .replaceAll("\"withinMs\": \\d+", "\"withinMs\": 5000")
-                  .replace("90000", "5000");
-          return play(DrillParser.parse(drill.id(), text), (cluster, session) -> {});
-        },
-        score -> score.points() == 0 && score.of() == 60);
+  void anotherWayEarnsFullPoints() {
+    checkAll(OTHER_WAYS, EtcdDrillsPlayedTest::assertSolves);
   }
 
-  private interface Trainee {
-    void act(Cluster cluster, DrillSession session) throws Exception;
-  }
-
-  private static DrillScore play(Drill drill, Trainee trainee) throws Exception {
-    try (EmbeddedCluster cluster =
-            new EmbeddedCluster(DrillCluster.config(drill, SEED).orElseThrow());
-        DrillSession session = DrillSession.of(cluster, drill, SEED)) {
-      trainee.act(cluster, session);
-      cluster.start().toCompletableFuture().join();
-      await()
-          .atMost(LIMIT)
-          .until(
-              () ->
-                  session.view().phase() == DrillView.Phase.OVER
-                      || session.view().phase() == DrillView.Phase.FAILED);
-      assertThat(session.view().obstacle()).isNull();
-      return session.view().score();
-    }
-  }
-
-  private DrillScore solve(Drill drill) throws Exception {
-    Path home =
-        Files.createDirectories(
-            folder.resolve(Integer.toString(BuiltInDrills.WITH_ETCD.indexOf(drill.id()))));
-    return play(
-        drill,
-        (cluster, session) -> {
-          Cluster visible = new TraineeCluster(cluster);
-          try (ConsoleStore store = ConsoleStore.ofTrainee(visible);
-              var _ = new TerminalSocket(home.resolve("lifeboat"), visible, store::latest)) {
-            cluster.start().toCompletableFuture().join();
-            await()
-                .atMost(LIMIT)
-                .until(
-                    () ->
-                        session.view().tasks().stream()
-                            .anyMatch(task -> task.stage() == TaskState.Stage.OPEN));
-            runInShell(drill.solution(), home);
-          }
+  @Test
+  void harmfulShortcutNeverPasses() {
+    checkAll(
+        HARMFUL,
+        (script, home) -> {
+          DrillScore score = play(script, false, home).score();
+          Text reason = score.disqualification();
+          assertThat(reason == null ? "the pass mark is" : ENGLISH.format(reason))
+              .contains(script.shows);
+          assertThat(reason != null || score.percent() < score.passPercent()).isTrue();
         });
   }
 
-  private static void runInShell(List<String> lines, Path home) throws Exception {
-    String prologue =
-        """
-        set -ex
-        lifeboat() { "$JAVA" -XX:TieredStopAtLevel=1 io.lifeboat.console.Launcher "$@"; }
-        eval "$(lifeboat env)"
-        """;
-    Path output = home.resolve("output");
-    ProcessBuilder shell =
-        new ProcessBuilder("/bin/sh", "-c", prologue + String.join("\n", lines))
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
-    shell
-        .environment()
-        .put("JAVA", Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    shell.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-    for (String name : List.of("DATA", "CONFIG", "STATE", "CACHE")) {
-      shell.environment().put("XDG_" + name + "_HOME", home.toString());
-    }
-    Process process = shell.start();
+  @Test
+  void pressingSuggestedButtonsNeverPasses() {
+    assertWithoutTerminal(ModelTrainee.Order.NEVER_DIAGNOSES, score -> !score.passed());
+  }
+
+  @Test
+  void doingNothingEarnsNoPoints() {
+    assertWithoutTerminal(
+        ModelTrainee.Order.IDLE, score -> score.points() == 0 && score.of() == 60);
+  }
+
+  private void assertWithoutTerminal(ModelTrainee.Order order, Predicate<DrillScore> isRight) {
+    checkAll(
+        BuiltInDrills.WITH_ETCD.stream().map(name -> new Script(name, "", "")).toList(),
+        (script, home) -> {
+          Drill drill = FourTraineesTest.withShortLimits(load(script.drill));
+          PlayedDrill played =
+              PlayedDrill.play(drill, TerminalPlay.SEED, home.resolve("run.jsonl"), order);
+          assertThat(played.live()).matches(isRight);
+          assertThat(played.recorded().score()).contains(played.live());
+        });
+  }
+
+  private static void assertSolves(Script script, Path home) throws Exception {
+    Debrief debrief = play(script, true, home);
+    assertThat(debrief.score()).matches(score -> score.passed() && score.percent() == 100);
+    assertThat(debrief.score().times().restoreMicros()).isPositive();
+    assertThat(debrief.observed().stream().map(ENGLISH::format))
+        .anyMatch(line -> line.contains(script.shows));
+  }
+
+  private static Debrief play(Script script, boolean isSolution, Path home) throws Exception {
+    Debrief debrief =
+        TerminalPlay.play(load(script.drill), script.lines.lines().toList(), isSolution, home);
+    log.warn(
+        "{}, seed {}: {} %. {}",
+        script.drill,
+        TerminalPlay.SEED,
+        debrief.score().percent(),
+        debrief.observed().stream().map(ENGLISH::format).toList());
+    return debrief;
+  }
+
+  /** The migration of one drill comes after 30 s instead of 90. */
+  private static Drill load(String name) {
     try {
-      assertThat(process.waitFor(LIMIT.dividedBy(2)) && process.exitValue() == 0)
-          .as(() -> contentOf(output.toFile(), StandardCharsets.UTF_8))
-          .isTrue();
-    } finally {
-      process.destroyForcibly();
+      return DrillParser.parse(
+          name, BuiltInDrills.load(name).text().replace("\"atMs\": 90000", "\"atMs\": 30000"));
+    } catch (BadScenarioException e) {
+      throw new IllegalStateException(e);
     }
+  }
+
+  private void checkAll(List<Script> scripts, Check check) {
+    Map<Script, Future<?>> runs = new LinkedHashMap<>();
+    try (ExecutorService pool = Executors.newFixedThreadPool(AT_ONCE)) {
+      for (Script script : scripts) {
+        if (script.drill.matches(System.getProperty("etcd.drills", ".*"))) {
+          Path home = folder.resolve(Integer.toString(runs.size()));
+          runs.put(
+              script,
+              pool.submit(
+                  () -> {
+                    check.run(script, Files.createDirectories(home));
+                    return script;
+                  }));
+        }
+      }
+    }
+    runs.forEach(
+        (script, run) ->
+            softly
+                .assertThatCode(run::get)
+                .as("%s, seed %d", script, TerminalPlay.SEED)
+                .doesNotThrowAnyException());
+    softly.assertAll();
   }
 }

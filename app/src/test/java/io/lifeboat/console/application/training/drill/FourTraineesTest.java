@@ -159,7 +159,7 @@ class FourTraineesTest {
     return played;
   }
 
-  private static Drill withShortLimits(Drill drill) {
+  static Drill withShortLimits(Drill drill) {
     return withShortLimits(drill, standard -> true);
   }
 

@@ -1,0 +1,38 @@
+package io.lifeboat.console.ui.drill;
+
+import io.lifeboat.console.application.engine.TerminalSetUp;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.i18n.I18n;
+import javafx.scene.control.Button;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** The line that prepares a terminal for a drill, with a button that copies it. */
+final class TerminalLine extends VBox {
+  TerminalLine(I18n i18n) {
+    TextField line = new TextField(TerminalSetUp.line());
+    line.setId("drill-terminal-line");
+    line.setEditable(false);
+    line.getStyleClass().add("command-line");
+    line.accessibleTextProperty().bind(i18n.bind(DrillMsg.TERMINAL));
+    Button copy = new Button();
+    copy.setId("drill-terminal-copy");
+    copy.setMinWidth(USE_PREF_SIZE);
+    copy.textProperty().bind(i18n.bind(DrillMsg.TERMINAL_COPY));
+    copy.setOnAction(
+        e -> {
+          line.selectAll();
+          line.copy();
+        });
+    HBox.setHgrow(line, Priority.ALWAYS);
+    getStyleClass().add("drill-tasks");
+    getChildren()
+        .addAll(
+            Labels.bound(i18n.bind(DrillMsg.TERMINAL)),
+            new HBox(6, line, copy),
+            Labels.bound(i18n.bind(DrillMsg.TERMINAL_ENDPOINTS), "muted"));
+  }
+}

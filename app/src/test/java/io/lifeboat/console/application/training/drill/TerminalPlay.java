@@ -1,0 +1,125 @@
+package io.lifeboat.console.application.training.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
+import static org.awaitility.Awaitility.await;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.engine.EngineAdapter;
+import io.lifeboat.console.application.etcd.TerminalSocket;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.reducer.ConsoleStore;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** Plays a drill on real etcd in a shell, with the real etcdctl and the real {@code lifeboat}. */
+final class TerminalPlay {
+  static final long SEED = 36;
+  private static final String AFTER_BRIEFING = "# Start the clock";
+  private static final Duration LIMIT = Duration.ofMinutes(6);
+
+  /** Twice the longest time for which a task of these drills must hold. */
+  private static final long SETTLE_MICROS = 10_000_000;
+
+  private static final String PROLOGUE =
+      """
+      set -ex
+      lifeboat() { "$JAVA" -XX:TieredStopAtLevel=1 io.lifeboat.console.Launcher "$@"; }
+      export ETCDCTL_ENDPOINTS=http://127.0.0.1:1
+      eval "$(lifeboat env --plain)"
+      all() { etcdctl --endpoints=$ENDPOINTS "$@"; }
+      on() { eval "url=\\$N$1_CLIENT"; shift; etcdctl --endpoints=$url "$@"; }
+      retry() { until "$@"; do sleep 1; done; }
+      id_of() { all member list | grep ", $1," | cut -d, -f1; }
+      revision() { all get any -w fields | awk '/"Revision"/ {print $3}'; }
+      stop_all() { for n in n1 n2 n3; do lifeboat member stop $n; done; }
+      await_migration() { until all get drill/price | grep -qx 0; do sleep 1; done; }
+      restore() {
+      eval "peer=\\$N$1_PEER"
+      etcdutl snapshot restore $2 --name n$1 --data-dir "$LIFEBOAT_DATA/n$1-r" \\
+        --initial-cluster $LIFEBOAT_CLUSTER --initial-advertise-peer-urls $peer
+      lifeboat member start n$1 --data-dir n$1-r
+      }
+      """;
+
+  private TerminalPlay() {}
+
+  /**
+   * Types the lines when the first task is open, and those before {@value #AFTER_BRIEFING} during
+   * the briefing.
+   *
+   * @param isSolution whether to wait for the end of the drill, rather than for the lines' effect
+   */
+  static Debrief play(Drill drill, List<String> lines, boolean isSolution, Path home)
+      throws Exception {
+    try (EmbeddedCluster cluster =
+            new EmbeddedCluster(DrillCluster.config(drill, SEED).orElseThrow());
+        DrillSession session = DrillSession.withBriefing(cluster, drill, SEED)) {
+      Cluster visible = new TraineeCluster(cluster);
+      try (ConsoleStore store = ConsoleStore.ofTrainee(visible);
+          var _ = new TerminalSocket(home.resolve("lifeboat"), visible, store::latest)) {
+        cluster.start().toCompletableFuture().join();
+        int split = lines.indexOf(AFTER_BRIEFING);
+        if (split >= 0) {
+          await().atMost(LIMIT).until(() -> store.latest().service().leaderReady());
+          runInShell(lines.subList(0, split), store.latest(), home);
+        }
+        session.begin();
+        awaitUnlessOver(
+            session,
+            () ->
+                session.view().tasks().stream()
+                    .anyMatch(task -> task.stage() == TaskState.Stage.OPEN));
+        runInShell(lines.subList(split + 1, lines.size()), store.latest(), home);
+        long typed = session.view().nowMicros();
+        awaitUnlessOver(
+            session, () -> !isSolution && session.view().nowMicros() > typed + SETTLE_MICROS);
+        return Debrief.of(session.reducer(), session.reducer().course());
+      }
+    }
+  }
+
+  private static void awaitUnlessOver(DrillSession session, BooleanSupplier condition) {
+    await()
+        .atMost(LIMIT)
+        .until(
+            () ->
+                condition.getAsBoolean()
+                    || session.view().phase() == DrillView.Phase.OVER
+                    || session.view().phase() == DrillView.Phase.FAILED);
+    assertThat(session.view().obstacle()).isNull();
+  }
+
+  private static void runInShell(List<String> typed, ConsoleState state, Path home)
+      throws Exception {
+    List<String> lines =
+        EngineAdapter.of(state)
+            .forInstalledVersion(Stream.concat(PROLOGUE.lines(), typed.stream()).toList(), state);
+    Path output = home.resolve("output");
+    ProcessBuilder shell =
+        new ProcessBuilder("/bin/sh", "-c", String.join("\n", lines))
+            .directory(home.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    shell
+        .environment()
+        .put("JAVA", Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    shell.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+    for (String name : List.of("DATA", "CONFIG", "STATE", "CACHE")) {
+      shell.environment().put("XDG_" + name + "_HOME", home.toString());
+    }
+    Process process = shell.start();
+    try {
+      assertThat(process.waitFor(LIMIT.dividedBy(2)) && process.exitValue() == 0)
+          .as(() -> contentOf(output.toFile(), StandardCharsets.UTF_8))
+          .isTrue();
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+}
