@@ -301,7 +301,7 @@ public record Headline(
             null);
       }
       boolean isNew =
-          state.commands().stream()
+          !hasRunBefore(event, state) || state.commands().stream()
               .anyMatch(
                   asked ->
                       asked.id().equals(event.cause())
@@ -346,6 +346,16 @@ public record Headline(
 
   private static boolean mayCauseOutage(ClusterEvent event, long sinceMicros) {
     return event.weight() == Severity.ABNORMAL && sinceMicros < event.atMicros() + UNRELATED_MICROS;
+  }
+
+  private static boolean hasRunBefore(ClusterEvent start, ConsoleState state) {
+    return state.droppedEventCount() > 0
+        || state.events().stream()
+            .takeWhile(event -> event.sequence() < start.sequence())
+            .anyMatch(
+                event ->
+                    event.title().key() == FactsMsg.NODE_STARTED
+                        && event.nodes().equals(start.nodes()));
   }
 
   /** Whether the node started with the cluster, and not after a failure. */
