@@ -301,12 +301,13 @@ public record Headline(
             null);
       }
       boolean isNew =
-          !hasRunBefore(event, state) || state.commands().stream()
-              .anyMatch(
-                  asked ->
-                      asked.id().equals(event.cause())
-                          && (asked.command() instanceof OperatorCommand.AddNode
-                              || asked.command() instanceof OperatorCommand.ReplaceNode));
+          !hasRunBefore(event, state)
+              || state.commands().stream()
+                  .anyMatch(
+                      asked ->
+                          asked.id().equals(event.cause())
+                              && (asked.command() instanceof OperatorCommand.AddNode
+                                  || asked.command() instanceof OperatorCommand.ReplaceNode));
       what = isNew ? what : Text.of(HeadlineMsg.NODE_RUNS, what.arguments().getFirst());
     } else if (what.key() == DetectionMsg.REPAIR_COMPLETED
         || what.key() == DetectionMsg.REPAIR_COMPLETED_AFTER) {

@@ -163,7 +163,11 @@ class HeadlineTest {
   void firstStartOfAddedNodeIsNoReturn() {
     NodeId n4 = NodeId.of(4);
     Facts facts =
-        Facts.healthy(3).killed(3).pause(5_000).add(new Fact.NodeStarting(n4)).add(new Fact.NodeStarted(n4, 1, 0));
+        Facts.healthy(3)
+            .killed(3)
+            .pause(5_000)
+            .add(new Fact.NodeStarting(n4))
+            .add(new Fact.NodeStarted(n4, 1, 0));
     assertThat(said(facts)).startsWith("n4 joins");
   }
 
