@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -42,7 +43,7 @@ final class StoreAlarms {
     }
     for (String text : List.copyOf(raised.keySet())) {
       if (!others.remove(text)) {
-        Fact.StoreAlarm was = raised.remove(text);
+        Fact.StoreAlarm was = Objects.requireNonNull(raised.remove(text));
         offer(new Fact.StoreAlarm(was.type(), was.subject(), false));
       }
     }
