@@ -32,7 +32,6 @@ final class HashSampler {
 
   private final Supplier<List<EtcdMember>> running;
   private final Map<EtcdMember, Hash> reported = new HashMap<>();
-  private final Map<EtcdMember, Long> compactions = new HashMap<>();
   private Position position = Position.NONE;
   private @Nullable Long compaction;
   private Position next = Position.NONE;
@@ -78,13 +77,9 @@ final class HashSampler {
     }
     position = next;
     reported.keySet().removeIf(EtcdMember::hasEnded);
-    compactions.keySet().removeIf(EtcdMember::hasEnded);
     for (EtcdMember member : running.get()) {
       Hash hash = ask(member, position);
-      if (hash != null && hash.compaction != null) {
-        compactions.put(member, Math.max(0, hash.compaction));
-      }
-      reportSize(member);
+      reportSize(member, hash);
       if (hash != null
           && !hash.equals(reported.get(member))
           && (compaction == null
@@ -103,12 +98,18 @@ final class HashSampler {
                 TimeUnit.SECONDS.toNanos(TIME_SHARE));
   }
 
-  private void reportSize(EtcdMember member) {
+  /** Only a hash names the last compaction, and a compacted revision has no hash. */
+  private static void reportSize(EtcdMember member, @Nullable Hash hash) {
     MemberStatus status = member.monitor.lastStatus().orElse(null);
-    Long compacted = compactions.get(member);
-    if (status != null && compacted != null) {
-      member.monitor.offerIfNew(
-          new Fact.StoreMeasured(member.node, status.storeBytes(), member.quotaBytes, compacted));
+    try {
+      Long compacted = status == null ? null : (hash == null ? ask(member, 0) : hash).compaction;
+      if (status != null && compacted != null) {
+        member.monitor.offerIfNew(
+            new Fact.StoreMeasured(
+                member.node, status.storeBytes(), member.quotaBytes, Math.max(0, compacted)));
+      }
+    } catch (IOException e) {
+      LOG.debug("{} has no hash: {}", member.node, e.toString());
     }
   }
 

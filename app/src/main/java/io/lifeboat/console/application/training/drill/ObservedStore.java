@@ -113,8 +113,7 @@ record ObservedStore(
   private List<Text> describe(Transition moment) {
     ExternalView before = external(moment.before());
     return switch (moment.record().fact()) {
-      case Fact.NodeRemoved f -> List.of(Text.of(DrillMsg.OBSERVED_REMOVED, f.node()));
-      case Fact.MembersSetUp _ -> describeAdded(idsOf(moment.before()), idsOf(moment.after()));
+      case Fact.MembersSetUp _ -> describeMembers(idsOf(moment.before()), idsOf(moment.after()));
       case Fact.HistoryRestarted f ->
           List.of(
               Text.of(
@@ -138,11 +137,18 @@ record ObservedStore(
     };
   }
 
-  /** The first list of a new cluster is no addition. */
-  private static List<Text> describeAdded(Map<NodeId, String> before, Map<NodeId, String> after) {
-    return after.entrySet().stream()
-        .filter(each -> !before.isEmpty() && !before.containsValue(each.getValue()))
-        .map(each -> Text.of(DrillMsg.OBSERVED_ADDED, each.getKey(), each.getValue()))
+  /** A new cluster has no list until it has a leader. */
+  private static List<Text> describeMembers(Map<NodeId, String> before, Map<NodeId, String> after) {
+    if (before.isEmpty() || after.isEmpty()) {
+      return List.of();
+    }
+    return Stream.concat(
+            before.entrySet().stream()
+                .filter(each -> !after.containsValue(each.getValue()))
+                .map(each -> Text.of(DrillMsg.OBSERVED_REMOVED, each.getKey())),
+            after.entrySet().stream()
+                .filter(each -> !before.containsValue(each.getValue()))
+                .map(each -> Text.of(DrillMsg.OBSERVED_ADDED, each.getKey(), each.getValue())))
         .toList();
   }
 

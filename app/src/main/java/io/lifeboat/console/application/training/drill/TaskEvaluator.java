@@ -310,7 +310,7 @@ final class TaskEvaluator {
 
   private static boolean isServiceAvailable(ConsoleState now) {
     return now.service().status() == ServiceStatus.UP
-        || now.service().status() == ServiceStatus.DEGRADED;
+        || (now.service().status() == ServiceStatus.DEGRADED && !external(now).refusesWrites());
   }
 
   /** Whether there are as many members as at the start, and all of them run and vote. */
