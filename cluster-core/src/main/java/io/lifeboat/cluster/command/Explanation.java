@@ -91,7 +91,19 @@ public enum Explanation implements Template {
   ETCD_OTHER_ERROR("etcd answered with an error, and the request may still take effect ({0})"),
   ETCD_QUOTA_ACTIVE("a member already has a small quota"),
   ETCD_BAD_FLAG("{0} is not accepted; these flags are: {1*}"),
-  ETCD_BAD_DIRECTORY("the data directory of {0} must be in {1}, and be named {2} or {3}-SOMETHING"),
+  ETCD_BAD_DIRECTORY(
+      "the data directory of {0} must be in {1}, and be named {2}, which -SOMETHING or .etcd may"
+          + " follow; to copy a restored one there, run lifeboat member start {3} --data-dir PATH"),
+  ETCD_NOT_OWN_VALUE("--{0} of {1} must be {2}, not {3}"),
+  ETCD_RESTORED_FOR_OTHERS(
+      "the directory was restored for members at {0*}; restore it again with --name {1}"
+          + " --initial-cluster $LIFEBOAT_CLUSTER --initial-advertise-peer-urls ${2}_PEER"),
+  ETCD_REPAIR_NEEDS_VOTERS(
+      "{0} was not removed, because etcd {1} would not add it again without {2*}; bring them back"
+          + " or remove them first"),
+  ETCD_REPAIR_NEEDS_PROMOTION(
+      "{0} was not removed, because it would return as a learner and etcd allows only one; promote"
+          + " or remove {1} first"),
   ETCD_FOREIGN_URL("{0} is not the peer URL of a node here; lifeboat env lists them"),
   ETCD_OTHER_HISTORY(
       "it would run a different cluster than {0*}; stop all members first, or use an empty data"

@@ -190,7 +190,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Whether this node may have such a folder. It cannot be that of anything else in here. */
   public static boolean isFolderName(NodeId node, String name) {
-    return name.matches(node + "([-_][A-Za-z0-9_-]{1,60})?");
+    return name.matches(node + "([-_][A-Za-z0-9_-]{1,60})?(\\.etcd)?");
   }
 
   private void loadFolders() throws IOException {

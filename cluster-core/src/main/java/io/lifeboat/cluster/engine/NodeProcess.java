@@ -25,6 +25,11 @@ public interface NodeProcess {
    */
   void join(Collection<NodeId> members, @Nullable CommandId cause);
 
+  /** Completes when its start is over, or fails with the reason if it exits by itself before. */
+  default CompletableFuture<Void> whenSettled() {
+    return CompletableFuture.completedFuture(null);
+  }
+
   /** Checks the node on its own thread. Changes are reported as facts. */
   void sample();
 

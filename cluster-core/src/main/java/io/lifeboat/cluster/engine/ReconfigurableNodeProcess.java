@@ -2,7 +2,10 @@ package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -14,4 +17,13 @@ public interface ReconfigurableNodeProcess extends NodeProcess {
   CompletableFuture<Void> removeMember(NodeId member);
 
   CompletableFuture<Boolean> hasMember(NodeId node);
+
+  /**
+   * Why a member could be removed now, but not added again.
+   *
+   * @param connected the other voters that the leader would reach then
+   */
+  default Optional<Phrase> refusalToAddAgain(NodeId member, Set<NodeId> connected) {
+    return Optional.empty();
+  }
 }

@@ -87,8 +87,17 @@ public final class NodeProcesses implements ProcessControl {
     kills.forEach(fault -> faults.markReverting(fault.id(), id));
     CompletableFuture<Void> starting = start(slot, id);
     kills.forEach(fault -> faults.endAfter(starting, fault.id(), id));
-    return starting.handle(
-        (done, error) -> error == null ? Outcome.Ok.PLAIN : Outcomes.ofStartFailure(error));
+    return starting
+        .thenCompose(joined -> whenSettled(slot))
+        .handle((done, error) -> error == null ? Outcome.Ok.PLAIN : Outcomes.ofStartFailure(error));
+  }
+
+  private CompletableFuture<Void> whenSettled(NodeHandle slot) {
+    CompletableFuture<Void> settled =
+        slot.life == null ? CompletableFuture.completedFuture(null) : slot.life.whenSettled();
+    return settled.isDone()
+        ? settled
+        : settled.whenCompleteAsync((done, error) -> {}, context::run);
   }
 
   /**
@@ -253,7 +262,11 @@ public final class NodeProcesses implements ProcessControl {
     NodeHandle slot = life.slot;
     if (slot.generation != life.generation) {
       opened.discard().whenComplete((done, error) -> life.opening.complete(null));
-      life.result.completeExceptionally(new SupersededException(slot.node));
+      CompletableFuture<Void> settled = opened.whenSettled();
+      life.result.completeExceptionally(
+          settled.isCompletedExceptionally()
+              ? settled.exceptionNow()
+              : new SupersededException(slot.node));
       return;
     }
     life.opening.complete(null);

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.recovery;
 import io.lifeboat.cluster.checksum.ReplicaArbiter;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
@@ -71,6 +72,20 @@ final class RepairPreconditions {
     return context.topology().isLastCopy(node) && context.members().size() > 1
         ? Optional.of(Explanation.LAST_INTACT_COPY.of(node))
         : Optional.empty();
+  }
+
+  /** Why the node would stay outside after its removal. If it leads, any voter may follow it. */
+  Optional<Phrase> obstacleToRejoining(NodeId node) {
+    NodeHandle leader = context.leader().orElse(null);
+    ReconfigurableNodeProcess process = leader == null ? null : leader.membership();
+    if (leader == null || process == null) {
+      return Optional.empty();
+    }
+    Topology left = context.topology().withoutRunning(node);
+    return (leader.node.equals(node) ? left.workingGroup(null) : Set.of(leader.node))
+        .stream()
+            .flatMap(next -> process.refusalToAddAgain(node, left.reachableFrom(next)).stream())
+            .findFirst();
   }
 
   private boolean isQuarantined(NodeId node) {

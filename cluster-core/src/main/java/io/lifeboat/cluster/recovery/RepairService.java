@@ -182,6 +182,10 @@ public final class RepairService {
     if (stillNeeded != null) {
       return CompletableFuture.completedFuture(stillNeeded);
     }
+    Optional<Phrase> obstacle = preconditions.obstacleToRejoining(slot.node);
+    if (obstacle.isPresent()) {
+      return CompletableFuture.completedFuture(new Outcome.Fail(FailReason.UNSAFE, obstacle.get()));
+    }
     if (endsDispute) {
       // No other wrong replica may become the source of the repair.
       arbiter.disputed().stream().filter(injected::isStateDamaged).forEach(arbiter::decideAgainst);

@@ -7,9 +7,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -17,11 +15,9 @@ import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
-import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Phrases;
 import java.util.List;
-import java.util.Optional;
 
 /** Raft's rules for membership changes (§6): one at a time, and never without a quorum. */
 final class MemberChecks {
@@ -38,24 +34,7 @@ final class MemberChecks {
     if (state.members().isMember(node)) {
       return refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_MEMBER_ALREADY, node);
     }
-    return checkChangeAllowed(state).andThen(() -> checkEtcdAdds(node, state));
-  }
-
-  /**
-   * etcd adds no member while a voter is down, unless a flag of its leader turns that check off.
-   */
-  static Availability checkEtcdAdds(NodeId node, ConsoleState state) {
-    boolean isStrict =
-        state.run().engine() == EngineKind.ETCD
-            && Optional.ofNullable(state.service().leader())
-                .flatMap(state.run().surroundings().external()::settingsOf)
-                .filter(leader -> leader.flags().contains("--strict-reconfig-check=false"))
-                .isEmpty();
-    Topology now = state.topology();
-    NodeSet down = NodeSet.copyOf(now.voters()).minus(node).minusAll(now.running());
-    return isStrict && !down.isEmpty()
-        ? refused(FailReason.UNSAFE, EtcdMsg.CANNOT_ADD_WHILE_DOWN, Wording.of(down))
-        : ALLOWED;
+    return checkChangeAllowed(state);
   }
 
   static Availability checkRemove(OperatorCommand.RemoveNode command, ConsoleState state) {

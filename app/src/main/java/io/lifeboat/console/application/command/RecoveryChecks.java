@@ -37,8 +37,7 @@ final class RecoveryChecks {
       case OperatorCommand.RebuildNode c ->
           NodeChecks.of(c.node(), state, NodeChecks::requireLog)
               .andThen(
-                  () -> MemberChecks.checkRemove(new OperatorCommand.RemoveNode(c.node()), state))
-              .andThen(() -> MemberChecks.checkEtcdAdds(c.node(), state));
+                  () -> MemberChecks.checkRemove(new OperatorCommand.RemoveNode(c.node()), state));
       case OperatorCommand.RepairRecords c ->
           NodeChecks.of(c.node(), state, node -> checkRepairable(node, state));
       case OperatorCommand.VerifyBackup c -> requireBackupName(c.name());

@@ -22,11 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Unmatched;
 
 /** The commands {@code env} and {@code member}. */
 public final class EtcdCommands {
@@ -40,6 +42,20 @@ public final class EtcdCommands {
           .orElseThrow(() -> new UserErrorException(EtcdMsg.NO_CLUSTER));
     } catch (IOException e) {
       throw UserErrorException.unreadable(data.toString(), e);
+    }
+  }
+
+  private static EtcdEnvironment environment() throws UserErrorException {
+    return Optional.ofNullable(ask(null).environment())
+        .orElseThrow(() -> new UserErrorException(EtcdMsg.NO_CLUSTER));
+  }
+
+  /** Keeps the flags of etcd and their values in the order in which they were typed. */
+  static final class FlagsAsParameters implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec spec) {
+      spec.parser().unmatchedOptionsArePositionalParams(true);
+      return spec;
     }
   }
 
@@ -60,10 +76,7 @@ public final class EtcdCommands {
 
     @Override
     protected int run() throws UserErrorException {
-      EtcdEnvironment environment = ask(null).environment();
-      if (environment == null) {
-        throw new UserErrorException(EtcdMsg.NO_CLUSTER);
-      }
+      EtcdEnvironment environment = environment();
       List<String> lines =
           prometheus
               ? environment.scrapeConfiguration().lines().toList()
@@ -81,7 +94,8 @@ public final class EtcdCommands {
         "2:${cli.exit-usage}",
         "3:${etcd.exit-not-known}"
       },
-      footer = "${etcd.member-footer}")
+      footer = "${etcd.member-footer}",
+      modelTransformer = FlagsAsParameters.class)
   public static final class Member extends BaseCommand {
     private enum Action {
       START(EtcdMsg.MEMBER_STARTED),
@@ -98,10 +112,12 @@ public final class EtcdCommands {
     @Parameters(index = "0", paramLabel = "ACTION", description = "${etcd.parameter-action}")
     private String action = "";
 
-    @Parameters(index = "1", paramLabel = "NODE", description = "${etcd.parameter-node}")
-    private String name = "";
-
-    @Unmatched private List<String> flags = new ArrayList<>();
+    @Parameters(
+        index = "1..*",
+        paramLabel = "NODE",
+        hideParamSyntax = true,
+        description = "${etcd.parameter-node}")
+    private List<String> words = new ArrayList<>();
 
     public Member(CommandContext context) {
       super(context);
@@ -110,6 +126,15 @@ public final class EtcdCommands {
     @Override
     protected int run() throws UserErrorException {
       Action asked = OptionValues.constant("ACTION", Action.class, action);
+      boolean hasNode = !words.isEmpty() && !words.getFirst().matches("-.*|ETCD_.*");
+      List<String> flags = words.subList(hasNode ? 1 : 0, words.size());
+      MemberStart start =
+          new MemberStart(
+              flags,
+              System.getenv(),
+              note -> terminal.err().println(messages.get(SurroundingsMsg.PLAIN, note)));
+      String name =
+          hasNode ? words.getFirst() : start.name().filter(_ -> asked == Action.START).orElse("");
       String word = name.strip().toLowerCase(Locale.ROOT);
       if (!word.matches("n[1-9]")) {
         throw new UserErrorException(CliMsg.MISTAKE_ONE_OF, "NODE", "n1 … n9", name);
@@ -121,7 +146,13 @@ public final class EtcdCommands {
       Outcome outcome =
           Objects.requireNonNull(
               ask(switch (asked) {
-                    case START -> new OperatorCommand.StartWithFlags(node, flags);
+                    case START ->
+                        new OperatorCommand.StartWithFlags(
+                            node,
+                            start.flagsFor(
+                                node,
+                                Path.of("").toAbsolutePath(),
+                                Path.of(environment().setUp().directory())));
                     case STOP -> new OperatorCommand.StopNode(node);
                     case KILL -> new NemesisCommand.KillNode(node, 0);
                   })

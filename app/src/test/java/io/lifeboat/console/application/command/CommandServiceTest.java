@@ -239,10 +239,7 @@ class CommandServiceTest {
         Arguments.of(healthy, new ReplaceNode(N2, N4), null, "allowed"),
         Arguments.of(Facts.healthyEtcd(3), new ReplaceNode(N2, N4), null, "allowed"),
         Arguments.of(
-            Facts.healthyEtcd(3).killed(2),
-            new ReplaceNode(N2, N4),
-            FailReason.UNSAFE,
-            "etcd adds no member while a voter is down (n2). Start or remove it first."),
+            Facts.healthyEtcd(5).killed(2), new ReplaceNode(N2, NodeId.of(6)), null, "allowed"),
         Arguments.of(Facts.healthyEtcd(3).killed(2), new RemoveNode(N2), null, "allowed"),
         Arguments.of(
             healthy, new ReplaceNode(N2, N3), FailReason.NOTHING_TO_DO, "n3 is already a member."),

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -120,6 +121,11 @@ final class EtcdCluster implements ExternalCluster {
 
   private List<EtcdMember> runningMembers() {
     return processes.values().stream().filter(EtcdMember::isRunning).toList();
+  }
+
+  /** Whether enough members run for a cluster of this size, or one leads anyway. */
+  boolean canHaveLeader(int voters) {
+    return leader().isPresent() || runningMembers().size() > voters / 2;
   }
 
   private Optional<EtcdMember> leader() {
@@ -263,7 +269,7 @@ final class EtcdCluster implements ExternalCluster {
       member.discard().join();
       throw e;
     }
-    member.onExit().thenAccept(reason -> node.onCrash().accept(new ExplainedIOException(reason)));
+    member.onExit(reason -> node.onCrash().accept(new ExplainedIOException(reason)));
     return member;
   }
 
@@ -297,6 +303,7 @@ final class EtcdCluster implements ExternalCluster {
 
   @Override
   public void addLearner(NodeId node) throws IOException {
+    flags.forgetInitialCluster(node);
     try {
       changes.addLearner(node).join();
     } catch (CompletionException e) {
@@ -314,6 +321,37 @@ final class EtcdCluster implements ExternalCluster {
                         () -> new RefusedByNodeException(Explanation.NOT_RUNNING.of(node))),
                 setup.data().of(node),
                 runningMembers()));
+  }
+
+  /**
+   * Why etcd would not add this member again after its removal. No call asks that, so these are the
+   * rules of its {@code mayAddMember}.
+   */
+  Optional<Phrase> refusalToAddAgain(NodeId node, Set<NodeId> connected) {
+    List<MemberList.Entry> others =
+        list.entries().orElse(List.of()).stream()
+            .filter(entry -> !entry.node().equals(node))
+            .toList();
+    for (MemberList.Entry other : others) {
+      if (other.learner()) {
+        return Optional.of(Explanation.ETCD_REPAIR_NEEDS_PROMOTION.of(node, other.node()));
+      }
+      if (ports.nodeWithPeerUrl(other.peerUrl()).isEmpty()) {
+        return Optional.of(Explanation.ETCD_FOREIGN_URL.of(other.peerUrl()));
+      }
+    }
+    List<NodeId> absent =
+        others.stream()
+            .map(MemberList.Entry::node)
+            .filter(other -> !connected.contains(other))
+            .toList();
+    boolean isChecked =
+        others.stream()
+            .filter(other -> connected.contains(other.node()))
+            .anyMatch(other -> flags.additionalFlags(other.node()).checksReconfiguration());
+    return isChecked && others.size() - absent.size() < program.votersNeededToAdd(others.size())
+        ? Optional.of(Explanation.ETCD_REPAIR_NEEDS_VOTERS.of(node, program.version(), absent))
+        : Optional.empty();
   }
 
   // The quota

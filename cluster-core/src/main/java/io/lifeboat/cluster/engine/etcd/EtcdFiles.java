@@ -10,12 +10,20 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /** Recognises the files of etcd. Only etcd itself reads them. */
 final class EtcdFiles implements EngineFiles {
+  private static final Pattern PEER_URLS = Pattern.compile("peerURLs\\W+?\\[([^\\]]{1,500})]");
+  private static final int MOST_SNAPSHOT_BYTES = 1 << 20;
+
   @Override
   public boolean isOwnFile(String path) {
     return path.endsWith(".wal") || Path.of(path).endsWith("member");
@@ -28,6 +36,30 @@ final class EtcdFiles implements EngineFiles {
 
   static boolean hasSnapshot(Path directory) throws IOException {
     return hasFile(directory.resolve("member/snap"), "*.snap");
+  }
+
+  /**
+   * The members that a restore has written into its snapshot, which has the term 1. They are JSON
+   * within JSON there. Empty for other directories.
+   */
+  static List<String> restoredPeerUrls(Path directory) throws IOException {
+    Path folder = directory.resolve("member/snap");
+    List<String> urls = new ArrayList<>();
+    if (Files.isDirectory(folder) && !Files.exists(directory.resolve(History.MARKER))) {
+      try (DirectoryStream<Path> files =
+          Files.newDirectoryStream(folder, "0000000000000001-*.snap")) {
+        for (Path file : files) {
+          try (InputStream in = Files.newInputStream(file)) {
+            PEER_URLS
+                .matcher(
+                    new String(in.readNBytes(MOST_SNAPSHOT_BYTES), StandardCharsets.ISO_8859_1))
+                .results()
+                .forEach(found -> urls.add(found.group(1).replaceAll("[\\\\\"]", "")));
+          }
+        }
+      }
+    }
+    return urls;
   }
 
   private static boolean hasFile(Path folder, String glob) throws IOException {

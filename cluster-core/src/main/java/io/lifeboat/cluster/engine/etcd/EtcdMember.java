@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,11 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
   private static final long EAGER_MS = 5;
   private static final long START_SECONDS = 60;
 
+  /** How long a start is watched if the member could serve, and if it has to wait for others. */
+  private static final long SETTLE_MS = 5_000;
+
+  private static final long SETTLE_ALONE_MS = 500;
+
   /** A leader without a majority tries for seven seconds to hand over before it exits. */
   private static final long STOP_SECONDS = 3;
 
@@ -49,11 +55,14 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
   private final EtcdCluster cluster;
   private final ProgramLauncher.Running process;
   private final CompletableFuture<Phrase> exit;
+  private final CompletableFuture<Void> settled = new CompletableFuture<>();
   private final Semaphore wake = new Semaphore(0);
   private final AtomicBoolean isListDue = new AtomicBoolean();
   private final AtomicLong answers = new AtomicLong();
   private volatile boolean ended;
   private volatile boolean frozen;
+  private volatile boolean isDismissed;
+  private volatile int votersAtStart;
   private long listedNanos;
 
   /** The last term in which it was the ready leader; 0 if there is none. */
@@ -72,7 +81,7 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
         new MemberLog(setup.directory().resolveSibling(node + ".log"), monitor, this::askForList);
     this.process = launcher.launch(node.value(), command, log::accept);
     this.exit =
-        process.onExit().thenApply(log::describeExit).whenComplete((reason, error) -> disconnect());
+        process.onExit().thenApply(log::describeExit).whenComplete((reason, error) -> end());
   }
 
   /** Blocks until the process serves its peers. If it exits first, the exception has its reason. */
@@ -80,7 +89,9 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
     while (!exit.isDone() && System.nanoTime() - deadline < 0) {
       try {
-        api.getAsPeer("members", Map.of(), ANSWER_MS);
+        List<MemberList.Entry> listed =
+            cluster.list.parse(api.getAsPeer("members", Map.of(), ANSWER_MS));
+        votersAtStart = (int) listed.stream().filter(entry -> !entry.learner()).count();
         return;
       } catch (IOException e) {
         LOG.trace("{} does not answer yet", node, e);
@@ -92,8 +103,26 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
     throw new ExplainedIOException(reason);
   }
 
-  CompletableFuture<Phrase> onExit() {
-    return exit;
+  /** Passes on the reason for its exit, before a start that is still watched fails with it. */
+  void onExit(Consumer<Phrase> listener) {
+    exit.thenAccept(
+        reason -> {
+          if (isDismissed) {
+            settled.complete(null);
+          }
+          listener.accept(reason);
+          settled.completeExceptionally(
+              new ExplainedIOException(Explanation.NOT_STARTED.of(node, reason)));
+        });
+  }
+
+  /** etcd finds some errors only when its peers answer, such as a log that has lost entries. */
+  @Override
+  public CompletableFuture<Void> whenSettled() {
+    return settled.completeOnTimeout(
+        null,
+        cluster.canHaveLeader(votersAtStart) ? SETTLE_MS : SETTLE_ALONE_MS,
+        TimeUnit.MILLISECONDS);
   }
 
   /** Whether it is expected to answer. */
@@ -148,6 +177,9 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
   private void poll() throws IOException {
     long changes = monitor.changeCount();
     MemberStatus status = askStatus();
+    if (status != null) {
+      settled.complete(null);
+    }
     boolean leads = status != null && monitor.onStatus(status, changes);
     if (status != null && leads) {
       ledTerm = status.appliedTerm();
@@ -253,6 +285,11 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
   }
 
   @Override
+  public Optional<Phrase> refusalToAddAgain(NodeId member, Set<NodeId> connected) {
+    return cluster.refusalToAddAgain(member, connected);
+  }
+
+  @Override
   public CompletableFuture<?> acquireLeadership() {
     return cluster.changes.moveLeader(node);
   }
@@ -284,6 +321,13 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
 
   @Override
   public void disconnect() {
+    if (!ended) {
+      isDismissed = true;
+    }
+    end();
+  }
+
+  private void end() {
     ended = true;
     monitor.end();
     api.close();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * name of its history. The console shows one history at a time. Thread-safe.
  */
 final class History {
-  private static final String MARKER = "member/lifeboat-history";
+  static final String MARKER = "member/lifeboat-history";
   private static final int MOST_BYTES = 100;
 
   private final Set<NodeId> ran = new HashSet<>();

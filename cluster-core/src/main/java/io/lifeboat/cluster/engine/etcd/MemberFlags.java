@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,10 +32,15 @@ final class MemberFlags {
   private static final String FORCE_NEW_CLUSTER = "force-new-cluster";
   private static final String INITIAL_CLUSTER = "initial-cluster";
   private static final String STATE = "initial-cluster-state";
+  private static final String NAME = "name";
+  private static final String LISTEN_CLIENT = "listen-client-urls";
+  private static final String ADVERTISE_CLIENT = "advertise-client-urls";
+  private static final String LISTEN_PEER = "listen-peer-urls";
+  private static final String ADVERTISE_PEER = "initial-advertise-peer-urls";
+  private static final String STRICT = "strict-reconfig-check";
   private static final String QUOTA = "quota-backend-bytes";
   private static final List<String> SWITCHES =
-      List.of(
-          FORCE_NEW_CLUSTER, "pre-vote", "strict-reconfig-check", "initial-election-tick-advance");
+      List.of(FORCE_NEW_CLUSTER, "pre-vote", STRICT, "initial-election-tick-advance");
   private static final List<String> WITH_VALUE =
       List.of(
           DATA_DIR,
@@ -50,6 +56,12 @@ final class MemberFlags {
           "max-request-bytes",
           "log-level",
           "metrics");
+
+  /** Lifeboat sets these itself, and accepts them if they say the same. */
+  private static final List<String> FIXED =
+      List.of(NAME, LISTEN_CLIENT, ADVERTISE_CLIENT, LISTEN_PEER, ADVERTISE_PEER);
+
+  private static final Pattern VARIABLE = Pattern.compile("ETCD_([A-Z_]+)=(\"?)(.*)\\2");
   private static final Pattern FLAG = Pattern.compile("--?([a-z-]+)(?:=(.*))?");
   private static final Pattern PLAIN_VALUE = Pattern.compile("[\\w.-]{1,64}");
   private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
@@ -72,6 +84,10 @@ final class MemberFlags {
       return flags.getOrDefault(STATE, "").equals("existing");
     }
 
+    boolean checksReconfiguration() {
+      return !flags.getOrDefault(STRICT, "").equals("false");
+    }
+
     List<String> arguments() {
       return flags.entrySet().stream()
           .map(flag -> "--" + flag.getKey() + "=" + flag.getValue())
@@ -87,6 +103,13 @@ final class MemberFlags {
 
   synchronized void choose(NodeId node, List<String> arguments) throws IOException {
     Map<String, String> flags = parse(arguments);
+    for (Map.Entry<String, String> own : ownValues(node).entrySet()) {
+      String given = flags.remove(own.getKey());
+      if (given != null && !given.equals(own.getValue())) {
+        throw new ExplainedIOException(
+            Explanation.ETCD_NOT_OWN_VALUE.of(own.getKey(), node, own.getValue(), given));
+      }
+    }
     String members = flags.get(INITIAL_CLUSTER);
     if (members != null) {
       for (String member : members.split(",", -1)) {
@@ -95,7 +118,9 @@ final class MemberFlags {
     }
     String directory = flags.remove(DATA_DIR);
     if (directory != null) {
-      setup.data().useFolder(node, folderName(node, directory));
+      String folder = folderName(node, directory);
+      requireRestoredForHere(node, setup.data().root().resolve(folder));
+      setup.data().useFolder(node, folder);
     }
     if (flags.containsKey(QUOTA)) {
       smallQuota.remove(node);
@@ -103,12 +128,31 @@ final class MemberFlags {
     chosen.put(node, flags);
   }
 
-  /** Reads flags as etcd does: a value follows an equals sign, or is the next argument. */
+  /** The values of {@link #FIXED} as users know them. The peer URL is that of the proxy. */
+  private Map<String, String> ownValues(NodeId node) {
+    Map<String, String> values = new LinkedHashMap<>();
+    values.put(NAME, node.value());
+    values.put(LISTEN_CLIENT, ports.clientUrl(node));
+    values.put(ADVERTISE_CLIENT, ports.clientUrl(node));
+    values.put(LISTEN_PEER, ports.peerUrl(node));
+    values.put(ADVERTISE_PEER, ports.peerUrl(node));
+    return values;
+  }
+
+  /** Call this when Lifeboat adds the node, because the members may have changed since. */
+  synchronized void forgetInitialCluster(NodeId node) {
+    chosen.getOrDefault(node, new HashMap<>()).keySet().removeAll(Set.of(INITIAL_CLUSTER, STATE));
+  }
+
+  /**
+   * Reads flags as etcd does: a value follows an equals sign, or is the next argument. A variable
+   * such as {@code member add} prints counts as its flag.
+   */
   static Map<String, String> parse(List<String> arguments) throws IOException {
     Map<String, String> flags = new LinkedHashMap<>();
     for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
       String argument = rest.next();
-      Matcher flag = FLAG.matcher(argument);
+      Matcher flag = FLAG.matcher(asFlag(argument));
       String name = flag.matches() ? flag.group(1) : "";
       String value = name.isEmpty() ? null : flag.group(2);
       boolean isValid;
@@ -120,19 +164,43 @@ final class MemberFlags {
         isValid =
             name.equals(DATA_DIR)
                 || name.equals(INITIAL_CLUSTER)
+                || FIXED.contains(name)
                 || (WITH_VALUE.contains(name) && PLAIN_VALUE.matcher(value).matches());
       }
       if (!isValid) {
         throw new ExplainedIOException(
             Explanation.ETCD_BAD_FLAG.of(
                 argument,
-                Stream.concat(WITH_VALUE.stream(), SWITCHES.stream())
+                Stream.of(FIXED, WITH_VALUE, SWITCHES)
+                    .flatMap(List::stream)
                     .map(each -> "--" + each)
                     .toList()));
       }
       flags.put(name, value);
     }
     return flags;
+  }
+
+  private static String asFlag(String argument) {
+    Matcher variable = VARIABLE.matcher(argument);
+    return variable.matches()
+        ? "--"
+            + variable.group(1).toLowerCase(Locale.ROOT).replace('_', '-')
+            + "="
+            + variable.group(3)
+        : argument;
+  }
+
+  /** A member would call the peers in its files, wherever they are. */
+  private void requireRestoredForHere(NodeId node, Path directory) throws IOException {
+    List<String> urls = EtcdFiles.restoredPeerUrls(directory);
+    if (!urls.isEmpty()
+        && (!urls.contains(ports.peerUrl(node))
+            || urls.stream().anyMatch(url -> ports.nodeWithPeerUrl(url).isEmpty()))) {
+      throw new ExplainedIOException(
+          Explanation.ETCD_RESTORED_FOR_OTHERS.of(
+              urls, node, node.value().toUpperCase(Locale.ROOT)));
+    }
   }
 
   private String folderName(NodeId node, String given) throws IOException {
@@ -190,13 +258,9 @@ final class MemberFlags {
   /** The flags for the next start. A second forced start would remove all other members again. */
   synchronized Start takeStart(NodeId node) throws IOException {
     ClusterConfig config = setup.config();
-    Map<String, String> flags = new LinkedHashMap<>();
-    flags.put("name", node.value());
+    Map<String, String> flags = ownValues(node);
     flags.put(DATA_DIR, setup.data().of(node).toString());
-    flags.put("listen-client-urls", ports.clientUrl(node));
-    flags.put("advertise-client-urls", ports.clientUrl(node));
-    flags.put("listen-peer-urls", EtcdPorts.url(ports.peerPort(node)));
-    flags.put("initial-advertise-peer-urls", ports.peerUrl(node));
+    flags.put(LISTEN_PEER, EtcdPorts.url(ports.peerPort(node)));
     flags.put(STATE, list.wasAddedLater(node) ? "existing" : "new");
     flags.put("election-timeout", Integer.toString(config.electionTimeoutMs()));
     flags.put("heartbeat-interval", Integer.toString(config.heartbeatMs()));

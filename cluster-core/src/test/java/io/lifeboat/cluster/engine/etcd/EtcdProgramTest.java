@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EtcdProgramTest {
@@ -44,7 +45,8 @@ class EtcdProgramTest {
   @ValueSource(
       strings = {
         "--log-outputs=/etc/x",
-        "--listen-client-urls=http://0.0.0.0:1",
+        "--listen-metrics-urls=http://0.0.0.0:1",
+        "ETCD_WAL_DIR=x",
         "--wal-dir=x",
         "--discovery=x",
         "--log-level",
@@ -54,5 +56,27 @@ class EtcdProgramTest {
   void flagThatNamesFileOrHostOrLacksValueIsRefused(String flag) {
     assertThatThrownBy(() -> MemberFlags.parse(List.of(flag)))
         .hasMessageStartingWith(flag + " is not accepted");
+  }
+
+  @Test
+  void linesOfMemberAddAreReadAsFlags() throws IOException {
+    assertThat(MemberFlags.parse(List.of("ETCD_NAME=\"n4\"", "ETCD_INITIAL_CLUSTER=n4=a,n1=b")))
+        .isEqualTo(Map.of("name", "n4", "initial-cluster", "n4=a,n1=b"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3.4.45,4,4",
+    "3.5.29,4,4",
+    "3.5.30,4,3",
+    "3.5.30,3,3",
+    "3.5.30,1,1",
+    "3.6.10,4,4",
+    "3.6.11,5,4",
+    "3.7.0-rc.0,4,3"
+  })
+  void newerVersionsAddMemberWithQuorumOfLargerCluster(String version, int voters, int needed) {
+    assertThat(new EtcdProgram(Path.of("etcd"), version).votersNeededToAdd(voters))
+        .isEqualTo(needed);
   }
 }

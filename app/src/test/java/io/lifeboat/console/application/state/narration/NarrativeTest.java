@@ -128,6 +128,7 @@ class NarrativeTest {
                 "c1", new OperatorCommand.StartWithFlags(N2, List.of("--force-new-cluster")));
     Stream.of(HistoryOrigin.values())
         .forEach(origin -> facts.add(new Fact.HistoryRestarted(N2, origin), "c1"));
+    facts.add(new Fact.HistoryResumed(0)).add(new Fact.HistoryResumed(925));
     return facts;
   }
 
