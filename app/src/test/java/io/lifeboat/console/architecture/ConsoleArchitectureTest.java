@@ -12,9 +12,17 @@ import io.lifeboat.console.architecture.canary.application.LogicWithAColour;
 import io.lifeboat.console.architecture.canary.application.state.KnowsItsReducer;
 import io.lifeboat.console.architecture.canary.cli.CommandWithAWindow;
 import io.lifeboat.console.architecture.canary.ui.node.LooksIntoARoom;
+import io.lifeboat.console.architecture.canary.ui.node.QuotesEtcd;
+import io.lifeboat.console.architecture.canary.ui.node.UsesEtcd;
 import io.lifeboat.console.architecture.canary.ui.shell.KnowsTheWiring;
 import io.lifeboat.console.architecture.canary.ui.timeline.Ping;
 import io.lifeboat.console.architecture.canary.ui.trend.Pong;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -84,6 +92,32 @@ final class ConsoleArchitectureTest {
         ConsoleRules.noCyclesInTheWindowNorTheCommandLine(CONSOLE),
         ConsoleRules.noCyclesInTheWindowNorTheCommandLine(Canaries.ROOT),
         Set.of(Ping.class, Pong.class));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> etcdIsUsedOnlyThroughItsWiring() {
+    return guarded(
+        ConsoleRules.etcdOnlyThroughItsWiring(CONSOLE),
+        ConsoleRules.etcdOnlyThroughItsWiring(Canaries.ROOT),
+        Set.of(UsesEtcd.class, QuotesEtcd.class));
+  }
+
+  /** It reads the sources of both modules, so comments and constants count too. */
+  @Test
+  void atMostFifteenFilesOutsideItsPackagesNameEtcd() throws IOException {
+    List<String> naming = new ArrayList<>();
+    for (Path file : House.allSources()) {
+      String path = file.toString().replace('\\', '/');
+      String name = path.replaceFirst(".*/src/main/java/", "");
+      if (!name.equals(path)
+          && !name.contains("/etcd/")
+          && Files.readString(file).toLowerCase(Locale.ROOT).contains("etcd")) {
+        naming.add(name);
+      }
+    }
+    assertThat(naming)
+        .contains("io/lifeboat/cluster/model/EngineKind.java")
+        .hasSizeLessThanOrEqualTo(15);
   }
 
   @Test

@@ -3,9 +3,12 @@ package io.lifeboat.console.architecture;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameStartingWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
 
 /**
@@ -86,6 +89,20 @@ final class ConsoleRules {
         .resideInAnyPackage(root + ".cli..", root + ".bootstrap..")
         .because("only bootstrap sees everything, and nothing that it wires sees bootstrap")
         .allowEmptyShould(true);
+  }
+
+  /** The generated keys of etcd's messages are in another package, so names count too. */
+  static ArchRule etcdOnlyThroughItsWiring(String root) {
+    DescribedPredicate<JavaClass> ofEtcd =
+        resideInAPackage(root + "..etcd..").or(simpleNameStartingWith("Etcd"));
+    return noClasses()
+        .that(not(ofEtcd))
+        .and()
+        .haveNameNotMatching(
+            root + ".(application.engine.EngineAdapter|cli.Subcommands|ui.shell.HostsPage)")
+        .should()
+        .dependOnClassesThat(ofEtcd)
+        .because("each layer connects an engine in one class");
   }
 
   /** One slice a package, not one for all of ui: a slice too high cannot fail. */
