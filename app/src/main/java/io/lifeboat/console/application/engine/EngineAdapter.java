@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.engine;
 
+import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.fact.Fact;
@@ -35,6 +36,11 @@ public interface EngineAdapter {
   /** The event for a fact that only this engine reports; null if there is none. */
   default @Nullable EventText describe(Fact fact) {
     return null;
+  }
+
+  /** Whether the reason why a node does not run shows that its files are gone. */
+  default boolean hasLostFiles(NodeView node) {
+    return false;
   }
 
   /** The lines for a POSIX shell that do the same as the command. */

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.etcd;
 
+import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.fact.Fact;
@@ -31,6 +32,13 @@ public final class EtcdAdapter implements EngineAdapter {
       case Fact.KeysDeleted f -> EtcdEvents.keysDeleted(f);
       default -> null;
     };
+  }
+
+  /** etcd has no scan. It exits with one of these errors when a member's files are gone. */
+  @Override
+  public boolean hasLostFiles(NodeView node) {
+    String reason = String.valueOf(node.statusReason());
+    return reason.contains("has already been bootstrapped") || reason.contains("tocommit(");
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.command.healing;
 
+import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand.RejoinNode;
 import io.lifeboat.cluster.command.NemesisCommand.UnfreezeNode;
@@ -31,12 +32,6 @@ public final class NodeRepair {
     if (node.cutOff() || node.partlyCut()) {
       return new RejoinNode(id);
     }
-    return state.isDamaged(node) || hasLostFiles(node) ? new RebuildNode(id) : null;
-  }
-
-  /** etcd has no scan. It exits with one of these errors when a member's files are gone. */
-  private static boolean hasLostFiles(NodeView node) {
-    String reason = String.valueOf(node.statusReason());
-    return reason.contains("has already been bootstrapped") || reason.contains("tocommit(");
+    return state.isDamaged(node) || EngineAdapter.of(state).hasLostFiles(node) ? new RebuildNode(id) : null;
   }
 }
