@@ -1,12 +1,12 @@
 package io.lifeboat.console.application.engine;
 
-import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.etcd.EtcdAdapter;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PaxosMsg;

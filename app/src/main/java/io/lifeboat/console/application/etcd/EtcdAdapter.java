@@ -1,11 +1,11 @@
 package io.lifeboat.console.application.etcd;
 
-import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;

@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.command.healing;
 
-import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand.RejoinNode;
 import io.lifeboat.cluster.command.NemesisCommand.UnfreezeNode;
@@ -8,6 +7,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +32,8 @@ public final class NodeRepair {
     if (node.cutOff() || node.partlyCut()) {
       return new RejoinNode(id);
     }
-    return state.isDamaged(node) || EngineAdapter.of(state).hasLostFiles(node) ? new RebuildNode(id) : null;
+    return state.isDamaged(node) || EngineAdapter.of(state).hasLostFiles(node)
+        ? new RebuildNode(id)
+        : null;
   }
 }
