@@ -294,6 +294,25 @@ class EtcdClusterTest {
 
   @Test
   @Tag("slow")
+  void corruptStoreOutlastsRestartAndEndsWithRebuild() throws IOException {
+    start(CONFIG);
+    NodeId victim = FactWatch.otherThan(leader, 3);
+    carryOut(new NemesisCommand.CauseHazard(victim, Hazard.CORRUPT_STORE, 0, 0));
+    assertThat(run(new NemesisCommand.CauseHazard(leader, Hazard.CORRUPT_STORE, 0, 0)))
+        .isInstanceOf(Outcome.Fail.class);
+    carryOut(new OperatorCommand.RestartNode(victim, 0));
+
+    assertThat(output(victim, "get", "drill/price")).contains("900");
+    assertThat(output(leader, "get", "drill/price")).contains("100");
+    carryOut(new OperatorCommand.CompareReplicas());
+    facts.await(Fact.ReplicasDiffer.class, f -> f.suspects().equals(List.of(victim)));
+
+    carryOut(new OperatorCommand.RebuildNode(victim));
+    assertThat(output(victim, "get", "drill/price")).contains("100");
+  }
+
+  @Test
+  @Tag("slow")
   void wipedMemberIsRefusedUntilRebuilt() {
     start(CONFIG);
     NodeId wiped = FactWatch.otherThan(leader, 3);
