@@ -1,22 +1,23 @@
 package io.lifeboat.console.gui;
 
-import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.model.EngineKind;
-import javafx.scene.control.TextField;
-import java.util.List;
-import org.junit.jupiter.api.Timeout;
-import org.testfx.api.FxToolkit;
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.lifeboat.cluster.ClusterConfig;
-import org.junit.jupiter.api.Test;
-import io.lifeboat.cluster.runtime.EmbeddedCluster;
-import io.lifeboat.cluster.command.CommandSupport;
-import io.lifeboat.console.bootstrap.VisitedConsole;
-import java.util.concurrent.TimeUnit;
-import io.lifeboat.cluster.Cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.CommandSupport;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.bootstrap.VisitedConsole;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import javafx.scene.control.TextField;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.testfx.api.FxToolkit;
 
 /** A drill whose answers the console would show, on real etcd. */
 @Timeout(300)
