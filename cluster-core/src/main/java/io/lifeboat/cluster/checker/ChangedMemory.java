@@ -58,7 +58,7 @@ record ChangedMemory(
   }
 
   /** A fault that ends without being verified may still have acted at the last moment. */
-  private ChangedMemory onFault(Fact.FaultChanged fault) {
+  ChangedMemory onFault(Fact.FaultChanged fault) {
     NodeSet targets = NodeSet.copyOf(fault.targets());
     Map<String, List<NodeId>> active = new HashMap<>(pending);
     if (fault.phase().isActive()) {

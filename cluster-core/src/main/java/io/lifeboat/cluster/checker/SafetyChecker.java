@@ -56,8 +56,7 @@ public final class SafetyChecker {
         LeaderAppendOnly.start(),
         LogMatching.start(SafetyProperty.LOG_MATCHING.forAlgorithm(engine.algorithm())),
         LeaderCompleteness.start(),
-        // No fault can change the memory of another program.
-        StateMachineSafety.start(seesFaults || engine.isExternal()),
+        StateMachineSafety.start(seesFaults, engine.isExternal()),
         engine.has(EngineKind.Trait.VISIBLE_LOG));
   }
 

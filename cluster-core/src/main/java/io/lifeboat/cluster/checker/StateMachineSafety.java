@@ -2,6 +2,7 @@ package io.lifeboat.cluster.checker;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 
@@ -24,6 +25,9 @@ final class StateMachineSafety {
   /** If faults are hidden, any digest may be of changed memory, so only logs prove a violation. */
   private final boolean seesFaults;
 
+  /** Whether replicas serve from their files, so that damage there changes their state. */
+  private final boolean servesFromFiles;
+
   private record DigestReport(NodeId node, String digest, long sequence) {}
 
   private StateMachineSafety(
@@ -32,23 +36,26 @@ final class StateMachineSafety {
       AppliedTerms terms,
       SafetyFinding finding,
       ChangedMemory memory,
-      boolean seesFaults) {
+      boolean seesFaults,
+      boolean servesFromFiles) {
     this.digests = digests;
     this.blocks = blocks;
     this.terms = terms;
     this.finding = finding;
     this.memory = memory;
     this.seesFaults = seesFaults;
+    this.servesFromFiles = servesFromFiles;
   }
 
-  static StateMachineSafety start(boolean seesFaults) {
+  static StateMachineSafety start(boolean seesFaults, boolean servesFromFiles) {
     return new StateMachineSafety(
         BoundedIndexMap.ofCapacity(INDICES),
         BlockReports.none(),
         AppliedTerms.none(),
         SafetyFinding.none(SafetyProperty.STATE_MACHINE_SAFETY),
         ChangedMemory.NONE,
-        seesFaults);
+        seesFaults,
+        servesFromFiles);
   }
 
   StateMachineSafety next(FactRecord record) {
@@ -65,6 +72,8 @@ final class StateMachineSafety {
               AppliedTerms.none(),
               finding);
       case Fact.FactsDropped f -> with(digests, blocks, terms, finding.withMissing(f.count()));
+      case Fact.FaultChanged f when servesFromFiles && f.fault() == FaultKind.FILES ->
+          with(memory.onFault(f));
       default -> with(memory.next(record.fact()));
     };
   }
@@ -74,13 +83,15 @@ final class StateMachineSafety {
       BlockReports blocks,
       AppliedTerms terms,
       SafetyFinding finding) {
-    return new StateMachineSafety(digests, blocks, terms, finding, memory, seesFaults);
+    return new StateMachineSafety(
+        digests, blocks, terms, finding, memory, seesFaults, servesFromFiles);
   }
 
   private StateMachineSafety with(ChangedMemory next) {
     return next.equals(memory)
         ? this
-        : new StateMachineSafety(digests, blocks, terms, finding, next, seesFaults);
+        : new StateMachineSafety(
+            digests, blocks, terms, finding, next, seesFaults, servesFromFiles);
   }
 
   private StateMachineSafety with(AppliedTerms next) {

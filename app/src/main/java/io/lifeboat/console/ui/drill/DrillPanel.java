@@ -145,7 +145,8 @@ public final class DrillPanel extends BorderPane {
   public void show() {
     DrillView view = desk.view();
     Labels.setShown(story, view != null);
-    Labels.setShown(tasksHead, view != null && !view.tasks().isEmpty());
+    Labels.setShown(
+        tasksHead, view != null && view.tasks().stream().anyMatch(task -> rank(task) > 0));
     showNextStep(view);
     boolean running = view != null && view.phase() == Phase.RUNNING;
     Labels.setShown(diagnosis, running && !watching && view != null && !view.choices().isEmpty());

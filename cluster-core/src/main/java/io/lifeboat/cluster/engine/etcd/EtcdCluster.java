@@ -53,7 +53,7 @@ final class EtcdCluster implements ExternalCluster {
   private final MemberFlags flags;
   private final History history = new History();
   private final Map<NodeId, EtcdMember> processes = new ConcurrentHashMap<>();
-  private final HashSampler hashes = new HashSampler(this::runningMembers);
+  private final HashSampler hashes;
   private final PeerProxy proxy;
   private final EtcdClient client;
   private final StoreAlarms alarms;
@@ -72,6 +72,7 @@ final class EtcdCluster implements ExternalCluster {
     this.ports = EtcdPorts.claim(setup.data().root());
     this.list = new MemberList(ports, setup.members(), this::reportSettings);
     this.flags = new MemberFlags(setup, ports, list);
+    this.hashes = new HashSampler(this::runningMembers, list, setup.facts());
     this.keys = new ObservedKeys(setup.facts());
     this.alarms = new StoreAlarms(setup.facts(), list);
     this.changes = new ClusterChanges(ports, list, this::leader);

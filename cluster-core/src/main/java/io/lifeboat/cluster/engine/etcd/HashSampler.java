@@ -1,7 +1,11 @@
 package io.lifeboat.cluster.engine.etcd;
 
+import io.lifeboat.cluster.checksum.DigestVerdict;
 import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
 import java.util.Comparator;
@@ -32,6 +36,9 @@ final class HashSampler {
 
   private final Supplier<List<EtcdMember>> running;
   private final Map<EtcdMember, Hash> reported = new HashMap<>();
+  private final MemberList list;
+  private final FactSink facts;
+  private List<List<NodeId>> differing = List.of();
   private Position position = Position.NONE;
   private @Nullable Long compaction;
   private Position next = Position.NONE;
@@ -61,7 +68,9 @@ final class HashSampler {
     }
   }
 
-  HashSampler(Supplier<List<EtcdMember>> running) {
+  HashSampler(Supplier<List<EtcdMember>> running, MemberList list, FactSink facts) {
+    this.list = list;
+    this.facts = facts;
     this.running = running;
   }
 
@@ -90,12 +99,38 @@ final class HashSampler {
         member.monitor.offer(new Fact.ReplicaDigest(member.node, position.revision, hash.digest));
       }
     }
+    reportVerdict();
     next = latestPosition();
     notBeforeNanos =
         startNanos
             + Math.min(
                 (System.nanoTime() - startNanos) * TIME_SHARE,
                 TimeUnit.SECONDS.toNanos(TIME_SHARE));
+  }
+
+  /** Reports a difference when it appears or changes, and the agreement that ends it. */
+  private void reportVerdict() {
+    Map<NodeId, String> hashes = new TreeMap<>();
+    reported.forEach((member, hash) -> hashes.put(member.node, hash.digest));
+    if (hashes.size() < running.get().size()) {
+      return;
+    }
+    DigestVerdict verdict = DigestVerdict.of(hashes, list.nodes().size());
+    List<List<NodeId>> groups = verdict.groups().stream().map(DigestGroup::nodes).toList();
+    if (verdict.kind() == DigestVerdict.Kind.DIFFER && !groups.equals(differing)) {
+      differing = groups;
+      offer(new Fact.ReplicasDiffer(position.revision, verdict.groups(), verdict.suspects()));
+    } else if (verdict.kind() == DigestVerdict.Kind.AGREE
+        && !differing.isEmpty()
+        && hashes.keySet().containsAll(list.nodes())) {
+      differing = List.of();
+      DigestGroup all = verdict.groups().getFirst();
+      offer(new Fact.ReplicasAgree(position.revision, all.digest(), all.nodes()));
+    }
+  }
+
+  private void offer(Fact fact) {
+    facts.offer(FactRecord.CONDUCTOR, fact);
   }
 
   /** Only a hash names the last compaction, and a compacted revision has no hash. */

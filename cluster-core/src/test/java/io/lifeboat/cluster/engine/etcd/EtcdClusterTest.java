@@ -304,11 +304,11 @@ class EtcdClusterTest {
 
     assertThat(output(victim, "get", "drill/price")).contains("900");
     assertThat(output(leader, "get", "drill/price")).contains("100");
-    carryOut(new OperatorCommand.CompareReplicas());
     facts.await(Fact.ReplicasDiffer.class, f -> f.suspects().equals(List.of(victim)));
 
     carryOut(new OperatorCommand.RebuildNode(victim));
     assertThat(output(victim, "get", "drill/price")).contains("100");
+    facts.await(Fact.ReplicasAgree.class, f -> f.nodes().size() == 3);
   }
 
   @Test
