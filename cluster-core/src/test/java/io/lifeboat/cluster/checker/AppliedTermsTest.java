@@ -22,7 +22,7 @@ class AppliedTermsTest {
   }
 
   private static @Nullable Contradiction check(Fact... facts) {
-    StateMachineSafety[] check = {StateMachineSafety.start(true)};
+    StateMachineSafety[] check = {StateMachineSafety.start(true, false)};
     Facts.feed(record -> check[0] = check[0].next(record), facts);
     return check[0].finding().contradiction();
   }

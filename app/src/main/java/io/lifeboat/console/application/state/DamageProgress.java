@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
@@ -32,6 +33,10 @@ public record DamageProgress(
           when damage.isInMemory() && vote == null && f.suspects().contains(node) ->
           new DamageProgress(damage, found, f, null);
       case Fact.ReplicasDiffer f when damage.isInMemory() && f.suspects().isEmpty() ->
+          new DamageProgress(damage, found, vote, null);
+      // An engine that serves from its files shows their damage in its hashes.
+      case Fact.ReplicasDiffer f
+          when damage.kind() == FaultKind.FILES && f.suspects().contains(node) ->
           new DamageProgress(damage, found, vote, null);
       case Fact.RepairChanged f when f.node().equals(node) && f.phase() == RepairPhase.COMPLETED ->
           new DamageProgress(damage, foundMicros, vote, atMicros);

@@ -2,7 +2,9 @@ package io.lifeboat.console.ui.replicas;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.FileDamage;
+import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.command.RoleTargets;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -71,12 +73,16 @@ final class BreakCard extends Card {
             () ->
                 Optional.ofNullable(state.service().leader())
                     .flatMap(leader -> RoleTargets.findHealthyFollower(state, leader)))
-        .map(node -> actions.item(fault.key(), command(fault, node)));
+        .map(node -> actions.item(fault.key(), command(fault, node, state)));
   }
 
-  private static Command command(ReplicasMsg fault, NodeId node) {
+  private static Command command(ReplicasMsg fault, NodeId node, ConsoleState state) {
+    Command inStore = new NemesisCommand.CauseHazard(node, Hazard.CORRUPT_STORE, 0, 0);
     return switch (fault) {
-      case CHANGE_VALUE -> NemesisCommand.ChangeState.ofPrice(node, false);
+      case CHANGE_VALUE ->
+          NotOffered.by(state.run().engine(), inStore).isEmpty()
+              ? inStore
+              : NemesisCommand.ChangeState.ofPrice(node, false);
       case DAMAGE_FILE -> new NemesisCommand.DamageFiles(node, FileDamage.FLIP_BITS, 0, 1, false);
       default -> new NemesisCommand.WipeDisk(node, false);
     };

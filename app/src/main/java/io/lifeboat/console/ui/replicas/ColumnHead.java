@@ -74,6 +74,7 @@ record ColumnHead(
               .orElseGet(() -> Text.of(ReplicasMsg.FILE_DAMAGED)));
     }
     return state.ledger().hasDamaged(node, FaultKind.FILES)
+            && state.run().engine().has(EngineKind.Trait.READABLE_FILES)
         ? Optional.of(Text.of(ReplicasMsg.FILES_UNNOTICED))
         : Optional.empty();
   }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.replicas;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageProgress;
@@ -62,6 +63,9 @@ record DamageStep(ReplicasMsg name, Text detail, boolean isDone) {
   private static ReplicasMsg whyNotFound(ConsoleState state, InjectedDamage damage) {
     if (state.node(damage.node()).filter(NodeView::canParticipate).isEmpty()) {
       return ReplicasMsg.NEXT_START;
+    }
+    if (!state.run().engine().has(EngineKind.Trait.READABLE_FILES)) {
+      return ReplicasMsg.NOT_YET;
     }
     return state.switchesOn().contains(SwitchName.SCRUBBING)
         ? ReplicasMsg.NEXT_SCAN
