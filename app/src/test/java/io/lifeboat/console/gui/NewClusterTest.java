@@ -39,7 +39,7 @@ class NewClusterTest extends GuiTest {
 
       click("etcd-copy");
       assertThat(onFx(() -> Clipboard.getSystemClipboard().getString()))
-          .matches("export ETCDCTL_ENDPOINTS=(http://127.0.0.1:\\d+,?){3}");
+          .matches("export ENDPOINTS=(http://127.0.0.1:\\d+,?){3}");
 
       press(KeyCode.DIGIT1);
       hover("action-kill");

@@ -38,7 +38,7 @@ final class HashSampler {
   private final Map<EtcdMember, Hash> reported = new HashMap<>();
   private final MemberList list;
   private final FactSink facts;
-  private List<List<NodeId>> differing = List.of();
+  private List<List<NodeId>> reportedGroups = List.of();
   private Position position = Position.NONE;
   private @Nullable Long compaction;
   private Position next = Position.NONE;
@@ -108,7 +108,7 @@ final class HashSampler {
                 TimeUnit.SECONDS.toNanos(TIME_SHARE));
   }
 
-  /** Reports a difference when it appears or changes, and the agreement that ends it. */
+  /** From the first difference on, reports each change in which members agree. */
   private void reportVerdict() {
     Map<NodeId, String> hashes = new TreeMap<>();
     reported.forEach((member, hash) -> hashes.put(member.node, hash.digest));
@@ -117,13 +117,14 @@ final class HashSampler {
     }
     DigestVerdict verdict = DigestVerdict.of(hashes, list.nodes().size());
     List<List<NodeId>> groups = verdict.groups().stream().map(DigestGroup::nodes).toList();
-    if (verdict.kind() == DigestVerdict.Kind.DIFFER && !groups.equals(differing)) {
-      differing = groups;
+    if (groups.equals(reportedGroups)) {
+      return;
+    }
+    if (verdict.kind() == DigestVerdict.Kind.DIFFER) {
+      reportedGroups = groups;
       offer(new Fact.ReplicasDiffer(position.revision, verdict.groups(), verdict.suspects()));
-    } else if (verdict.kind() == DigestVerdict.Kind.AGREE
-        && !differing.isEmpty()
-        && hashes.keySet().containsAll(list.nodes())) {
-      differing = List.of();
+    } else if (verdict.kind() == DigestVerdict.Kind.AGREE && !reportedGroups.isEmpty()) {
+      reportedGroups = groups;
       DigestGroup all = verdict.groups().getFirst();
       offer(new Fact.ReplicasAgree(position.revision, all.digest(), all.nodes()));
     }
