@@ -119,10 +119,7 @@ final class Moves {
                     DURATION,
                     d.randomDuration())));
     for (Hazard hazard : Hazard.values()) {
-      // Only an operator ends this one, so every check after it would be broken.
-      if (hazard != Hazard.CORRUPT_STORE) {
-        moves.add(hazardMove(hazard));
-      }
+      moves.add(hazardMove(hazard));
     }
     moves.add(
         new Move(
@@ -302,6 +299,9 @@ final class Moves {
   private static Move hazardMove(Hazard hazard) {
     if (hazard == Hazard.REFUSE_CONNECTIONS) {
       return new Move(hazard.word(), SURROUNDINGS, 1, ELECTION, Moves::refuseConnections);
+    }
+    if (hazard == Hazard.CORRUPT_STORE) {
+      return new Move(hazard.word(), SURROUNDINGS, 1, REPAIR, Moves::corruptStore);
     }
     return hazard == Hazard.EXPIRE_CERTIFICATE
         ? new Move(
@@ -484,6 +484,14 @@ final class Moves {
     String node = d.pickTarget();
     d.addStep("change-state", TARGET, node);
     spreadState(d, node);
+  }
+
+  /** Nothing but a rebuild ends it. */
+  private static void corruptStore(PlanDraft d) {
+    String node = d.pickFollower();
+    d.addStep(Hazard.CORRUPT_STORE.word(), TARGET, node);
+    d.await(EventKind.STEPS_ENDED);
+    d.addStep("rebuild", TARGET, node);
   }
 
   /** The load would soon replace a wrong value, so it mostly goes to a separate key. */

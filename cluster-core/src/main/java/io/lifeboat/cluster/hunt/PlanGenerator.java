@@ -259,7 +259,8 @@ public final class PlanGenerator {
   private List<Map<String, Object>> checks(List<DrawnStep> steps) {
     Set<String> words = steps.stream().map(DrawnStep::word).collect(Collectors.toSet());
     boolean appliesWrongly = words.contains("apply-wrongly");
-    boolean statesDiffer = appliesWrongly || words.contains("change-state");
+    boolean statesDiffer =
+        appliesWrongly || words.contains("change-state") || words.contains("corrupt-store");
     List<String> names = new ArrayList<>();
     Stream.of(SafetyProperty.values())
         .map(property -> property.forAlgorithm(engine.algorithm()))
