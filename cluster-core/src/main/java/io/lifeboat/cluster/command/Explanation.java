@@ -108,6 +108,9 @@ public enum Explanation implements Template {
   ETCD_OTHER_HISTORY(
       "it would run a different cluster than {0*}; stop all members first, or use an empty data"
           + " directory"),
+  ETCD_FILES_OF_OLD_ID(
+      "it was added with a new ID, but {0} holds the files of an earlier member; move that"
+          + " directory away"),
   ETCD_ADD_FIRST("{0} is not a member; add it first with etcdctl member add"),
   ETCD_ADDED_OUTSIDE("etcd lists it as a member, so start it now"),
   ETCD_SAME_HASH("the same hash at revision {0#}: {1*}"),

@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli.etcd;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
@@ -164,6 +165,9 @@ public final class EtcdCommands {
       terminal
           .err()
           .println(messages.get(SurroundingsMsg.PLAIN, Phrases.toText(outcome.explanation())));
+      if (asked == Action.STOP && outcome.explanation().is(Explanation.IS_FROZEN)) {
+        terminal.err().println(messages.get(EtcdMsg.KILL_INSTEAD, node));
+      }
       return outcome instanceof Outcome.Fail ? ExitCode.BROKEN : ExitCode.NOT_KNOWN;
     }
   }

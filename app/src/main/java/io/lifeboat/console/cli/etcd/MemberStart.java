@@ -132,6 +132,9 @@ final class MemberStart {
       return source.getName();
     }
     if (!new File(source, "member").isDirectory()) {
+      if (!isPlain || !Files.exists(root.resolve(given))) {
+        notes.accept(Text.of(EtcdMsg.DIRECTORY_EMPTY, given));
+      }
       return isPlain ? given : source.getPath();
     }
     if (isPlain && Files.exists(root.resolve(given))) {

@@ -105,7 +105,15 @@ public final class DrillCatalogue extends BorderPane {
     inTerminal.setId("drill-in-terminal");
     inTerminal.textProperty().bind(i18n.bind(DrillMsg.IN_TERMINAL));
     inTerminal.setMinWidth(USE_PREF_SIZE);
-    inTerminal.selectedProperty().addListener((o, was, is) -> rebuildCards());
+    inTerminal.setSelected(desk.isInTerminal());
+    inTerminal
+        .selectedProperty()
+        .addListener(
+            (o, was, is) -> {
+              desk.setInTerminal(is);
+              shownNext = desk.next();
+              rebuildCards();
+            });
     completed.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(completed, Priority.ALWAYS);
     HBox row = new HBox(next, completed, inTerminal);
@@ -179,7 +187,6 @@ public final class DrillCatalogue extends BorderPane {
             listed.stream().filter(offer -> offer.isPassed()).count(),
             listed.size()));
     shownNext
-        .filter(drill -> drill.needsTerminal() == inTerminal.isSelected())
         .or(() -> listed.stream().map(ListEntry::drill).findFirst())
         .ifPresent(this::showStory);
     updateStartButtons();

@@ -23,6 +23,7 @@ import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,6 +55,7 @@ final class EtcdCluster implements ExternalCluster {
   private final History history = new History();
   private final Map<NodeId, EtcdMember> processes = new ConcurrentHashMap<>();
   private final HashSampler hashes;
+  private final Set<Long> launchedIds = new HashSet<>();
   private final PeerProxy proxy;
   private final EtcdClient client;
   private final StoreAlarms alarms;
@@ -274,9 +276,22 @@ final class EtcdCluster implements ExternalCluster {
     return member;
   }
 
+  /** etcd would run under the ID in the files, and the others would ignore it without a word. */
+  private void requireNoFilesOfOldId(NodeSetup node) throws IOException {
+    MemberList.Entry entry = list.find(node.node()).orElse(null);
+    if (entry == null || !entry.name().isEmpty() || leader().isEmpty()) {
+      return;
+    }
+    if (!launchedIds.contains(entry.id()) && new EtcdFiles().hasLog(node.directory())) {
+      throw new ExplainedIOException(
+          Explanation.ETCD_FILES_OF_OLD_ID.of(node.directory().toString()));
+    }
+  }
+
   /** One start at a time, so that each knows which other members run. */
   private synchronized EtcdMember launch(NodeSetup node) throws IOException {
     ports.requireFree(node.node());
+    requireNoFilesOfOldId(node);
     MemberFlags.Start start = flags.takeStart(node.node());
     reportSettings();
     List<NodeId> others =
@@ -294,6 +309,7 @@ final class EtcdCluster implements ExternalCluster {
     EtcdMember member =
         new EtcdMember(node, this, setup.launcher(), program.command(start.arguments()));
     processes.put(member.node, member);
+    list.find(member.node).ifPresent(entry -> launchedIds.add(entry.id()));
     return member;
   }
 

@@ -59,7 +59,7 @@ final class EtcdFiles implements EngineFiles {
         }
       }
     }
-    return urls;
+    return urls.stream().distinct().toList();
   }
 
   private static boolean hasFile(Path folder, String glob) throws IOException {

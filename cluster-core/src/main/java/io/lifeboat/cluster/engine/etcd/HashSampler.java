@@ -80,7 +80,8 @@ final class HashSampler {
     if (startNanos - notBeforeNanos < 0) {
       return;
     }
-    if (next.revision != position.revision) {
+    boolean isIdle = next.revision == position.revision;
+    if (!isIdle) {
       compaction = null;
       reported.clear();
     }
@@ -88,7 +89,7 @@ final class HashSampler {
     reported.keySet().removeIf(EtcdMember::hasEnded);
     for (EtcdMember member : running.get()) {
       Hash hash = ask(member, position);
-      reportSize(member, hash);
+      reportSize(member, isIdle ? null : hash);
       if (hash != null
           && !hash.equals(reported.get(member))
           && (compaction == null
@@ -134,7 +135,10 @@ final class HashSampler {
     facts.offer(FactRecord.CONDUCTOR, fact);
   }
 
-  /** Only a hash names the last compaction, and a compacted revision has no hash. */
+  /**
+   * Only a hash names the last compaction. For the compacted revision itself, etcd has none or one
+   * from before, so without a new revision this asks for the latest.
+   */
   private static void reportSize(EtcdMember member, @Nullable Hash hash) {
     MemberStatus status = member.monitor.lastStatus().orElse(null);
     try {

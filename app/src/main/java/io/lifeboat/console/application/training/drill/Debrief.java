@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ClusterEvent;
@@ -11,6 +12,7 @@ import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.state.timeline.LeadershipSpan;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
@@ -303,6 +305,9 @@ public record Debrief(
               .distinct()
               .limit(CONSEQUENCES)
               .toList();
+      if (action.outcome() instanceof Outcome.Fail fail) {
+        consequences = List.of(Text.of(DrillMsg.TASK_LINE, Phrases.toText(fail.explanation())));
+      }
       effects.add(new Effect(DrillFormatter.action(action), describeRating(action), consequences));
     }
     return effects;

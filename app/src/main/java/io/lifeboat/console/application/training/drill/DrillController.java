@@ -40,6 +40,7 @@ public final class DrillController {
   private List<ListEntry> offers = List.of();
   private DrillHistory.LoadResult done = new DrillHistory.LoadResult(List.of(), 0);
   private @Nullable DrillSession session;
+  private volatile boolean inTerminal;
   private @Nullable Debrief debrief;
   private @Nullable PlayableDrill remote;
   private @Nullable Text note;
@@ -317,15 +318,25 @@ public final class DrillController {
     return offers.stream()
         .filter(offer -> !offer.isPassed())
         .map(ListEntry::drill)
-        .filter(drill -> drill.needsTerminal() == (open != null && open.drill().needsTerminal()))
+        .filter(drill -> drill.needsTerminal() == inTerminal)
         .filter(drill -> open == null || !drill.id().equals(open.drill().id()))
         .findFirst();
+  }
+
+  /** Whether the list shows the drills for a terminal. It follows the last drill that started. */
+  public boolean isInTerminal() {
+    return inTerminal;
+  }
+
+  public void setInTerminal(boolean on) {
+    inTerminal = on;
   }
 
   // During a drill
 
   /** Attaches a newly started drill. Its result is stored and shown when it ends. */
   public void attach(DrillSession opened) {
+    inTerminal = opened.drill().needsTerminal();
     session = opened;
     debrief = null;
     note = null;

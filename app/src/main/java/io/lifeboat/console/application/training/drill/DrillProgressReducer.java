@@ -391,7 +391,8 @@ final class DrillProgressReducer {
     CommandId cause = moment.record().cause();
     boolean taken =
         moment.before().service().margin() >= 0 && moment.after().service().margin() < 0;
-    if (cause != null && taken) {
+    // A drill that calls for stopping all members sets no penalty.
+    if (cause != null && taken && was.drill().penalties().quorumEndangered() > 0) {
       actions =
           actions.stream()
               .map(each -> each.id().equals(cause) ? each.withDataRisk() : each)

@@ -124,7 +124,8 @@ record ObservedStore(
                     case EARLIER_FILES -> DrillMsg.OBSERVED_FROM_EARLIER_FILES;
                   },
                   f.node()));
-      case Fact.SpaceAlarm f when !f.raised() -> List.of(Text.of(DrillMsg.OBSERVED_DISARMED));
+      case Fact.SpaceAlarm f ->
+          List.of(Text.of(f.raised() ? DrillMsg.OBSERVED_RAISED : DrillMsg.OBSERVED_DISARMED));
       case Fact.StoreMeasured f -> describeSize(f);
       case Fact.KeysDeleted f -> List.of(Text.of(DrillMsg.OBSERVED_DELETED, f.keys()));
       case Fact.KeysObserved f ->
@@ -147,7 +148,7 @@ record ObservedStore(
                 .filter(each -> !after.containsValue(each.getValue()))
                 .map(each -> Text.of(DrillMsg.OBSERVED_REMOVED, each.getKey())),
             after.entrySet().stream()
-                .filter(each -> !before.containsValue(each.getValue()))
+                .filter(each -> !each.getValue().equals(before.get(each.getKey())))
                 .map(each -> Text.of(DrillMsg.OBSERVED_ADDED, each.getKey(), each.getValue())))
         .toList();
   }

@@ -61,6 +61,16 @@ class EtcdDrillsPlayedTest {
               """,
               "the alarm NOSPACE was disarmed"),
           new Script(
+              "etcd-already-bootstrapped",
+              """
+              lifeboat member start n2 --initial-cluster-state=existing || true
+              retry on 1 member remove $(id_of n2)
+              retry on 1 member add n2 --peer-urls=$N2_PEER
+              lifeboat member start n2 2>&1 | grep "holds the files of an earlier member"
+              lifeboat member start n2 --data-dir n2-new
+              """,
+              "n2 was added with the ID"),
+          new Script(
               "etcd-dead-member",
               """
               retry on 1 member remove $(id_of n3)
