@@ -83,7 +83,7 @@ rem It runs after the first window has closed, because it would take a core from
 type nul > "%BUILT%\start.tried"
 "%JAVA_HOME%\bin\java.exe" -XX:AOTMode=record "-XX:AOTConfiguration=%BUILT%\start.conf" "@%BUILT%\lifeboat.args" "@%BUILT%\window.args" -Dglass.platform=Headless -Dprism.order=sw io.lifeboat.console.Launcher smoke --lang en > "%STATE%\cache.log" 2>&1 < nul
 if errorlevel 1 exit /b 0
-"%JAVA_HOME%\bin\java.exe" -XX:AOTMode=create "-XX:AOTConfiguration=%BUILT%\start.conf" "-XX:AOTCache=%BUILT%\start.part" "@%BUILT%\lifeboat.args" "@%BUILT%\window.args" >> "%STATE%\cache.log" 2>&1 < nul
+"%JAVA_HOME%\bin\java.exe" -XX:AOTMode=create -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching "-XX:AOTConfiguration=%BUILT%\start.conf" "-XX:AOTCache=%BUILT%\start.part" "@%BUILT%\lifeboat.args" "@%BUILT%\window.args" >> "%STATE%\cache.log" 2>&1 < nul
 if not errorlevel 1 move /y "%BUILT%\start.part" "%BUILT%\start.aot" > nul
 del /q "%BUILT%\start.conf" 2> nul
 exit /b 0
