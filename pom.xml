@@ -80,6 +80,7 @@
     <!-- Newer 4.1.x lack the linux-x86_64 classifier of the native epoll jar that Atomix asks for. -->
     <netty.version>4.1.137.Final</netty.version>
     <guava.version>33.8.0-jre</guava.version>
+    <commons-lang.version>3.20.0</commons-lang.version>
     <jackson.version>3.2.4</jackson.version>
     <hash4j.version>0.24.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -132,16 +133,31 @@
         <version>${project.version}</version>
       </dependency>
 
-      <!-- The engine. Its own Netty, Guava and SLF4J are old: newer ones are pinned. -->
+      <!--
+        The engine. Its own Netty, Guava, Commons Lang and SLF4J are old: newer ones are pinned.
+        Only its builders, which we do not use, scan the class path with ClassGraph.
+      -->
       <dependency>
         <groupId>io.atomix</groupId>
         <artifactId>atomix</artifactId>
         <version>${atomix.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.github.classgraph</groupId>
+            <artifactId>classgraph</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.atomix</groupId>
         <artifactId>atomix-raft</artifactId>
         <version>${atomix.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.github.classgraph</groupId>
+            <artifactId>classgraph</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
@@ -154,6 +170,11 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang.version}</version>
       </dependency>
       <dependency>
         <groupId>tools.jackson.core</groupId>
@@ -340,7 +361,6 @@
             <fork>true</fork>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
-            <failOnWarning>true</failOnWarning>
             <compilerArgs>
               <!--
                 Off, with reasons. processing: names every annotation that no annotation processor claims.
@@ -482,6 +502,13 @@
                 </requireMavenVersion>
                 <banDuplicatePomDependencyVersions/>
                 <dependencyConvergence/>
+                <bannedDependencies>
+                  <message>These versions have security advisories.</message>
+                  <excludes>
+                    <exclude>org.apache.commons:commons-lang3:(,3.18.0)</exclude>
+                    <exclude>io.github.classgraph:classgraph:(,4.8.112)</exclude>
+                  </excludes>
+                </bannedDependencies>
               </rules>
             </configuration>
           </execution>
@@ -515,7 +542,7 @@
       </properties>
     </profile>
 
-    <!-- The gates stand unless -Dgates=off says otherwise: quick local work only, never CI. -->
+    <!-- The gates stand unless -Dgates=off says otherwise: for quick local work, the launchers, and JDKs that are newer than the gates. -->
     <profile>
       <id>gates</id>
       <activation>
@@ -529,6 +556,8 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <!-- Only here: the launchers build without the gates, on JDKs with warnings that we do not know yet. -->
+              <failOnWarning>true</failOnWarning>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>

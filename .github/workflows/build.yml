@@ -5,6 +5,9 @@ on:
     branches: [main]
     tags: ["v*"]
   pull_request:
+  schedule:
+    - cron: "17 2 * * 6"
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -15,28 +18,43 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: ubuntu-24.04, command: ./lifeboat test }
-          - { os: macos-15, command: ./lifeboat test }
-          - { os: windows-2025, command: .\lifeboat.cmd test }
+          - { os: ubuntu-24.04, java: 25, command: ./lifeboat test }
+          - { os: macos-15, java: 25, command: ./lifeboat test }
+          - { os: windows-2025, java: 25, command: .\lifeboat.cmd test }
+          # The newest JDK, without the gates as in a user's first start: they depend on the compiler's internals.
+          - { os: ubuntu-24.04, java: 27, command: ./lifeboat test -Dgates=off }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
-        with: { distribution: temurin, java-version: 25, cache: maven }
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: "${{ matrix.java }}", cache: maven }
+      # Without etcd, the tests of that engine are skipped.
       - if: runner.os == 'Linux'
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 shellcheck
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 shellcheck etcd-server etcd-client
       - run: ${{ matrix.command }}
 
+  slow-tests:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 350
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 25, cache: maven }
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 shellcheck etcd-server etcd-client
+      - run: ./lifeboat test --all
+
   package:
-    if: startsWith(github.ref, 'refs/tags/v')
+    if: github.event_name == 'push' && startsWith(github.ref, 'refs/tags/v')
     needs: test
     strategy:
       matrix:
         include:
           - { os: ubuntu-24.04, profile: portable, kind: zip }
           - { os: ubuntu-24.04, profile: package, kind: deb }
-          - { os: macos-15, profile: package, kind: dmg }
+          - { os: macos-15, profile: package, kind: dmg, suffix: -arm64 }
+          - { os: macos-15-intel, profile: package, kind: dmg, suffix: -x64 }
           - { os: windows-2025, profile: package, kind: msi }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
@@ -45,9 +63,10 @@ jobs:
     env:
       PROFILE: ${{ matrix.profile }}
       KIND: ${{ matrix.kind }}
+      SUFFIX: ${{ matrix.suffix }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
       - if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 fakeroot
@@ -59,8 +78,11 @@ jobs:
           [ "$KIND" != dmg ] || installer=${version#0.}
           ./mvnw -B "-P$PROFILE" -DskipTests "-Drevision=$version" -Dchangelist= "-Dinstaller.version=$installer" package
           mkdir files
-          cp packaging/target/dist/*."$KIND" files
-          cp packaging/target/dist/*.cdx.json "files/lifeboat-$version-$KIND.cdx.json"
+          # jpackage gives both .dmg files the same name.
+          for file in packaging/target/dist/*."$KIND"; do
+            cp "$file" "files/$(basename "$file" ".$KIND")$SUFFIX.$KIND"
+          done
+          cp packaging/target/dist/*.cdx.json "files/lifeboat-$version-$KIND$SUFFIX.cdx.json"
       - name: Start the archive
         if: matrix.kind == 'zip'
         env:
@@ -68,8 +90,8 @@ jobs:
         run: |
           unzip -q files/*.zip -d "$RUNNER_TEMP/archive"
           "$RUNNER_TEMP/archive/lifeboat-${GITHUB_REF_NAME#v}/lifeboat" smoke
-      - uses: actions/upload-artifact@v4
-        with: { name: "${{ matrix.kind }}", path: files, if-no-files-found: error }
+      - uses: actions/upload-artifact@v7
+        with: { name: "${{ matrix.kind }}${{ matrix.suffix }}", path: files, if-no-files-found: error }
 
   release:
     needs: package
@@ -77,7 +99,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { path: files, merge-multiple: true }
       - name: Draft the release
         working-directory: files

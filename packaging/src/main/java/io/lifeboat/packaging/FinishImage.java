@@ -25,6 +25,13 @@ final class FinishImage {
   private static final int LARGEST = 10;
   private static final double MIB = 1 << 20;
 
+  /**
+   * Without these options, JDK 25 stores machine code for this processor in the cache, and an older
+   * processor stops with SIGILL.
+   */
+  private static final String NO_MACHINE_CODE =
+      "-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching";
+
   private FinishImage() {}
 
   /** Arguments: the image, the timestamp for all its files (ISO 8601), and a scratch directory. */
@@ -57,7 +64,7 @@ final class FinishImage {
   private static void train(ImageLayout image, Path home) {
     Map<String, String> environment =
         Headless.environment(
-            home, "-XX:AOTCacheOutput=" + image.cache() + " -Xlog:aot*=off -Xlog:cds*=off");
+            home, NO_MACHINE_CODE + " -XX:AOTCacheOutput=" + image.cache() + " -Xlog:aot*=off -Xlog:cds*=off");
     Started.run(List.of(image.launcher().toString(), "smoke", "--lang", "en"), environment, LIMIT)
         .soundOutput("the training run");
     if (!Files.isRegularFile(image.cache())) {
