@@ -69,7 +69,7 @@ jobs:
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
       - if: runner.os == 'Linux'
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 fakeroot
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 fakeroot qemu-user
       - name: Build
         run: |
           version=${GITHUB_REF_NAME#v}
@@ -90,6 +90,9 @@ jobs:
         run: |
           unzip -q files/*.zip -d "$RUNNER_TEMP/archive"
           "$RUNNER_TEMP/archive/lifeboat-${GITHUB_REF_NAME#v}/lifeboat" smoke
+      - name: Run the image on an old processor
+        if: matrix.kind == 'deb'
+        run: sh packaging/linux/try-old-processor.sh packaging/target/image/lifeboat
       - uses: actions/upload-artifact@v7
         with: { name: "${{ matrix.kind }}${{ matrix.suffix }}", path: files, if-no-files-found: error }
 
