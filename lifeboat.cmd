@@ -9,14 +9,16 @@ set "BUILT="
 set "SELF=%~f0"
 
 rem No path stands unquoted in parentheses, which its own would end. Every exit names its code: PowerShell gets 0 otherwise.
-call "%ROOT%launcher\java.cmd" javac
-if errorlevel 1 exit /b 69
+call "%ROOT%launcher\java.cmd" javac "%~1"
+set "CODE=%ERRORLEVEL%"
+if not "%CODE%"=="0" goto end
 if /i "%~1"=="test" goto test
 if /i "%~1"=="format" goto format
 
 call :built
 if errorlevel 1 call :build
-if errorlevel 1 exit /b 70
+if errorlevel 1 set "CODE=70"
+if not "%CODE%"=="0" goto end
 if "%~1"=="--make-start-cache" goto cache
 set "PURPOSE="
 set "CACHE="
@@ -27,9 +29,16 @@ if defined WINDOW set PURPOSE="@%BUILT%\window.args"
 call :replays %*
 if not errorlevel 1 set PURPOSE="@%BUILT%\replay.args"
 if exist "%BUILT%\start.aot" set CACHE="-XX:AOTCache=%BUILT%\start.aot" "-Xlog:aot*=off" "-Xlog:cds*=off"
-"%JAVA_HOME%\bin\java.exe" %CACHE% "@%BUILT%\lifeboat.args" %PURPOSE% "-Dlifeboat.launcher=%ROOT%." %LIFEBOAT_JAVA_OPTS% io.lifeboat.console.Launcher %*
+"%JAVA_HOME%\bin\java.exe" %CACHE% "@%BUILT%\lifeboat.args" %PURPOSE% "-Dlifeboat.launcher=%ROOT%." %JAVAFX_FLAGS% %LIFEBOAT_JAVA_OPTS% io.lifeboat.console.Launcher %*
 set "CODE=%ERRORLEVEL%"
-if defined WINDOW if not exist "%BUILT%\start.tried" start "Lifeboat prepares quick starts" /min /low cmd /c call "%SELF%" --make-start-cache
+rem The cache is made on JavaFX's headless platform, which the JavaFX in a JDK 25 lacks.
+if defined WINDOW if not defined JAVAFX_FLAGS if not exist "%BUILT%\start.tried" start "Lifeboat prepares quick starts" /min /low cmd /c call "%SELF%" --make-start-cache
+
+:end
+rem After a double click, or with a dropped file, the terminal would close before the message is read.
+if "%CODE%"=="0" exit /b 0
+if "%~1"=="" pause
+if /i "%~x1"==".lifeboat" pause
 exit /b %CODE%
 
 :test

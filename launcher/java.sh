@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Finds Java, for the script "lifeboat" in the sources and for that in the portable archive.
+# Finds or installs Java, for the script "lifeboat" in the sources and for that in the portable archive.
 
 readonly JAVA_NEEDED=25
 readonly EXIT_MISSING=69
@@ -10,8 +10,44 @@ stop() { # EXIT-CODE MESSAGE...
   exit_code=$1
   shift
   say "$*"
+  show "$*"
   exit "$exit_code"
 }
+
+notice_double_click() { # ARGUMENTS...: none, or a dropped file. Sets LIFEBOAT_DIALOG if nobody could read a message.
+  [ $# = 0 ] || [ -f "$1" ] || return 0
+  # A terminal that was opened for this script alone closes with it.
+  if [ ! -t 2 ] || [ "$(cut -d ' ' -f 6 "/proc/$$/stat" 2>/dev/null)" = "$$" ]; then
+    export LIFEBOAT_DIALOG=yes
+  fi
+}
+
+show() { # MESSAGE: in a dialog that outlives this script. The Finder of macOS opens a terminal that stays.
+  [ -n "${LIFEBOAT_DIALOG:-}" ] && [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ] || return 0
+  trap '' HUP
+  if has zenity; then
+    zenity --error --no-markup --title Lifeboat --text "$1" &
+  elif has kdialog; then
+    kdialog --title Lifeboat --error "$1" &
+  elif has notify-send; then
+    notify-send --urgency critical Lifeboat "$1" &
+  elif has xmessage; then
+    xmessage -center "Lifeboat: $1" &
+  fi </dev/null >/dev/null 2>&1
+}
+
+has() { command -v "$1" >/dev/null 2>&1; }
+
+agrees() { # QUESTION
+  printf 'lifeboat: %s [y/N] ' "$1" >&2
+  read -r answer || return 1
+  case $answer in
+    [Yy] | [Yy][Ee][Ss]) return 0 ;;
+    *) return 1 ;;
+  esac
+}
+
+sudo_prefix() { [ "$(id -u)" = 0 ] || printf 'sudo '; }
 
 # Without a language, Java can name no file whose name has more than ASCII in it: this folder, or what it is asked to open.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
@@ -25,7 +61,7 @@ esac
 java_version() { # HOME PROGRAM: prints the feature version, nothing if this is no Java with that program
   # /usr on macOS has both programs, but they are stubs that call $JAVA_HOME. Only a real Java has the file "release".
   [ -x "$1/bin/java" ] && [ -x "$1/bin/$2" ] && [ -r "$1/release" ] || return 0
-  sed -n 's/^JAVA_VERSION="\{0,1\}\([0-9]*\).*/\1/p' "$1/release" | head -n 1
+  sed -n 's/^JAVA_VERSION="\{0,1\}\(1\.\)\{0,1\}\([0-9]*\).*/\2/p' "$1/release" | head -n 1
 }
 
 java_on_path() { # prints the home of the java on PATH
@@ -45,31 +81,116 @@ is_usable() { # HOME PROGRAM: sets "version"
   [ -n "$1" ] && [ "${version:-0}" -ge "$JAVA_NEEDED" ]
 }
 
-find_java() { # java | javac: sets JAVA_HOME to one with this program: one that was asked for, or the newest elsewhere
-  found=${JAVA_HOME:-}
+find_java() { # java | javac, FOLDER of the launcher: sets JAVA_HOME to a Java with this program, or offers to install one
+  found=$(bundled_java "$1" "$2/jdk")
+  [ -n "$found" ] || found=${JAVA_HOME:-}
   is_usable "$found" "$1" || found=$(java_on_path)
   is_usable "$found" "$1" || found=$(newest_java "$1")
-  if [ -z "$found" ]; then
-    needed="Java $JAVA_NEEDED or newer"
-    [ "$1" = java ] || needed="a JDK $JAVA_NEEDED or newer (not only a JRE)"
-    stop "$EXIT_MISSING" "needs $needed; install one, for example from https://adoptium.net, or point JAVA_HOME at it"
-  fi
+  is_usable "$found" "$1" || install_java "$1" "$2/jdk"
   JAVA_HOME=$found
   export JAVA_HOME
 }
 
-newest_java() { # PROGRAM: prints its home
+bundled_java() { # PROGRAM FOLDER: prints its home. A stick may hold one JDK for each system, so each is tried.
+  for home in "$2" "$2"/Contents/Home "$2"/* "$2"/*/Contents/Home; do
+    if is_usable "$home" "$1" && "$home/bin/java" --full-version </dev/null >/dev/null 2>&1; then
+      printf '%s' "$home"
+      return
+    fi
+  done
+}
+
+newest_java() { # PROGRAM [HOME...]: prints the home of the newest Java among these and the installed ones, however old
+  program=$1
+  shift
   newest=
   newest_version=0
-  for home in /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /usr/local/lib/jvm/* /opt/* /opt/java/* \
-    "${HOME:-/}"/.sdkman/candidates/java/* "${HOME:-/}"/.jdks/* "${HOME:-/}"/.local/share/mise/installs/java/* \
+  for home in "$@" /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /usr/local/lib/jvm/* /opt/* /opt/java/* \
+    "$sdkman"/candidates/java/* "${HOME:-/}"/.jdks/* "${HOME:-/}"/.local/share/mise/installs/java/* \
     "${HOME:-/}"/.asdf/installs/java/* /Library/Java/JavaVirtualMachines/*/Contents/Home \
     "${HOME:-/}"/Library/Java/JavaVirtualMachines/*/Contents/Home \
-    /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home /usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home; do
-    if is_usable "$home" "$1" && [ "$version" -gt "$newest_version" ]; then
+    /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home /usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home \
+    "${HOMEBREW_PREFIX:-/home/linuxbrew/.linuxbrew}"/opt/openjdk*/libexec; do
+    version=$(java_version "$home" "$program")
+    if [ -n "$home" ] && [ "${version:-0}" -gt "$newest_version" ]; then
       newest=$home
       newest_version=$version
     fi
   done
   printf '%s' "$newest"
+}
+
+# --- installing a JDK -----------------------------------------------------------------------------------------------
+
+sdkman=${SDKMAN_DIR:-${HOME:-}/.sdkman}
+# shellcheck disable=SC2016 # bash expands it: "sdk" is a function of that shell
+readonly WITH_SDK='. "$0/bin/sdkman-init.sh" && sdk "$@"'
+
+query() { # COMMAND...: asks a package manager, which may wait for a network that is not there
+  ! has timeout || set -- timeout 15 "$@"
+  LC_ALL=C PAGER=cat "$@" </dev/null 2>/dev/null
+}
+
+jdk_install_command() { # prints the command of the first package manager that has the JDK
+  sudo=$(sudo_prefix)
+  for package in "openjdk-$JAVA_NEEDED-jdk" "temurin-$JAVA_NEEDED-jdk"; do
+    if has apt-get && query apt-cache policy "$package" | grep -q 'Candidate: [0-9]'; then
+      # Old package lists name files that are no longer on the server.
+      echo "${sudo}apt-get update; ${sudo}apt-get install -y $package"
+      return
+    fi
+  done
+  if has dnf && query dnf -q list "java-$JAVA_NEEDED-openjdk-devel" >/dev/null; then
+    echo "${sudo}dnf install -y java-$JAVA_NEEDED-openjdk-devel"
+    return
+  fi
+  # Arch gives the newest JDK no number in its name.
+  for package in "jdk$JAVA_NEEDED-openjdk" jdk-openjdk; do
+    if has pacman && offered=$(query pacman -Si "$package" | sed -n 's/^Version *: \([0-9]*\).*/\1/p' | head -n 1) &&
+      [ "${offered:-0}" -ge "$JAVA_NEEDED" ]; then
+      echo "${sudo}pacman -S --needed --noconfirm $package"
+      return
+    fi
+  done
+  if has brew && query brew info --formula "openjdk@$JAVA_NEEDED" >/dev/null; then
+    echo "brew install openjdk@$JAVA_NEEDED"
+  elif [ -r "$sdkman/bin/sdkman-init.sh" ]; then
+    query bash -c "$WITH_SDK" "$sdkman" list java |
+      sed -n "s/.*| *\($JAVA_NEEDED\(\.[0-9.]*\)\{0,1\}-tem\) *\$/sdk install java \1/p" | head -n 1
+  fi
+}
+
+# shellcheck disable=SC2317 # called by the command above
+sdk() { bash -c "$WITH_SDK" "$sdkman" "$@"; }
+
+java_problem() { # PROGRAM BUNDLED-FOLDER: prints what is needed, and what is there
+  needed="Java $JAVA_NEEDED or newer"
+  [ "$1" = java ] || needed="JDK $JAVA_NEEDED or newer"
+  other=$(newest_java java "${JAVA_HOME:-}" "$(java_on_path)")
+  if [ -z "$other" ]; then
+    there="no Java"
+  elif is_usable "$other" java; then
+    there="only a Java $version without a compiler in $other"
+  else
+    there="only Java $version in $other"
+  fi
+  [ ! -d "$2" ] || there="$there (and $2 holds none that runs on this machine)"
+  printf 'needs %s, but found %s' "$needed" "$there"
+}
+
+install_java() { # PROGRAM BUNDLED-FOLDER: sets "found", or stops
+  problem=$(java_problem "$1" "$2")
+  by_hand="download JDK $JAVA_NEEDED from https://adoptium.net and install it, or unpack it into $2"
+  command=$(jdk_install_command)
+  [ -n "$command" ] || stop "$EXIT_MISSING" "$problem; $by_hand"
+  if [ ! -t 0 ] || [ ! -t 2 ]; then
+    stop "$EXIT_MISSING" "$problem; install it with: $command"
+  fi
+  say "$problem"
+  agrees "install it now with \"$command\"?" || stop "$EXIT_MISSING" "nothing was installed; run that command, or $by_hand"
+  # Standard output belongs to the command that was asked for.
+  eval "$command" >&2 || stop "$EXIT_MISSING" "the installation failed; $by_hand"
+  found=$(newest_java "$1")
+  is_usable "$found" "$1" || stop "$EXIT_MISSING" "cannot find the JDK that was installed; set JAVA_HOME to its folder"
+  say "installed Java $version in $found"
 }

@@ -36,17 +36,16 @@ has_library() { # FILE NAME
 }
 
 install_command() { # PACKAGES...: how this machine installs them, by hand
-  sudo=
-  [ "$(id -u)" = 0 ] || sudo='sudo '
-  if command -v apt-get >/dev/null 2>&1; then
+  sudo=$(sudo_prefix)
+  if has apt-get; then
     printf '%sapt-get install -y --no-install-recommends %s' "$sudo" "$*"
-  elif command -v dnf >/dev/null 2>&1; then
+  elif has dnf; then
     printf '%sdnf install -y pango gtk3 libXtst' "$sudo"
-  elif command -v zypper >/dev/null 2>&1; then
+  elif has zypper; then
     printf '%szypper install -y libpango-1_0-0 libgtk-3-0 libXtst6' "$sudo"
-  elif command -v pacman >/dev/null 2>&1; then
+  elif has pacman; then
     printf '%spacman -S --needed pango gtk3 libxtst' "$sudo"
-  elif command -v apk >/dev/null 2>&1; then
+  elif has apk; then
     printf '%sapk add pango gtk+3.0 libxtst' "$sudo"
   else
     return 1
@@ -62,14 +61,9 @@ missing_packages() { # headless | window: prints the Debian packages whose libra
 }
 
 may_install() { # PACKAGES: root is asked at a terminal; without one, as in a container's build, it installs
-  [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1 || return 1
+  [ "$(id -u)" = 0 ] && has apt-get || return 1
   [ -t 0 ] || return 0
-  printf 'lifeboat: JavaFX needs the system packages %s- install them now? [y/N] ' "$1" >&2
-  read -r answer || return 1
-  case $answer in
-    [Yy] | [Yy][Ee][Ss]) return 0 ;;
-    *) return 1 ;;
-  esac
+  agrees "JavaFX needs the system packages $1- install them now?"
 }
 
 need_libraries() { # headless | window, [LOG]: only with a file for its log may it install them
@@ -102,6 +96,22 @@ need_display() {
     "./lifeboat run SCENARIO.json, ./lifeboat --help"
 }
 
+includes_javafx() { [ -f "$JAVA_HOME/lib/javafx.properties" ]; }
+
+javafx_flags() { # prints what the JavaFX of such a JDK needs: its modules take the place of our jars
+  ! includes_javafx || echo --enable-native-access=javafx.graphics \
+    --add-opens=javafx.graphics/com.sun.glass.ui=ALL-UNNAMED --add-opens=javafx.graphics/com.sun.javafx.tk=ALL-UNNAMED \
+    --add-opens=javafx.graphics/com.sun.javafx.tk.quantum=ALL-UNNAMED
+}
+
+need_glibc() { # JavaFX for ARM is linked against a newer one than JavaFX for x64
+  [ "$(uname -s)" = Linux ] && [ "$(uname -m)" = aarch64 ] && ! includes_javafx || return 0
+  glibc=$(getconf GNU_LIBC_VERSION 2>/dev/null | sed -n 's/^glibc 2\.\([0-9]*\).*/\1/p')
+  [ "${glibc:-38}" -lt 38 ] || return 0
+  stop "$EXIT_MISSING" "on ARM, the window needs glibc 2.38 and this system has 2.$glibc; upgrade to Debian 13 or" \
+    "Ubuntu 24.04, or set JAVA_HOME to a JDK $JAVA_NEEDED that includes JavaFX (\"lifeboat run\" works as it is)"
+}
+
 need_window_system() { # LOG ARGUMENTS...: all that these arguments need; LOG as for need_libraries, or empty
   install_log=$1
   shift
@@ -110,6 +120,7 @@ need_window_system() { # LOG ARGUMENTS...: all that these arguments need; LOG as
     *)
       if wants_window "$@"; then
         need_display
+        need_glibc
         need_libraries window "$install_log"
       fi
       ;;

@@ -15,7 +15,7 @@ command -v wine >/dev/null || stop "$EXIT_MISSING" "needs wine: apt-get install 
 jdk=$(CDPATH='' cd "$1" && pwd -P)
 archive=$2
 shift 2
-find_java javac
+find_java javac "$root"
 jar=$JAVA_HOME/bin/jar
 
 work=$(mktemp -d)

@@ -49,7 +49,10 @@ public final class Launcher {
     configureCacheDirectories(UserDirectories.ofCurrentUser().cache());
     GraphicsCard.detect();
     boolean gallery = arguments.length == 1 && arguments[0].equals(GalleryApplication.NAME);
-    System.exit(gallery ? openGallery() : LifeboatCommand.execute(arguments, Launcher::open));
+    System.exit(
+        gallery
+            ? LifeboatCommand.execute(new String[0], options -> openGallery())
+            : LifeboatCommand.execute(arguments, Launcher::open));
   }
 
   /** JavaFX and Python unpack their files into our cache unless another folder is set. */

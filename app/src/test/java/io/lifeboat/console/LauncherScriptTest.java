@@ -60,7 +60,7 @@ class LauncherScriptTest {
     Files.writeString(built.resolve("start.jdk"), "JAVA_RUNTIME_VERSION=\"a\" " + jdk + "\n");
   }
 
-  private static void copy(String folder, Path to) throws IOException {
+  static void copy(String folder, Path to) throws IOException {
     Files.createDirectories(to);
     try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of("..", folder))) {
       for (Path file : files) {
@@ -69,7 +69,7 @@ class LauncherScriptTest {
     }
   }
 
-  private static void script(Path file, String line) throws IOException {
+  static void script(Path file, String line) throws IOException {
     Files.createDirectories(file.getParent());
     Files.writeString(file, "#!/bin/sh\n" + line + "\n");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -209,6 +209,14 @@ class LauncherScriptTest {
     assertThat(ended.text())
         .contains(":" + root.resolve("lib").resolve(platform) + "/*:")
         .endsWith("Launcher run a b\n");
+  }
+
+  @Test
+  void opensJavaFxModulesOfJdkThatIncludesThem() throws Exception {
+    assertThat(run(Map.of(), "scenarios").text()).doesNotContain("javafx.graphics");
+    script(jdk.resolve("lib/javafx.properties"), "");
+    assertThat(run(Map.of(), "scenarios").text())
+        .contains("--enable-native-access=javafx.graphics", "--add-opens=javafx.graphics/");
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.OperatorCommand.StopNode;
+import io.lifeboat.console.application.diagnostics.NoWindowException;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
@@ -60,7 +61,6 @@ public final class ConsoleApplication {
 
   private static final Logger log = LoggerFactory.getLogger(ConsoleApplication.class);
 
-  private static final String NAME = "Lifeboat";
   private static final String POLICIES = "policies.json";
 
   private static final String DRILL_HISTORY = "drill-history.jsonl";
@@ -183,10 +183,9 @@ public final class ConsoleApplication {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       sessions.closeAll(session);
-    } catch (UnsupportedOperationException e) {
-      log.error("LB-005: there is no display to open a window on: {}", e.getMessage());
-      log.debug("LB-005", e);
+    } catch (NoWindowException e) {
       session.close();
+      throw e;
     }
     return exitCode;
   }
@@ -222,49 +221,35 @@ public final class ConsoleApplication {
   }
 
   private void start(LoadResult loaded, DrillController desk, ConsoleObserver visitor) {
-    try {
-      Platform.setImplicitExit(false);
-      // Desktops match a window to its desktop entry by this name (WM_CLASS), which defaults to
-      // "java".
-      com.sun.glass.ui.Application.GetApplication().setName(NAME);
-      drills = desk;
-      Classroom room = new Classroom(data, this::openClassDrill);
-      classroom = room;
-      Stage stage = new Stage();
-      stage.getIcons().setAll(WindowIcons.load());
-      stage.setOnCloseRequest(
-          e -> {
-            e.consume();
-            room.confirmQuit(this::quit);
-          });
-      OpenSession first = show(session, stage, loaded.preferences());
-      String line = classLine;
-      if (line != null) {
-        room.join(line, desk.name());
-        first.console().window().openPage(Page.CLASS);
-      } else if (session.isUserCluster() && !opensChooser && room.showInterrupted()) {
-        first.console().window().openPage(Page.CLASS);
-      }
-      if (opensChooser) {
-        first.console().window().openStageChooser();
-      }
-      visitor.onOpened(first.console(), stage, this::quit);
-      if (loaded.problem() != null) {
-        first
-            .console()
-            .showError(
-                first.console().i18n().text(loaded.problem().title()),
-                first.console().i18n().text(loaded.problem().explanation()));
-      }
-    } catch (RuntimeException e) {
-      session.close();
-      if (ToolkitLifecycle.isShuttingDown()) {
-        log.info("A signal came while the window was opening", e);
-      } else {
-        log.error("LB-001: the window could not be opened", e);
-        exit.run();
-      }
-      ended.countDown();
+    Platform.setImplicitExit(false);
+    drills = desk;
+    Classroom room = new Classroom(data, this::openClassDrill);
+    classroom = room;
+    Stage stage = new Stage();
+    stage.getIcons().setAll(WindowIcons.load());
+    stage.setOnCloseRequest(
+        e -> {
+          e.consume();
+          room.confirmQuit(this::quit);
+        });
+    OpenSession first = show(session, stage, loaded.preferences());
+    String line = classLine;
+    if (line != null) {
+      room.join(line, desk.name());
+      first.console().window().openPage(Page.CLASS);
+    } else if (session.isUserCluster() && !opensChooser && room.showInterrupted()) {
+      first.console().window().openPage(Page.CLASS);
+    }
+    if (opensChooser) {
+      first.console().window().openStageChooser();
+    }
+    visitor.onOpened(first.console(), stage, this::quit);
+    if (loaded.problem() != null) {
+      first
+          .console()
+          .showError(
+              first.console().i18n().text(loaded.problem().title()),
+              first.console().i18n().text(loaded.problem().explanation()));
     }
   }
 

@@ -10,13 +10,10 @@ import javafx.scene.Scene;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.layout.BorderPane;
 import javafx.stage.Stage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The gallery of controls in a window, without a cluster: {@code ./lifeboat gallery}. */
 public final class GalleryApplication {
   public static final String NAME = "gallery";
-  private static final Logger log = LoggerFactory.getLogger(GalleryApplication.class);
 
   private final CountDownLatch ended = new CountDownLatch(1);
 
@@ -32,9 +29,6 @@ public final class GalleryApplication {
       return ConsoleApplication.ENDED;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (UnsupportedOperationException e) {
-      log.error("LB-005: there is no display to open a window on: {}", e.getMessage());
-      log.debug("LB-005", e);
     }
     return ConsoleApplication.NOT_STARTED;
   }

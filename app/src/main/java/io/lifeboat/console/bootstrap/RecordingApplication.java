@@ -17,12 +17,9 @@ import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import javafx.application.Platform;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Shows a recording in the console without starting a cluster. */
 public final class RecordingApplication {
-  private static final Logger log = LoggerFactory.getLogger(RecordingApplication.class);
 
   private final Path file;
   private final Recordings recordings;
@@ -64,9 +61,6 @@ public final class RecordingApplication {
       ended.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (UnsupportedOperationException e) {
-      log.error("LB-005: there is no display to open a window on: {}", e.getMessage());
-      log.debug("LB-005", e);
     }
     return exitCode;
   }
@@ -89,14 +83,22 @@ public final class RecordingApplication {
   }
 
   /** The dialog takes the theme and language of the first window, if there is one yet. */
-  private static void show(Throwable error, RecordingWindows windows, Preferences preferences) {
+  private void show(Throwable error, RecordingWindows windows, Preferences preferences) {
     RecordingWindows.OpenWindow first =
         windows.openWindows().isEmpty() ? null : windows.openWindows().getFirst();
     I18n i18n = first == null ? new I18n(preferences.language()) : first.i18n();
     StageDialogs dialogs = new StageDialogs();
     dialogs.setOwner(first == null ? null : first.stage(), i18n);
     String headline = i18n.text(UiMsg.ERROR_UNCAUGHT_REPLAY);
-    dialogs.showError(Failure.CONSOLE.code(), headline, String.valueOf(error), () -> {});
+    dialogs.showError(
+        Failure.CONSOLE.code(),
+        headline,
+        String.valueOf(error),
+        () -> {
+          if (windows.openWindows().isEmpty()) {
+            exit(false);
+          }
+        });
   }
 
   private void showOpenError(Preferences preferences, IOException e) {

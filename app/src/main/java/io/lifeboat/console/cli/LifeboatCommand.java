@@ -6,6 +6,7 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.diagnostics.NoWindowException;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.SurroundingsMsg;
@@ -19,7 +20,12 @@ import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.TerminalWriter;
 import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.common.UserErrorPrinter;
+import io.lifeboat.console.cli.installation.StartFailure;
 import io.lifeboat.console.cli.installation.Versions;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,8 +65,38 @@ public final class LifeboatCommand {
    * @return the exit code of the process
    */
   public static int execute(String[] arguments, ToIntFunction<ConsoleOptions> opener) {
-    return new LifeboatCommand(opener, EmbeddedCluster::new, RunLimits.DEFAULT, Terminal.system())
-        .execute(List.of(arguments));
+    List<String> complete = withImplicitOpen(List.of(arguments));
+    Terminal system = Terminal.system();
+    // A double click passes no command, or a file to open.
+    boolean unseen =
+        (complete.isEmpty() || complete.getFirst().equals("open")) && StartFailure.needsDialog();
+    StringWriter errors = new StringWriter();
+    Terminal terminal = unseen ? new Terminal(system.out(), copying(TerminalWriter.unfiltered(system.err()), errors)) : system;
+    int code =
+        new LifeboatCommand(opener, EmbeddedCluster::new, RunLimits.DEFAULT, terminal)
+            .execute(complete);
+    if (code != 0) {
+      errors.toString().lines().findFirst().ifPresent(StartFailure::showDialog);
+    }
+    return code;
+  }
+
+  private static PrintWriter copying(Writer target, Writer copy) {
+    return new PrintWriter(
+        new Writer() {
+          @Override
+          public void write(char[] text, int from, int length) throws IOException {
+            target.write(text, from, length);
+            target.flush();
+            copy.write(text, from, length);
+          }
+
+          @Override
+          public void flush() {}
+
+          @Override
+          public void close() {}
+        });
   }
 
   public int execute(List<String> arguments) {
@@ -112,6 +148,10 @@ public final class LifeboatCommand {
         String problem = messages.get(SurroundingsMsg.PLAIN, Phrases.toText(bad.phrase()));
         terminal.err().println(PlainLine.of(place + ": " + problem));
         yield ExitCode.USAGE;
+      }
+      case NoWindowException failure -> {
+        UserErrorPrinter.print(terminal, messages.format(StartFailure.explain(failure)));
+        yield ExitCode.NOT_STARTED;
       }
       case InvalidPathException path -> {
         UserErrorPrinter.print(

@@ -8,6 +8,7 @@ public final class ExitCode {
   public static final int BROKEN = 1;
   public static final int USAGE = 2;
   public static final int NOT_KNOWN = 3;
+  public static final int NOT_STARTED = 3;
   public static final int UNEXPECTED = 4;
 
   /** The code that a shell reports after Ctrl+C. */

@@ -1,5 +1,7 @@
 package io.lifeboat.console.cli.installation;
 
+import java.util.concurrent.TimeoutException;
+import io.lifeboat.console.application.diagnostics.NoWindowException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.scenario.RunLimits;
@@ -182,6 +184,30 @@ class InstallationCommandsTest {
         .isEqualTo(3);
     assertThat(out.toString()).isEqualTo("1234 ms  first leader n3\n");
     assertThat(err.toString()).isEqualTo("not reached: next leader (not within 7 s)\n");
+  }
+
+  @Test
+  void failedWindowIsOneLineAndExitCode3() {
+    ToIntFunction<ConsoleOptions> opener =
+        options -> {
+          throw new NoWindowException(new IllegalAccessError("first\nsecond"));
+        };
+    assertThat(command(opener).execute(List.of("--lang", "en"))).isEqualTo(3);
+    assertThat(err.toString()).startsWith("lifeboat: LB-005: ").hasLineCount(1);
+  }
+
+  @Test
+  void startFailureNamesItsCause() {
+    Messages english = Messages.strict(Language.ENGLISH);
+    Throwable any = new IllegalStateException("No toolkit found");
+    assertThat(english.format(StartFailure.explain(any, "Windows 11 aarch64", List.of())))
+        .contains("JDK 25 for x64");
+    assertThat(english.format(StartFailure.explain(any, "Linux amd64", List.of("libgtk-3.so.0"))))
+        .contains("libgtk-3.so.0");
+    assertThat(english.format(StartFailure.explain(any, "Windows 11 amd64", List.of())))
+        .contains("No toolkit found", "lifeboat doctor");
+    assertThat(english.format(StartFailure.explain(new TimeoutException(), "Linux", List.of())))
+        .contains("does not respond");
   }
 
   private LifeboatCommand command(ToIntFunction<ConsoleOptions> opener) {
