@@ -9,8 +9,9 @@ set "BUILT="
 set "SELF=%~f0"
 
 rem No path stands unquoted in parentheses, which its own would end. Every exit names its code: PowerShell gets 0 otherwise.
-call "%ROOT%launcher\java.cmd" javac "%~1"
-set "CODE=%ERRORLEVEL%"
+set "CODE=0"
+call "%ROOT%launcher\java.cmd" javac
+if errorlevel 1 set "CODE=69"
 if not "%CODE%"=="0" goto end
 if /i "%~1"=="test" goto test
 if /i "%~1"=="format" goto format

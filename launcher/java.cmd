@@ -95,7 +95,8 @@ if not exist "%~1\bin\%PROGRAM%.exe" exit /b 0
 set "ARCH="
 for /f "usebackq eol=M tokens=1,2 delims==" %%k in ("%~1\release") do if "%%k"=="OS_ARCH" set "ARCH=%%~l"
 if not "%ARCH%"=="aarch64" goto usable
-rem A Java for ARM opens a window only if it includes JavaFX. A stick may also bring one to a machine that is no ARM.
+rem A Java for ARM opens a window only if it includes JavaFX. A stick may also bring one to an x64 machine.
+set THERE=only one for ARM in "%~f1"
 if not "%PROCESSOR_IDENTIFIER:~0,3%"=="ARM" exit /b 0
 if "%PROGRAM%"=="java" if exist "%~1\lib\javafx.properties" goto usable
 if not defined ARM set "ARM=%~f1"

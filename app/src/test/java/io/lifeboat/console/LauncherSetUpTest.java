@@ -51,8 +51,7 @@ class LauncherSetUpTest {
     Path search = root.resolve("lib/java.sh");
     Files.writeString(
         search,
-        Files.readString(search)
-            .replaceAll("(?<=[ -])/(usr|opt|Library|home)/", machine + "/$1/"));
+        Files.readString(search).replaceAll("(?<=[ -])/(usr|opt|Library|home)/", machine + "/$1/"));
     Path bin = Files.createDirectories(machine.resolve("bin"));
     for (String tool :
         "sh bash sed grep head cut tr dirname readlink timeout mkdir cp find".split(" ", -1)) {

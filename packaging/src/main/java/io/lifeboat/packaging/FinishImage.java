@@ -64,7 +64,11 @@ final class FinishImage {
   private static void train(ImageLayout image, Path home) {
     Map<String, String> environment =
         Headless.environment(
-            home, NO_MACHINE_CODE + " -XX:AOTCacheOutput=" + image.cache() + " -Xlog:aot*=off -Xlog:cds*=off");
+            home,
+            NO_MACHINE_CODE
+                + " -XX:AOTCacheOutput="
+                + image.cache()
+                + " -Xlog:aot*=off -Xlog:cds*=off");
     Started.run(List.of(image.launcher().toString(), "smoke", "--lang", "en"), environment, LIMIT)
         .soundOutput("the training run");
     if (!Files.isRegularFile(image.cache())) {

@@ -71,7 +71,10 @@ public final class LifeboatCommand {
     boolean unseen =
         (complete.isEmpty() || complete.getFirst().equals("open")) && StartFailure.needsDialog();
     StringWriter errors = new StringWriter();
-    Terminal terminal = unseen ? new Terminal(system.out(), copying(TerminalWriter.unfiltered(system.err()), errors)) : system;
+    Terminal terminal =
+        unseen
+            ? new Terminal(system.out(), copying(TerminalWriter.unfiltered(system.err()), errors))
+            : system;
     int code =
         new LifeboatCommand(opener, EmbeddedCluster::new, RunLimits.DEFAULT, terminal)
             .execute(complete);

@@ -1,10 +1,9 @@
 package io.lifeboat.console.cli.installation;
 
-import java.util.concurrent.TimeoutException;
-import io.lifeboat.console.application.diagnostics.NoWindowException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.console.application.diagnostics.NoWindowException;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeStep;
 import io.lifeboat.console.application.settings.UserDirectories;
@@ -22,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.assertj.core.api.InstanceOfAssertFactories;
