@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,7 +53,7 @@ final class CopyOracle {
       case Fact.NodeQuarantined f when !copies.mayBeDamaged(f.node()) ->
           report(
               Symptom.Kind.FALSE_QUARANTINE,
-              "At %d ms, %s: %s".formatted(atMs, f.node(), f.reason()));
+              String.format(Locale.ROOT, "At %d ms, %s: %s", atMs, f.node(), f.reason()));
       case Fact.RepairChanged f
           when automatic && f.repair() == RepairKind.REBUILD && f.phase() == RepairPhase.STARTED ->
           rebuilding.add(f.node());
@@ -83,8 +84,14 @@ final class CopyOracle {
     if (left.remove(node) && 2 * left.size() <= quorum.voters().size()) {
       report(
           Symptom.Kind.UNSAFE_DAMAGE,
-          "At %d ms the fault %s on %s left the copies %s for the voters %s."
-              .formatted(atMs, Json.externalName(fault), node, left, quorum.voters()));
+          String.format(
+              Locale.ROOT,
+              "At %d ms the fault %s on %s left the copies %s for the voters %s.",
+              atMs,
+              Json.externalName(fault),
+              node,
+              left,
+              quorum.voters()));
     }
   }
 
@@ -92,7 +99,8 @@ final class CopyOracle {
     if (rebuilding.remove(node) && copies.isCorrectCopy(node)) {
       report(
           Symptom.Kind.REPAIR_COST_COPY,
-          "At %d ms it rebuilt %s, whose data no fault had reached.".formatted(atMs, node));
+          String.format(
+              Locale.ROOT, "At %d ms it rebuilt %s, whose data no fault had reached.", atMs, node));
     }
   }
 

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.scenario.ScenarioReport;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -93,9 +94,13 @@ final class LossOracle {
         Symptom.of(
             Symptom.Kind.LOSS_MISCOUNTED,
             tooFew ? "too few" : "too many",
-            "The recovery from %s counted %d, but the clients' answers show %d to %d."
-                .formatted(
-                    recovery.node(), recovery.lostWrites(), loss.certain().size(), loss.most())));
+            String.format(
+                Locale.ROOT,
+                "The recovery from %s counted %d, but the clients' answers show %d to %d.",
+                recovery.node(),
+                recovery.lostWrites(),
+                loss.certain().size(),
+                loss.most())));
   }
 
   /** A preview cannot know what a leader committed after the last report. */
@@ -122,8 +127,13 @@ final class LossOracle {
             Symptom.of(
                 Symptom.Kind.LOSS_UNANNOUNCED,
                 "",
-                "The preview for %s announced %d lost entries, but at least %d writes were lost."
-                    .formatted(survivor, announced, known)));
+                String.format(
+                    Locale.ROOT,
+                    "The preview for %s announced %d lost entries, but at least %d writes were"
+                        + " lost.",
+                    survivor,
+                    announced,
+                    known)));
   }
 
   private ObservedLoss.Period period(long at) {

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.RepairPhase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -70,8 +71,13 @@ final class QuorumOracle {
           Symptom.of(
               Symptom.Kind.REPAIR_COST_QUORUM,
               "",
-              "At %d ms it %s %s, which the quorum had needed for %d ms."
-                  .formatted(now / 1_000, action, node, (now - since) / 1_000)));
+              String.format(
+                  Locale.ROOT,
+                  "At %d ms it %s %s, which the quorum had needed for %d ms.",
+                  now / 1_000,
+                  action,
+                  node,
+                  (now - since) / 1_000)));
     }
   }
 }

@@ -108,7 +108,9 @@ public final class ChecksumWriter {
     if (read.isPresent()) {
       StoredChecksums seals = read.get();
       List<StoredChecksums.Segment> others =
-          seals.segments().stream().filter(each -> !segment.endsWith(each.file())).toList();
+          seals.segments().stream()
+              .filter(each -> !each.file().equals(FileDigits.asciiName(segment)))
+              .toList();
       new StoredChecksums(false, seals.committed(), others, seals.files()).write(directory);
     }
   }

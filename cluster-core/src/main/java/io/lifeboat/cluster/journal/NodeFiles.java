@@ -35,7 +35,7 @@ record NodeFiles(
   /** A file with a number in its name: the id of a segment, or the index of a snapshot. */
   record NumberedFile(Path file, long number) {
     String name() {
-      return file.getFileName().toString();
+      return FileDigits.asciiName(file);
     }
   }
 
@@ -51,7 +51,7 @@ record NodeFiles(
     if (Files.isDirectory(directory)) {
       try (Stream<Path> files = Files.list(directory)) {
         for (Path file : files.sorted().toList()) {
-          String name = file.getFileName().toString();
+          String name = FileDigits.asciiName(file);
           Matcher segment = SEGMENT.matcher(name);
           Matcher snapshot = SNAPSHOT.matcher(name);
           Matcher other = OTHER.matcher(name);

@@ -196,7 +196,7 @@ public final class RecordChecksums {
 
   /** The file that the engine creates when this one is full. */
   private static @Nullable Path nextSegmentFile(Path file) {
-    Matcher name = NUMBERED.matcher(String.valueOf(file.getFileName()));
+    Matcher name = NUMBERED.matcher(FileDigits.asciiName(file));
     return name.matches()
         ? file.resolveSibling(name.group(1) + (Long.parseLong(name.group(2)) + 1) + ".log")
         : null;
@@ -236,7 +236,7 @@ public final class RecordChecksums {
   }
 
   private static long lastIntactIndex(SegmentFile.Name name, List<Finding> known) {
-    String file = String.valueOf(name.file().getFileName());
+    String file = FileDigits.asciiName(name.file());
     long upTo = Long.MAX_VALUE;
     for (Finding finding : known) {
       Long index = finding.index();
@@ -267,7 +267,7 @@ public final class RecordChecksums {
                 new Finding(
                     FilePart.JOURNAL,
                     FindingKind.CHANGED_SINCE_SEALED,
-                    String.valueOf(name.file().getFileName()),
+                    FileDigits.asciiName(name.file()),
                     index,
                     segment.offset(index),
                     segment.entrySize(index),

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.checker.ReactionTracker;
 import io.lifeboat.cluster.checker.SafetyChecker;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -258,6 +259,10 @@ final class RunState implements FactListener {
   /** The active faults that these commands injected. */
   List<String> faultsOf(Set<CommandId> commands) {
     return withLock(() -> faults.faultsOf(commands));
+  }
+
+  List<Outcome> failedRevertsOf(Set<CommandId> commands) {
+    return withLock(() -> faults.failedRevertsOf(commands));
   }
 
   boolean isLeaderReady() {

@@ -127,6 +127,7 @@ final class ScenarioRun {
       auditMissing = obstacle;
       clientHistoryMissing = obstacle;
     }
+    steps.forEach(run -> run.addFailedReverts(state.failedRevertsOf(run.commands())));
     List<StepReport> open =
         steps.stream().filter(StepRun::hasPendingCommands).map(StepRun::report).toList();
     return new RunResult(report(), recoveries, open, threadsLateMs);

@@ -53,6 +53,17 @@ final class StepRun {
     outcomes.add(outcome);
   }
 
+  /** A fault can fail to end long after its command succeeded. The step then has this outcome. */
+  synchronized void addFailedReverts(List<Outcome> reverts) {
+    if (isDone()
+        && outcomes.stream().allMatch(Outcome.Ok.class::isInstance)
+        && !reverts.isEmpty()) {
+      outcomes.clear();
+      outcomes.addAll(reverts);
+      asked = reverts.size();
+    }
+  }
+
   /** The step had nothing to do, such as starting the killed nodes when there are none. */
   synchronized void markNoOp(String why) {
     asked = 1;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.WriteAudit;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -14,7 +16,10 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.FailoverCause;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -492,6 +497,48 @@ class ScenarioRunnerTest {
         .containsExactly(
             new OperatorCommand.StopNode(NodeId.of(3)),
             new OperatorCommand.StartNode(NodeId.of(3)));
+  }
+
+  @Test
+  void failedRevertBreaksStepThatInjectedFault() throws Exception {
+    CheckResult failed = afterFailedRevert(Phrase.verbatim("n1 is quarantined"));
+
+    assertThat(failed.verdict()).isEqualTo(Verdict.BROKEN);
+    assertThat(failed.evidence()).contains("Step 1 (kill): fail", "f1", "n1 is quarantined");
+    assertThat(afterFailedRevert(Explanation.TIME_RAN_OUT.of()).verdict())
+        .isEqualTo(Verdict.NOT_KNOWN);
+    assertThat(afterFailedRevert(Explanation.ENDED_WHILE_STARTING.of(NodeId.of(1))).verdict())
+        .isEqualTo(Verdict.HOLDS);
+  }
+
+  private CheckResult afterFailedRevert(Phrase why) throws Exception {
+    ScenarioReport report =
+        run(
+            3,
+            100,
+            KILL_LEADER,
+            c ->
+                c.answers =
+                    command -> {
+                      if (command instanceof NemesisCommand.KillNode kill) {
+                        for (FaultPhase phase :
+                            List.of(
+                                FaultPhase.INJECTING, FaultPhase.REVERTING, FaultPhase.FAILED)) {
+                          c.tell(
+                              new Fact.FaultChanged(
+                                  "f1",
+                                  FaultKind.KILL,
+                                  List.of(kill.node()),
+                                  phase,
+                                  null,
+                                  why.toString(),
+                                  why),
+                              new CommandId("c" + c.commands.size()));
+                        }
+                      }
+                      return CompletableFuture.completedFuture(Outcome.Ok.PLAIN);
+                    });
+    return result(report, "steps-carried-out");
   }
 
   @Test

@@ -137,8 +137,12 @@ class ScriptedCluster implements AuditedCluster {
     }
   }
 
-  synchronized void tell(Fact fact) {
-    FactRecord record = new FactRecord(++sequence, now(), FactRecord.CONDUCTOR, null, fact);
+  void tell(Fact fact) {
+    tell(fact, null);
+  }
+
+  synchronized void tell(Fact fact, CommandId cause) {
+    FactRecord record = new FactRecord(++sequence, now(), FactRecord.CONDUCTOR, cause, fact);
     listeners.forEach(listener -> listener.onFact(record));
   }
 

@@ -23,6 +23,7 @@ import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -208,7 +209,7 @@ public final class DrillPanel extends BorderPane {
   /** Formats a time as "2:05". */
   public static String formatTime(long micros) {
     long seconds = (micros + SECOND - 1) / SECOND;
-    return "%d:%02d".formatted(seconds / 60, seconds % 60);
+    return String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
   }
 
   private void showTasks(DrillView view) {

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.fx;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -53,17 +54,18 @@ final class StallAggregator {
       return Optional.empty();
     }
     String line =
-        "The window answered too late %d times in %.1f s, after %d ms at most; it was at %s"
-            .formatted(
-                count,
-                (lastNanos - firstNanos) / 1e9,
-                TimeUnit.NANOSECONDS.toMillis(longestNanos),
-                where.isEmpty()
-                    ? "a place that is not known"
-                    : where.stream()
-                        .limit(DEPTH)
-                        .map(StackTraceElement::toString)
-                        .collect(Collectors.joining(" < ")));
+        String.format(
+            Locale.ROOT,
+            "The window answered too late %d times in %.1f s, after %d ms at most; it was at %s",
+            count,
+            (lastNanos - firstNanos) / 1e9,
+            TimeUnit.NANOSECONDS.toMillis(longestNanos),
+            where.isEmpty()
+                ? "a place that is not known"
+                : where.stream()
+                    .limit(DEPTH)
+                    .map(StackTraceElement::toString)
+                    .collect(Collectors.joining(" < ")));
     count = 0;
     longestNanos = 0;
     where = List.of();

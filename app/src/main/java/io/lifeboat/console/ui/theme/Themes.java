@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import javafx.application.Application;
 import javafx.scene.Scene;
@@ -67,11 +68,15 @@ public final class Themes {
   private static String rootSheet(double scale) {
     int px = (int) textPx(scale);
     String css =
-        """
-        .root { -fx-font-size: %dpx; -fx-font-family: "%s"; }
-        .ikonli-font-icon { -fx-icon-size: %dpx; }
-        """
-            .formatted(px, Fonts.family(), Math.round(px * 1.35));
+        String.format(
+            Locale.ROOT,
+            """
+            .root { -fx-font-size: %dpx; -fx-font-family: "%s"; }
+            .ikonli-font-icon { -fx-icon-size: %dpx; }
+            """,
+            px,
+            Fonts.family(),
+            Math.round(px * 1.35));
     return "data:text/css;base64,"
         + Base64.getEncoder().encodeToString(css.getBytes(StandardCharsets.UTF_8));
   }

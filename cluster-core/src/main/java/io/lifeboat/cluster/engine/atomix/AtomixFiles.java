@@ -10,6 +10,7 @@ import io.lifeboat.cluster.journal.AcknowledgedState;
 import io.lifeboat.cluster.journal.ChecksumFileDamagedException;
 import io.lifeboat.cluster.journal.ChecksumWriter;
 import io.lifeboat.cluster.journal.Damage;
+import io.lifeboat.cluster.journal.FileDigits;
 import io.lifeboat.cluster.journal.JournalScanner;
 import io.lifeboat.cluster.journal.LastSegment;
 import io.lifeboat.cluster.journal.NodeScanner;
@@ -43,6 +44,7 @@ final class AtomixFiles implements EngineFiles {
   @Override
   public ScanResult scanStopped(NodeId node, Path directory, ScanOptions options, boolean tookPart)
       throws IOException {
+    FileDigits.renameToAscii(directory);
     return NodeScanner.scanBeforeStart(node, directory, options, tookPart);
   }
 

@@ -15,6 +15,7 @@ import io.atomix.utils.concurrent.ThreadModel;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.engine.DiskMonitor;
 import io.lifeboat.cluster.journal.AcknowledgedState;
+import io.lifeboat.cluster.journal.FileDigits;
 import io.lifeboat.cluster.journal.SnapshotFiles;
 import io.lifeboat.cluster.keyvalue.KeyValueType;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
@@ -65,6 +66,8 @@ final class GuardedContext extends RaftContext {
       DiskMonitor monitor,
       Predicate<SwitchName> isOn)
       throws IOException {
+    FileDigits.useAsciiByDefault();
+    FileDigits.renameToAscii(directory);
     RaftStorage storage = storage(self, config, directory);
     if (!storage.lock(self.value())) {
       storage.unlock(); // a kill at the first start left the file without the name
