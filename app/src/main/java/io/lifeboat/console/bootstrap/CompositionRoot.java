@@ -120,7 +120,10 @@ public final class CompositionRoot {
     window.setRecentFacts(store.recentFacts());
     live = liveReplay();
     recordings = recordings(preferences, files);
-    recording.addListeners(store::show, reason -> FxThread.later(() -> onRecordingFailed(reason)));
+    recording.addListeners(
+        store::show,
+        reason -> FxThread.later(() -> onRecordingFailed(reason)),
+        warning -> FxThread.later(() -> window.showMessage(i18n.text(warning))));
   }
 
   private void onRecordingFailed(Text reason) {

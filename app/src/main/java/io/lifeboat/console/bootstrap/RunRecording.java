@@ -8,6 +8,7 @@ import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,19 +20,25 @@ import org.slf4j.LoggerFactory;
  */
 public final class RunRecording implements AutoCloseable {
   /** An unrecorded run. */
-  public static final RunRecording NONE = new RunRecording(null, null, null);
+  public static final RunRecording NONE =
+      new RunRecording(null, null, null, new CompletableFuture<>());
 
   private static final Logger log = LoggerFactory.getLogger(RunRecording.class);
 
   private final @Nullable Recordings folder;
   private final @Nullable Recorder recorder;
   private final @Nullable Text problem;
+  private final CompletableFuture<Text> limitWarning;
 
   private RunRecording(
-      @Nullable Recordings folder, @Nullable Recorder recorder, @Nullable Text problem) {
+      @Nullable Recordings folder,
+      @Nullable Recorder recorder,
+      @Nullable Text problem,
+      CompletableFuture<Text> limitWarning) {
     this.folder = folder;
     this.recorder = recorder;
     this.problem = problem;
+    this.limitWarning = limitWarning;
   }
 
   /**
@@ -43,11 +50,13 @@ public final class RunRecording implements AutoCloseable {
     if (recordings == null) {
       return NONE;
     }
+    CompletableFuture<Text> warning = new CompletableFuture<>();
     try {
-      return new RunRecording(recordings, recordings.startRecording(cluster), null);
+      return new RunRecording(
+          recordings, recordings.startRecording(cluster, warning::complete), null, warning);
     } catch (IOException e) {
       log.error("{}: the run is not recorded", Failure.RECORDING.code(), e);
-      return new RunRecording(recordings, null, FileErrorText.of(e));
+      return new RunRecording(recordings, null, FileErrorText.of(e), warning);
     }
   }
 
@@ -66,9 +75,14 @@ public final class RunRecording implements AutoCloseable {
     return problem;
   }
 
-  /** Reports, on any thread, when space is short or the file can no longer be written. */
-  void addListeners(Consumer<HistoryNote> shortage, Consumer<Text> failure) {
+  /**
+   * Reports, on any thread, when space is short, the file can no longer be written, or the folder
+   * stays over its limit.
+   */
+  void addListeners(
+      Consumer<HistoryNote> shortage, Consumer<Text> failure, Consumer<Text> overLimit) {
     if (recorder != null) {
+      limitWarning.thenAccept(overLimit);
       recorder.watch(
           shortage,
           e -> {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param faults the number of injected faults
  * @param firstFault the first fault, as part of a sentence; null when there was none
  * @param bookmarks the number of bookmarks in the recording and next to it
+ * @param hasNotes whether the recording itself contains a note or a bookmark
  * @param drill the title of its drill, or null when it has none
  * @param trainees the names of the trainees on one line; empty when none was given
  * @param shortOfSpace whether facts were left out for lack of space
@@ -41,6 +42,7 @@ public record RecordingSummary(
     long faults,
     @Nullable Text firstFault,
     long bookmarks,
+    boolean hasNotes,
     @Nullable BilingualText drill,
     String trainees,
     History.End end,

@@ -3,6 +3,8 @@ package io.lifeboat.console.application.recording;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryWriter;
+import io.lifeboat.console.application.text.RecordingMsg;
+import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -10,22 +12,27 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The folder with the recordings of all runs. It keeps the newest {@value #MOST_BYTES} bytes. When
- * a run starts, older recordings are deleted, except those with a bookmark or a title, those of
+ * a run starts, older recordings are deleted, except those with notes, a title or a drill, those of
  * running consoles, and unreadable ones. Deleted recordings are listed. Thread-safe.
  */
 public final class Recordings {
@@ -77,10 +84,23 @@ public final class Recordings {
    * must be searched for bookmarks first, which takes seconds for a long one.
    */
   public Recorder startRecording(Cluster cluster) throws IOException {
+    return startRecording(cluster, _ -> {});
+  }
+
+  /**
+   * Records this cluster in a new file.
+   *
+   * @param warnings receives the {@link #limitWarning} in the background, if there is one
+   */
+  public Recorder startRecording(Cluster cluster, Consumer<Text> warnings) throws IOException {
     Files.createDirectories(folder);
     List<Path> earlier = files();
     Recorder recorder = Recorder.of(cluster, newFile(cluster.config().seed()), mostBytesEach);
-    background.execute(() -> deleteOld(earlier));
+    background.execute(
+        () -> {
+          deleteOld(earlier);
+          limitWarning(earlier).ifPresent(warnings);
+        });
     return recorder;
   }
 
@@ -100,9 +120,18 @@ public final class Recordings {
    * must be kept therefore never cause a newer one to be deleted.
    */
   private synchronized void deleteOld(List<Path> earlier) {
-    List<Path> newestFirst = new ArrayList<>(earlier);
+    beyondLimit(earlier).reversed().stream().filter(this::isDeletable).forEach(this::deleteAndLog);
+  }
+
+  /** The recordings that exceed the limit together with all newer ones, the newest first. */
+  private List<Path> beyondLimit(List<Path> files) {
+    Map<Path, Instant> arrivals = new HashMap<>();
+    files.forEach(file -> arrivals.put(file, arrival(file)));
+    List<Path> newestFirst = new ArrayList<>(files);
     newestFirst.sort(
-        Comparator.comparing((Path file) -> String.valueOf(file.getFileName())).reversed());
+        Comparator.<Path, Instant>comparing(arrivals::get)
+            .thenComparing(Comparator.naturalOrder())
+            .reversed());
     List<Path> beyond = new ArrayList<>();
     long used = 0;
     for (Path file : newestFirst) {
@@ -111,32 +140,68 @@ public final class Recordings {
         beyond.add(file);
       }
     }
-    beyond.reversed().forEach(this::deleteIfAllowed);
+    return beyond;
   }
 
-  private void deleteIfAllowed(Path file) {
+  /**
+   * When a file was last written or copied here. A copy may keep its name and modification time.
+   */
+  private static Instant arrival(Path file) {
+    boolean unix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
     try {
-      if (!isMarked(SideNotes.of(file)) && isDeletable(summary(file))) {
-        long bytes = Files.size(file);
-        delete(file);
-        log.info(
-            "Recording {} was deleted: the newest {} bytes are kept",
-            file.getFileName(),
-            mostBytes);
-        logDeletion(file, bytes);
-      }
+      FileTime copied = (FileTime) Files.getAttribute(file, unix ? "unix:ctime" : "creationTime");
+      return Collections.max(List.of(copied, Files.getLastModifiedTime(file))).toInstant();
     } catch (IOException e) {
-      // An unreadable file may be valuable.
-      log.warn("{} cannot be read or deleted, and is kept: {}", file.getFileName(), e.toString());
+      log.debug("{} has no time", file.getFileName(), e);
+      return Instant.MIN;
     }
   }
 
-  private static boolean isMarked(SideNotes notes) {
-    return notes.bookmarkCount() > 0 || !notes.title().isEmpty();
+  /** A warning if the folder exceeds the limit with recordings that are never deleted. */
+  public Optional<Text> limitWarning() throws IOException {
+    return limitWarning(files());
   }
 
-  private static boolean isDeletable(RecordingSummary old) {
-    return old.bookmarks() == 0 && old.end() != History.End.DAMAGED && !old.mayBeInProgress();
+  private Optional<Text> limitWarning(List<Path> files) {
+    if (beyondLimit(files).stream().allMatch(this::isDeletable)) {
+      return Optional.empty();
+    }
+    long used = files.stream().mapToLong(file -> file.toFile().length()).sum();
+    return Optional.of(Text.of(RecordingMsg.OVER_LIMIT, megabytes(used), megabytes(mostBytes)));
+  }
+
+  private static Text megabytes(long bytes) {
+    return Text.of(RecordingMsg.MEGABYTES, bytes / 1_048_576.0);
+  }
+
+  private boolean isDeletable(Path file) {
+    try {
+      SideNotes notes = SideNotes.of(file);
+      if (!notes.title().isEmpty() || !notes.notes().isEmpty()) {
+        return false;
+      }
+      RecordingSummary old = summary(file);
+      return !old.hasNotes()
+          && old.drill() == null
+          && old.end() != History.End.DAMAGED
+          && !old.mayBeInProgress();
+    } catch (IOException e) {
+      // An unreadable file may be valuable.
+      log.warn("{} cannot be read, and is kept: {}", file.getFileName(), e.toString());
+      return false;
+    }
+  }
+
+  private void deleteAndLog(Path file) {
+    try {
+      long bytes = Files.size(file);
+      delete(file);
+      log.info(
+          "Recording {} was deleted: the newest {} bytes are kept", file.getFileName(), mostBytes);
+      logDeletion(file, bytes);
+    } catch (IOException e) {
+      log.warn("{} cannot be deleted: {}", file.getFileName(), e.toString());
+    }
   }
 
   private void logDeletion(Path file, long bytes) throws IOException {

@@ -58,6 +58,7 @@ public final class SummaryReader {
   private long faults;
   private @Nullable Text firstFault;
   private long bookmarks;
+  private boolean hasNotes;
   private @Nullable BeginDrill drill;
   private boolean drillEnded;
   private Attendance attendance = Attendance.NONE;
@@ -94,6 +95,7 @@ public final class SummaryReader {
         skim.faults,
         skim.firstFault,
         skim.bookmarks + notes.bookmarkCount(),
+        skim.hasNotes,
         skim.drill == null
             ? null
             : DrillFormatter.title(skim.drill.drill(), skim.drill.definition()),
@@ -193,8 +195,9 @@ public final class SummaryReader {
         }
       }
       case Fact.CommandRequested f -> {
-        if (f.command() instanceof LogbookCommand.WriteNote note && note.bookmark()) {
-          bookmarks++;
+        if (f.command() instanceof LogbookCommand.WriteNote note) {
+          hasNotes = true;
+          bookmarks += note.bookmark() ? 1 : 0;
         } else if (drill == null && f.command() instanceof BeginDrill begin) {
           drill = begin;
         } else if (drill != null && f.command() instanceof LogbookCommand.EndDrill) {

@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.drill;
 
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.text.ClassMsg;
+import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.classroom.ClassDrills;
@@ -16,6 +17,7 @@ import io.lifeboat.console.application.training.results.ScoreFormat;
 import io.lifeboat.console.application.training.results.ScoreTable;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
+import io.lifeboat.console.cli.common.CsvOptions;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.InterruptHandler;
 import io.lifeboat.console.cli.common.PathArgument;
@@ -35,6 +37,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -77,6 +80,8 @@ public final class ClassCommand extends BaseCommand {
   @Option(names = "--save", paramLabel = "DIR", description = "${classroom.option-save}")
   private @Nullable String save;
 
+  @Mixin private final CsvOptions csv = new CsvOptions();
+
   public ClassCommand(CommandContext context) {
     super(context);
   }
@@ -91,12 +96,13 @@ public final class ClassCommand extends BaseCommand {
     if (refusal != null) {
       throw new UserErrorException(SurroundingsMsg.PLAIN, refusal);
     }
+    CsvSeparator separator = csv.separator(save != null);
     Path target = save == null ? null : PathArgument.of(save);
     try (ClassServer server = listen()) {
       if (drill != null) {
         server.roster().start(drill, seed);
       }
-      return InterruptHandler.runInterruptibly(() -> teach(server, target));
+      return InterruptHandler.runInterruptibly(() -> teach(server, target, separator));
     } catch (BindException e) {
       return fail(Text.of(ClassMsg.NOT_LISTENING, ClassFormatter.reason(e), addresses().toList()));
     } catch (IOException e) {
@@ -140,7 +146,7 @@ public final class ClassCommand extends BaseCommand {
   }
 
   /** A signal does not end a class whose results are outstanding, because they would be lost. */
-  private int teach(ClassServer server, @Nullable Path target) {
+  private int teach(ClassServer server, @Nullable Path target, CsvSeparator separator) {
     Roster roster = server.roster();
     printInvitation(server);
     List<String> outstanding = printChanges(server) ? List.of() : roster.outstanding();
@@ -159,7 +165,9 @@ public final class ClassCommand extends BaseCommand {
           .print(ScoreFormat.TEXT.render(ScoreTable.read(List.of(server.folder())), messages));
       terminal.out().flush();
       if (target != null) {
-        print(Text.of(ClassMsg.SAVED, ClassResults.save(roster.folder(), target, messages)));
+        print(
+            Text.of(
+                ClassMsg.SAVED, ClassResults.save(roster.folder(), target, messages, separator)));
       }
       return ExitCode.HOLDS;
     } catch (IOException e) {

@@ -2,11 +2,13 @@ package io.lifeboat.console.cli.drill;
 
 import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.ClassMsg;
+import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.training.classroom.ClassFolder;
 import io.lifeboat.console.application.training.classroom.ClassFormatter;
 import io.lifeboat.console.application.training.classroom.ClassResults;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
+import io.lifeboat.console.cli.common.CsvOptions;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,6 +44,8 @@ public final class ClassesCommand extends BaseCommand {
   @Option(names = "--folder", paramLabel = "DIR", description = "${classroom.option-folder}")
   private @Nullable String folder;
 
+  @Mixin private final CsvOptions csv = new CsvOptions();
+
   public ClassesCommand(CommandContext context) {
     super(context);
   }
@@ -54,6 +59,7 @@ public final class ClassesCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException {
+    CsvSeparator separator = csv.separator(save != null);
     Path parent = parent(folder);
     List<ClassFolder> classes =
         ClassFolder.listIn(parent).stream()
@@ -63,7 +69,7 @@ public final class ClassesCommand extends BaseCommand {
       throw new UserErrorException(ClassMsg.NO_SUCH_CLASS, parent);
     }
     if (end || save != null) {
-      return change(classes.getFirst());
+      return change(classes.getFirst(), separator);
     }
     print(classes.isEmpty() ? ClassMsg.CLASSES_NONE : ClassMsg.CLASSES_IN, parent);
     for (ClassFolder each : classes) {
@@ -75,7 +81,7 @@ public final class ClassesCommand extends BaseCommand {
     return ExitCode.HOLDS;
   }
 
-  private int change(ClassFolder chosen) throws UserErrorException {
+  private int change(ClassFolder chosen, CsvSeparator separator) throws UserErrorException {
     ClassMsg failure = ClassMsg.NOT_ENDED;
     try {
       if (end) {
@@ -84,7 +90,8 @@ public final class ClassesCommand extends BaseCommand {
       }
       failure = ClassMsg.NOT_SAVED;
       if (save != null) {
-        print(ClassMsg.SAVED, ClassResults.save(chosen, PathArgument.of(save), messages));
+        print(
+            ClassMsg.SAVED, ClassResults.save(chosen, PathArgument.of(save), messages, separator));
       }
       return ExitCode.HOLDS;
     } catch (IOException e) {

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.RecordingMsg;
@@ -21,6 +22,7 @@ import io.lifeboat.console.application.training.results.ScoreTable;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
+import io.lifeboat.console.cli.common.CsvOptions;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.PathArgument;
@@ -38,6 +40,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -64,6 +67,8 @@ public final class ScoreCommand extends BaseCommand {
   @Option(names = "--report", paramLabel = "FILE", description = "${cli.option-score-report}")
   private @Nullable String reportName;
 
+  @Mixin private final CsvOptions csv = new CsvOptions();
+
   public ScoreCommand(CommandContext context) {
     super(context);
   }
@@ -78,6 +83,7 @@ public final class ScoreCommand extends BaseCommand {
         && !Files.isDirectory(paths.getFirst())
         && askedFormat == null
         && out == null) {
+      csv.separator(false);
       return scoreOne(files.getFirst(), paths.getFirst());
     }
     if (reportName != null) {
@@ -88,6 +94,7 @@ public final class ScoreCommand extends BaseCommand {
 
   private int scoreAll(List<Path> paths, String destination) throws UserErrorException {
     ScoreFormat format = askedFormat == null ? formatBySuffix(destination) : askedFormat;
+    CsvSeparator separator = csv.separator(format == ScoreFormat.CSV);
     ReportFile target = ReportFile.of(destination, format.kind(), paths, terminal);
     if (paths.stream().noneMatch(Files::exists)) {
       throw new UserErrorException(RecordingMsg.MISTAKE_NO_FILE, files.getFirst());
@@ -98,7 +105,7 @@ public final class ScoreCommand extends BaseCommand {
     } catch (IOException e) {
       throw readError(String.join(" ", files), e);
     }
-    target.finish(format.render(table, messages), messages);
+    target.finish(format.render(table, messages, separator), messages);
     if (format != ScoreFormat.TEXT || !destination.equals("-")) {
       table.notes(messages).forEach(note -> UserErrorPrinter.print(terminal, note));
     }

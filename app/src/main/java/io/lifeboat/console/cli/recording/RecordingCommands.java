@@ -21,6 +21,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -81,6 +82,7 @@ public final class RecordingCommands extends BaseCommand {
     if (!deleted.isEmpty()) {
       out.println(messages.get(RecordingMsg.DELETED, deleted.size(), deleted.getLast()));
     }
+    recordings.limitWarning().map(messages::format).ifPresent(out::println);
     out.flush();
   }
 
@@ -131,7 +133,8 @@ public final class RecordingCommands extends BaseCommand {
 
   private static String formatDuration(long micros) {
     long seconds = micros / MICROS_PER_SECOND;
-    return "%d:%02d:%02d".formatted(seconds / 3_600, seconds / 60 % 60, seconds % 60);
+    return String.format(
+        Locale.ROOT, "%d:%02d:%02d", seconds / 3_600, seconds / 60 % 60, seconds % 60);
   }
 
   private String formatMegabytes(long bytes) {

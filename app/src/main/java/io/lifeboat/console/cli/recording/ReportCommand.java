@@ -6,12 +6,14 @@ import io.lifeboat.console.application.recording.SideNotes;
 import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.recording.report.RunReader;
 import io.lifeboat.console.application.recording.report.RunReport;
+import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
+import io.lifeboat.console.cli.common.CsvOptions;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.ReportFile;
 import io.lifeboat.console.cli.common.UserErrorException;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -46,6 +49,8 @@ public final class ReportCommand extends BaseCommand {
   @Option(names = "--out", paramLabel = "FILE", description = "${report.option-out}")
   private String out = "-";
 
+  @Mixin private final CsvOptions csv = new CsvOptions();
+
   public ReportCommand(CommandContext context) {
     super(context);
   }
@@ -53,6 +58,7 @@ public final class ReportCommand extends BaseCommand {
   @Override
   protected int run() throws UserErrorException {
     ReportFormat format = askedFormat == null ? formatBySuffix() : askedFormat;
+    CsvSeparator separator = csv.separator(format == ReportFormat.CSV);
     Path file = RecordingFile.require(asked);
     ReportFile target = ReportFile.of(out, format.kind(), List.of(file), terminal);
     RunReport report;
@@ -64,7 +70,7 @@ public final class ReportCommand extends BaseCommand {
       mistake.initCause(e);
       throw mistake;
     }
-    target.finish(format.write(report, messages), format.filePrefix(), messages);
+    target.finish(format.write(report, messages, separator), format.filePrefix(), messages);
     return reportOutcome(report, file);
   }
 

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.beans.binding.Bindings;
@@ -273,7 +274,9 @@ public final class RecordingsView extends BorderPane {
               }
             });
     table.refresh();
-    String said = i18n.text(desk.message());
+    String said =
+        i18n.text(desk.message())
+            + desk.limitWarning().map(warning -> "  " + i18n.text(warning)).orElse("");
     note.setText(
         desk.deleted().isEmpty()
             ? said
@@ -299,7 +302,8 @@ public final class RecordingsView extends BorderPane {
 
   private static String formatDuration(RecordingSummary one) {
     long seconds = one.lengthMicros() / MICROS_PER_SECOND;
-    return "%d:%02d:%02d".formatted(seconds / 3_600, seconds / 60 % 60, seconds % 60);
+    return String.format(
+        Locale.ROOT, "%d:%02d:%02d", seconds / 3_600, seconds / 60 % 60, seconds % 60);
   }
 
   private String formatMegabytes(long bytes) {

@@ -12,6 +12,9 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.console.application.FakeCluster;
 import io.lifeboat.console.application.recording.SideNotes.SideNote;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.text.RecordingMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillRecordings;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -22,8 +25,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,6 +128,57 @@ class RecordingsTest {
         .singleElement()
         .asString()
         .contains(oldest.getFileName().toString());
+  }
+
+  @Test
+  void keepsNotesAndDrillsOverLimitAndWarns() throws IOException {
+    Path noted =
+        old(
+            "a",
+            Facts.healthy(3)
+                .requested("c1", new LogbookCommand.WriteNote("a remark", false))
+                .records());
+    Path notedLater = old("b", Facts.healthy(3).records());
+    SideNotes.NONE.plus(new SideNote(5_000, "look here", false)).save(notedLater);
+    Path drill = folder.resolve("c.lifeboat");
+    DrillRecordings.write(drill, DrillRecordings.perfect("Ann"));
+    Path plain = old("d", Facts.healthy(3).records());
+    InstantSource later = InstantSource.fixed(Instant.now().plusSeconds(99_999));
+    Recordings small = new Recordings(folder, 1, 10_000, later, Runnable::run);
+    List<Text> warnings = new ArrayList<>();
+
+    small.startRecording(new FakeCluster(), warnings::add).close();
+
+    assertThat(List.of(noted, notedLater, drill)).allMatch(Files::exists);
+    assertThat(plain).doesNotExist();
+    assertThat(warnings).extracting(Text::key).containsExactly(RecordingMsg.OVER_LIMIT);
+    assertThat(small.limitWarning()).isPresent();
+    assertThat(recordings.limitWarning()).isEmpty();
+  }
+
+  @Test
+  void freshCopyOutlivesOlderRecordingWhateverItsNameAndDate() throws IOException {
+    Path own = old("2026-03-01_00-00-00_1", Facts.healthy(3).records());
+    Path probe = folder.resolve("probe");
+    Instant arrived = Files.getLastModifiedTime(Files.writeString(probe, "x")).toInstant();
+    Awaitility.await("the clock of the file system moves")
+        .until(
+            () ->
+                Files.getLastModifiedTime(Files.writeString(probe, "x"))
+                    .toInstant()
+                    .isAfter(arrived));
+    Path copy =
+        Files.write(folder.resolve("2020-01-01_00-00-00_1.lifeboat"), Files.readAllBytes(own));
+    Files.setLastModifiedTime(copy, FileTime.from(Instant.parse("2020-01-01T00:00:00Z")));
+    Recordings small =
+        new Recordings(folder, Files.size(copy), 10_000, InstantSource.system(), Runnable::run);
+    List<Text> warnings = new ArrayList<>();
+
+    small.startRecording(new FakeCluster(), warnings::add).close();
+
+    assertThat(copy).exists();
+    assertThat(own).doesNotExist();
+    assertThat(warnings).isEmpty();
   }
 
   @Test

@@ -7,6 +7,8 @@ import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.console.application.recording.Recordings;
+import io.lifeboat.console.application.recording.archive.RecordingsController;
+import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -18,12 +20,16 @@ import io.lifeboat.console.cli.common.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordingCommandsTest {
   @TempDir Path folder;
@@ -90,6 +96,66 @@ class RecordingCommandsTest {
         .isEqualTo(ExitCode.NOT_KNOWN);
     assertThat(err.toString()).contains("a.lifeboat is damaged at line 5");
     assertThat(Path.of(csv)).content().startsWith("\uFEFF\"at_ms\"");
+  }
+
+  @Test
+  void separatorAppliesToReportAndScores() throws IOException {
+    Path file = folder.resolve("a.lifeboat");
+    DrillRecordings.write(file, DrillRecordings.perfect("Ann; B. Lee"));
+    Path report = folder.resolve("report.csv");
+    Path scores = folder.resolve("scores.csv");
+
+    for (String separator : List.of("semicolon", "comma", "semicolon")) {
+      assertThat(execute("report", file.toString(), "--out=" + report, "--separator=" + separator))
+          .isZero();
+      assertThat(execute("score", file.toString(), "--out=" + scores, "--separator=" + separator))
+          .isZero();
+    }
+
+    assertThat(Files.readAllLines(report).getFirst())
+        .isEqualTo("\uFEFF\"at_ms\";\"kind\";\"nodes\";\"took_ms\";\"text\"");
+    assertThat(Files.readAllLines(report).stream().skip(1))
+        .allMatch(line -> line.matches("\\d+,\\d{3};\"[a-z-]+\";\".*\";(\\d+,\\d{3})?;\".*\""))
+        .anyMatch(line -> line.endsWith(";\"Ann; B. Lee\""));
+    assertThat(scores)
+        .content(StandardCharsets.UTF_8)
+        .startsWith("\uFEFFname;drill;title;")
+        .contains("\n\"Ann; B. Lee\";\"the-leader-dies\";", ";7;70;70;100;");
+  }
+
+  @Test
+  void refusesSeparatorWithoutCsv() throws IOException {
+    String file = write("a.lifeboat").toString();
+
+    for (List<String> command :
+        List.of(
+            List.of("report", file),
+            List.of("score", file),
+            List.of("class", "the-leader-dies"),
+            List.of("classes", "--folder=" + folder))) {
+      err.getBuffer().setLength(0);
+      assertThat(
+              execute(command.getFirst(), command.getLast(), "--lang=en", "--separator=semicolon"))
+          .isEqualTo(ExitCode.USAGE);
+      assertThat(err.toString()).contains("--separator applies only to CSV");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"de-DE, ;", "fr-FR, ;", "en-US, ','", "zh-CN, ','", "ar-EG, ','"})
+  void windowFollowsRegionalSettings(String region, String separator) throws IOException {
+    Path file = write("a.lifeboat");
+    Path csv = folder.resolve("a.csv");
+    Locale original = Locale.getDefault(Locale.Category.FORMAT);
+    Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag(region));
+    try {
+      new RecordingsController(new Recordings(folder), Runnable::run, Runnable::run)
+          .writeReport(file, ReportFormat.CSV, Language.ENGLISH, csv);
+    } finally {
+      Locale.setDefault(Locale.Category.FORMAT, original);
+    }
+
+    assertThat(Files.readString(csv)).startsWith("\uFEFF\"at_ms\"" + separator);
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.lifeboat.console.application.recording.RecordingSummary;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.recording.report.RunReader;
+import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.RecordingMsg;
@@ -15,6 +16,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +33,7 @@ public final class RecordingsController {
   private final Executor home;
   private List<RecordingSummary> listed = List.of();
   private List<String> deleted = List.of();
+  private Optional<Text> limitWarning = Optional.empty();
   private Text note = Text.of(RecordingMsg.BEING_LISTED);
   private Runnable onChange = () -> {};
 
@@ -61,6 +64,13 @@ public final class RecordingsController {
   /** The recordings that were deleted to free space, oldest first. */
   public List<String> deleted() {
     return deleted;
+  }
+
+  /**
+   * A warning if recordings that are never deleted exceeded the limit when they were last listed.
+   */
+  public Optional<Text> limitWarning() {
+    return limitWarning;
   }
 
   /** The current message. */
@@ -112,7 +122,9 @@ public final class RecordingsController {
           if (OutputKind.isSameFile(recording, to) || !format.kind().canOverwrite(to)) {
             throw new FileAlreadyExistsException(to.toString());
           }
-          String report = format.write(RunReader.read(recording), Messages.of(language));
+          String report =
+              format.write(
+                  RunReader.read(recording), Messages.of(language), CsvSeparator.ofRegion());
           Files.writeString(to, format.filePrefix() + report);
           return Text.of(RecordingMsg.REPORT_MADE, to.toString());
         });
@@ -138,21 +150,25 @@ public final class RecordingsController {
   private void publishResult(Text said) {
     List<RecordingSummary> now = List.of();
     List<String> gone = List.of();
+    Optional<Text> over = Optional.empty();
     Text words = said;
     try {
       now = recordings.list();
       gone = recordings.deleted();
+      over = recordings.limitWarning();
     } catch (IOException e) {
       log.warn("The recordings cannot be listed", e);
       words = Text.of(RecordingMsg.FAILED, FileErrorText.of(e));
     }
     List<RecordingSummary> found = now;
     List<String> lost = gone;
+    Optional<Text> warning = over;
     Text last = words;
     home.execute(
         () -> {
           listed = found;
           deleted = lost;
+          limitWarning = warning;
           note = last;
           onChange.run();
         });

@@ -10,6 +10,7 @@ import io.lifeboat.console.application.recording.report.RunReport.Repair;
 import io.lifeboat.console.application.recording.report.RunReport.SubmittedCommand;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.SafetyView.PropertyResult;
+import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ReportMsg;
@@ -25,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a report as data, with stable English names and sentences in the requested language. */
@@ -46,8 +48,8 @@ public final class DataReport {
   }
 
   /** A table of everything that has a time, with a header. */
-  public static String toCsv(RunReport report, Messages messages) {
-    return new DataReport(messages).renderTable(report);
+  public static String toCsv(RunReport report, Messages messages, CsvSeparator separator) {
+    return new DataReport(messages).renderTable(report, separator);
   }
 
   private Map<String, @Nullable Object> toTree(RunReport report) {
@@ -241,9 +243,20 @@ public final class DataReport {
 
   // CSV
 
-  private record Line(long atMicros, List<String> cells) {}
+  private record Line(
+      long atMicros, String kind, String nodes, @Nullable Double took, String text) {
+    String toRow(CsvSeparator separator) {
+      return separator.row(
+          Stream.of(
+              separator.decimal(atMicros / MICROS_PER_MS),
+              TextEscaper.csv(kind),
+              TextEscaper.csv(nodes),
+              took == null ? "" : separator.decimal(took),
+              TextEscaper.csv(text)));
+    }
+  }
 
-  private String renderTable(RunReport report) {
+  private String renderTable(RunReport report, CsvSeparator separator) {
     List<Line> lines = new ArrayList<>();
     for (ClusterEvent one : report.occurrences()) {
       String nodes = String.join(" ", one.nodes().stream().map(Object::toString).sorted().toList());
@@ -286,9 +299,12 @@ public final class DataReport {
       addDrill(lines, report.drill());
     }
     lines.sort(java.util.Comparator.comparingLong(Line::atMicros));
-    StringBuilder out = new StringBuilder("\"at_ms\",\"kind\",\"nodes\",\"took_ms\",\"text\"\r\n");
+    StringBuilder out =
+        new StringBuilder(
+            separator.row(
+                Stream.of("at_ms", "kind", "nodes", "took_ms", "text").map(TextEscaper::csv)));
     for (Line line : lines) {
-      out.append(String.join(",", line.cells())).append("\r\n");
+      out.append(line.toRow(separator));
     }
     return out.toString();
   }
@@ -353,15 +369,7 @@ public final class DataReport {
 
   private static void addLine(
       List<Line> lines, long at, String kind, String nodes, @Nullable Double took, String text) {
-    lines.add(
-        new Line(
-            at,
-            List.of(
-                String.format(Locale.ROOT, "%.3f", at / MICROS_PER_MS),
-                TextEscaper.csv(kind),
-                TextEscaper.csv(nodes),
-                took == null ? "" : String.format(Locale.ROOT, "%.3f", took),
-                TextEscaper.csv(text))));
+    lines.add(new Line(at, kind, nodes, took, text));
   }
 
   private static Map<String, @Nullable Object> fields(@Nullable Object... namesAndValues) {

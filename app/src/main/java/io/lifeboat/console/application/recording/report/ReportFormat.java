@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.recording.report;
 
 import io.lifeboat.console.application.files.OutputKind;
+import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.Messages;
 
 /** The formats of a report. */
@@ -34,11 +35,16 @@ public enum ReportFormat {
 
   /** Creates the report in this format and the language of these messages. */
   public String write(RunReport report, Messages language) {
+    return write(report, language, CsvSeparator.COMMA);
+  }
+
+  /** Creates the report, with this separator if it is CSV. */
+  public String write(RunReport report, Messages language, CsvSeparator separator) {
     Messages messages = language.forEngine(report.last().run().engine());
     return switch (this) {
       case HTML -> HtmlReport.of(report, messages);
       case JSON -> DataReport.toJson(report, messages);
-      case CSV -> DataReport.toCsv(report, messages);
+      case CSV -> DataReport.toCsv(report, messages, separator);
     };
   }
 }

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.classroom;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.recording.report.RunReader;
+import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.results.Attempt;
 import io.lifeboat.console.application.training.results.ScoreFormat;
@@ -29,7 +30,9 @@ public final class ClassResults {
    *
    * @return the copy
    */
-  public static Path save(ClassFolder folder, Path parent, Messages messages) throws IOException {
+  public static Path save(
+      ClassFolder folder, Path parent, Messages messages, CsvSeparator separator)
+      throws IOException {
     Path classFolder = folder.path();
     Path copy = Files.createDirectories(parent.resolve(classFolder.getFileName()));
     try (DirectoryStream<Path> files =
@@ -40,7 +43,8 @@ public final class ClassResults {
     }
     ScoreTable table = ScoreTable.read(List.of(copy));
     Files.writeString(copy.resolve("scores.html"), ScoreFormat.HTML.render(table, messages));
-    Files.writeString(copy.resolve("scores.csv"), ScoreFormat.CSV.render(table, messages));
+    Files.writeString(
+        copy.resolve("scores.csv"), ScoreFormat.CSV.render(table, messages, separator));
     Path debriefs = Files.createDirectories(copy.resolve("debriefs"));
     for (Attempt attempt : table.attempts()) {
       Path recording = copy.resolve(attempt.file());

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.classroom;
 
 import io.lifeboat.console.application.text.ClassMsg;
+import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
@@ -234,7 +235,9 @@ public final class InstructorClassController implements AutoCloseable {
         reason -> Text.of(ClassMsg.NOT_SAVED, reason),
         () -> {
           home.execute(() -> note = Text.of(ClassMsg.SAVING));
-          return Text.of(ClassMsg.SAVED, ClassResults.save(source, target, messages).toString());
+          return Text.of(
+              ClassMsg.SAVED,
+              ClassResults.save(source, target, messages, CsvSeparator.ofRegion()).toString());
         });
   }
 

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.results;
 
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.TextEscaper;
 import io.lifeboat.console.application.training.drill.DrillResult;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +19,10 @@ final class ScoreData {
   private static final int VERSION = 1;
   private static final long MICROS_PER_SECOND = 1_000_000;
 
-  /** Excel needs the byte order mark to recognise UTF-8. */
-  private static final String CSV_HEADER =
-      "\uFEFFname,drill,title,date,seed,points,of,percent,seconds,hints,end,gaps,team,file,passed\r\n";
+  private static final List<String> COLUMNS =
+      List.of(
+          "name", "drill", "title", "date", "seed", "points", "of", "percent", "seconds", "hints",
+          "end", "gaps", "team", "file", "passed");
 
   /** Excel rounds longer numbers. */
   private static final int MOST_DIGITS = 15;
@@ -56,8 +57,9 @@ final class ScoreData {
     }
   }
 
-  static String toCsv(ScoreTable table, Messages messages) {
-    StringBuilder out = new StringBuilder(CSV_HEADER);
+  static String toCsv(ScoreTable table, Messages messages, CsvSeparator separator) {
+    // Excel needs the byte order mark to recognise UTF-8.
+    StringBuilder out = new StringBuilder("\uFEFF").append(separator.row(COLUMNS.stream()));
     for (Attempt attempt : table.attempts()) {
       DrillResult result = attempt.result();
       DrillScore score = attempt.score();
@@ -79,7 +81,7 @@ final class ScoreData {
               score.attendance().isTeam(),
               TextEscaper.csv(attempt.file()),
               score.passed());
-      out.append(cells.map(String::valueOf).collect(Collectors.joining(","))).append("\r\n");
+      out.append(separator.row(cells));
     }
     return out.toString();
   }

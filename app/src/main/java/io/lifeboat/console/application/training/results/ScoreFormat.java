@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.results;
 
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ResultMsg;
 import java.util.ArrayList;
@@ -38,9 +39,14 @@ public enum ScoreFormat {
    * without the {@linkplain ScoreTable#notes notes}.
    */
   public String render(ScoreTable table, Messages messages) {
+    return render(table, messages, CsvSeparator.COMMA);
+  }
+
+  /** The whole file, with this separator if it is CSV. */
+  public String render(ScoreTable table, Messages messages, CsvSeparator separator) {
     return switch (this) {
       case TEXT -> toText(table, messages);
-      case CSV -> ScoreData.toCsv(table, messages);
+      case CSV -> ScoreData.toCsv(table, messages, separator);
       case JSON -> ScoreData.toJson(table, messages);
       case HTML -> ScorePage.of(table, messages);
     };

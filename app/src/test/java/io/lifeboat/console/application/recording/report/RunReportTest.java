@@ -22,6 +22,7 @@ import io.lifeboat.console.application.Golden;
 import io.lifeboat.console.application.recording.SideNotes;
 import io.lifeboat.console.application.recording.SideNotes.SideNote;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.io.IOException;
@@ -105,7 +106,9 @@ class RunReportTest {
     Golden.compare(
         "reports", "night-shift.json", DataReport.toJson(report, ENGLISH).lines().toList());
     Golden.compare(
-        "reports", "night-shift.csv", DataReport.toCsv(report, ENGLISH).lines().toList());
+        "reports",
+        "night-shift.csv",
+        DataReport.toCsv(report, ENGLISH, CsvSeparator.COMMA).lines().toList());
   }
 
   @Test
@@ -159,7 +162,7 @@ class RunReportTest {
     RunReport report = RunReader.read(file);
     String page = HtmlReport.of(report, ENGLISH);
     assertThat(page).doesNotContain("<script", "<img", "\u202E").contains("&lt;script&gt;");
-    assertThat(DataReport.toCsv(report, ENGLISH).lines())
+    assertThat(DataReport.toCsv(report, ENGLISH, CsvSeparator.COMMA).lines())
         .allMatch(line -> line.matches("(\"at_ms\"|[0-9.]+).*"))
         .noneMatch(line -> line.contains(",\"="));
     String svg =

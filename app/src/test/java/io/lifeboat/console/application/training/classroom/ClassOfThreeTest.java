@@ -116,12 +116,17 @@ class ClassOfThreeTest {
         .until(() -> recordedScores(folder.resolve("Ada")).containsKey("Ada"));
     assertThat(recordedScores(classes)).isEmpty();
 
-    Process resumed = teach(common, "--resume", "--save=" + folder.resolve("saved"));
+    Process resumed =
+        teach(common, "--resume", "--save=" + folder.resolve("saved"), "--separator=semicolon");
 
     assertThat(printedLine()).isEqualTo(line);
     assertThat(resumed.waitFor()).as(printed()).isZero();
     Map<String, Integer> scores = recordedScores(folder.resolve("Ada"));
     assertThat(recordedScores(folder.resolve("saved"))).isEqualTo(scores);
+    try (Stream<Path> saved = Files.list(folder.resolve("saved"))) {
+      assertThat(Files.readString(saved.toList().getFirst().resolve("scores.csv")))
+          .contains("name;drill;", "\"Ada\";");
+    }
     assertThat(printed())
         .contains("Ada: finished, " + scores.get("Ada") + " of 70", "Most common wrong answer");
     assertThat(ClassFolder.listIn(classes)).singleElement().matches(ClassFolder::hasEnded);
