@@ -3,6 +3,7 @@ package io.lifeboat.console.cli.installation;
 import io.lifeboat.console.application.diagnostics.NoWindowException;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
+import java.io.Console;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -48,7 +49,8 @@ public final class StartFailure {
 
   /** Whether a printed line would be lost. The launcher scripts know of terminals that close. */
   public static boolean needsDialog() {
-    return System.getenv("LIFEBOAT_DIALOG") != null || System.console() == null;
+    Console console = System.console();
+    return System.getenv("LIFEBOAT_DIALOG") != null || console == null || !console.isTerminal();
   }
 
   /** Shows the sentence with a program of the system, which stays after this process has exited. */
