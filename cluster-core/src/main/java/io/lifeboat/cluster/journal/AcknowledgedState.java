@@ -99,7 +99,8 @@ public final class AcknowledgedState implements AutoCloseable {
   private AcknowledgedState(FileChannel channel) throws IOException {
     this.bytes =
         channel.map(FileChannel.MapMode.READ_WRITE, 0, (long) PLACES * PLACE, arena).asByteBuffer();
-    Slot newest = readNewestSlot(bytes);
+    // From a copy: JDK 24, which packaging/wine.sh uses, computes no CRC of shared memory.
+    Slot newest = readNewestSlot(ByteBuffer.allocate(bytes.capacity()).put(bytes.duplicate()));
     this.sequence = newest.sequence;
     this.acknowledged = newest.acknowledged;
     this.term = newest.term;
