@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine.etcd;
 
+import java.nio.file.Files;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.ExternalCluster;
@@ -282,7 +283,9 @@ final class EtcdCluster implements ExternalCluster {
     if (entry == null || !entry.name().isEmpty() || leader().isEmpty()) {
       return;
     }
-    if (!launchedIds.contains(entry.id()) && new EtcdFiles().hasLog(node.directory())) {
+    // A restored member has not started either, but no process has run with its files.
+    if (!launchedIds.contains(entry.id())
+        && Files.exists(node.directory().resolve(History.MARKER))) {
       throw new ExplainedIOException(
           Explanation.ETCD_FILES_OF_OLD_ID.of(node.directory().toString()));
     }
