@@ -144,7 +144,10 @@ public sealed interface Fact {
    * is at fault.
    */
   @JsonTypeName("machine-paused")
-  record MachinePaused(long pausedMs) implements Fact {}
+  record MachinePaused(long pausedMs) implements Fact {
+    /** From this length on, a pause is taken for a sleep. A busy machine pauses for less. */
+    public static final long SLEEP_MS = 2_000;
+  }
 
   // Processes
 

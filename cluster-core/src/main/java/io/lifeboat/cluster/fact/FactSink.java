@@ -22,4 +22,9 @@ public interface FactSink {
 
   /** Microseconds since the run started, on the clock of {@link FactRecord#atMicros}. */
   long nowMicros();
+
+  /** When the process last continued after a pause of seconds, such as a sleep; 0 if never. */
+  default long wokeMicros() {
+    return 0;
+  }
 }

@@ -37,4 +37,9 @@ public final class ObservedFactSink implements FactSink {
   public long nowMicros() {
     return delegate.nowMicros();
   }
+
+  @Override
+  public long wokeMicros() {
+    return delegate.wokeMicros();
+  }
 }

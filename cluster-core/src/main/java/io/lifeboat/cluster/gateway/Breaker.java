@@ -104,6 +104,13 @@ final class Breaker {
     }
   }
 
+  /** A probe is always counted, because the breaker waits for it. */
+  void ignoreOpenRequests() {
+    if (state() == BreakerState.CLOSED) {
+      changes.incrementAndGet();
+    }
+  }
+
   /** Closes the breaker and forgets all results, also those of requests that are still open. */
   void reset() {
     changes.incrementAndGet();

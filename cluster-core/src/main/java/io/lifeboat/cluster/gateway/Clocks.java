@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.gateway;
 
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
@@ -10,5 +11,9 @@ import java.util.function.LongSupplier;
  * @param nanos for deadlines, as {@link System#nanoTime}
  */
 record Clocks(InstantSource wall, LongSupplier nanos) {
-  static final Clocks SYSTEM = new Clocks(InstantSource.system(), System::nanoTime);
+  private static final long ORIGIN_NANOS = System.nanoTime();
+
+  /** An open breaker would stay open for as long as the system's wall clock is set back. */
+  static final Clocks SYSTEM =
+      new Clocks(() -> Instant.EPOCH.plusNanos(System.nanoTime() - ORIGIN_NANOS), System::nanoTime);
 }

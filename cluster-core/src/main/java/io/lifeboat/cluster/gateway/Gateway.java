@@ -75,6 +75,7 @@ public final class Gateway {
    */
   private final Map<Long, Unanswered> unanswered = new TreeMap<>();
 
+  private long wokeMicros;
   private long leaderSinceMicros;
   private long unservedSinceMicros = -1;
   private long unavailableSinceMicros = -1;
@@ -156,9 +157,24 @@ public final class Gateway {
   }
 
   private synchronized void recordResponse(OperationResult result, long startMicros) {
+    noteWaking();
     if (startMicros >= leaderSinceMicros) {
       long now = facts.nowMicros();
       recent.recordResult(result, now - startMicros, now);
+    }
+  }
+
+  /** Requests that were open while the machine slept say nothing about the cluster. */
+  private void noteWaking() {
+    long now = facts.nowMicros();
+    if (facts.wokeMicros() > wokeMicros) {
+      wokeMicros = facts.wokeMicros();
+      leaderSinceMicros = now;
+      recent.clear();
+      breaker.ignoreOpenRequests();
+      if (unservedSinceMicros >= 0) {
+        unservedSinceMicros = now;
+      }
     }
   }
 
@@ -462,6 +478,7 @@ public final class Gateway {
 
   /** Checks whether requests are still acknowledged. Call it every few tens of milliseconds. */
   public synchronized void checkAvailability() {
+    noteWaking();
     long now = facts.nowMicros();
     if (unavailableSinceMicros < 0
         && unservedSinceMicros >= 0

@@ -66,7 +66,7 @@ final class CurrentProcess {
 
   /** Fills the heap within a few seconds. The virtual machine then exits. */
   void leakMemory(ScheduledExecutorService timer) {
-    timer.scheduleAtFixedRate(
+    timer.scheduleWithFixedDelay(
         () -> leaked.add(new byte[LEAK_BYTES]), 0, LEAK_EVERY_MS, TimeUnit.MILLISECONDS);
   }
 

@@ -56,16 +56,24 @@ final class ClusterThreads {
   void scheduleEvery(long periodMs, long earlyMs, Runnable task) {
     long period = TimeUnit.MILLISECONDS.toNanos(periodMs);
     long elapsed = System.nanoTime() - originNanos + TimeUnit.MILLISECONDS.toNanos(earlyMs);
-    conductor.scheduleAtFixedRate(
+    repeat(System.nanoTime() + period - elapsed % period, period, task);
+  }
+
+  /** Runs that were missed, as while the machine slept, are left out. */
+  private void repeat(long dueNanos, long periodNanos, Runnable task) {
+    conductor.schedule(
         () -> {
           try {
             task.run();
           } catch (RuntimeException e) {
             LOG.error("A periodic task failed and is tried again", e);
           }
+          if (!conductor.isShutdown()) {
+            long missed = (System.nanoTime() - dueNanos) / periodNanos;
+            repeat(dueNanos + (missed + 1) * periodNanos, periodNanos, task);
+          }
         },
-        period - elapsed % period,
-        period,
+        dueNanos - System.nanoTime(),
         TimeUnit.NANOSECONDS);
   }
 

@@ -38,7 +38,8 @@ final class FactPump implements FactSink, AutoCloseable {
   private final long startNanos = System.nanoTime();
   private final Thread thread;
   private volatile boolean closing;
-  private final PauseDetector pauses = new PauseDetector(POLL_MS * 1_000);
+  private final PauseDetector pauses = new PauseDetector(POLL_MS * 1_000, this::onPause);
+  private volatile long wokeMicros;
   private long sequence;
 
   private long arrivals;
@@ -55,7 +56,24 @@ final class FactPump implements FactSink, AutoCloseable {
 
   @Override
   public long nowMicros() {
-    return (System.nanoTime() - startNanos) / 1_000;
+    long now = (System.nanoTime() - startNanos) / 1_000;
+    pauses.recordActivity(now);
+    return now;
+  }
+
+  /** The pause is reported before all later facts, so that listeners can take it into account. */
+  private void onPause(long fromMicros, long untilMicros) {
+    long pausedMs = (untilMicros - fromMicros) / 1_000;
+    if (pausedMs >= Fact.MachinePaused.SLEEP_MS) {
+      wokeMicros = untilMicros;
+    }
+    Fact fact = new Fact.MachinePaused(pausedMs);
+    enqueue(new QueuedFact(fromMicros, FactRecord.CONDUCTOR, null, fact));
+  }
+
+  @Override
+  public long wokeMicros() {
+    return wokeMicros;
   }
 
   @Override
@@ -66,7 +84,11 @@ final class FactPump implements FactSink, AutoCloseable {
   @Override
   public void offerAt(long atMicros, String observer, @Nullable CommandId cause, Fact fact) {
     long now = nowMicros();
-    if (!queue.offer(new QueuedFact(now, Math.min(now, atMicros), observer, cause, fact))) {
+    enqueue(new QueuedFact(now, Math.min(now, atMicros), observer, cause, fact));
+  }
+
+  private void enqueue(QueuedFact fact) {
+    if (!queue.offer(fact)) {
       dropped.incrementAndGet();
     }
   }
@@ -79,19 +101,11 @@ final class FactPump implements FactSink, AutoCloseable {
   private void pump() {
     try {
       while (!closing || !queue.isEmpty()) {
-        pauses.recordActivity(nowMicros());
         QueuedFact offered =
             queue.poll(
                 order == null || order.isEmpty() ? POLL_MS : POLL_MS / 5, TimeUnit.MILLISECONDS);
-        long since = pauses.lastActivityMicros();
-        long paused = pauses.detectPause(offered == null ? nowMicros() : offered.arrivedMicros());
-        if (paused > 0 && sequence > 0) {
-          // The pause is reported before all later facts, so that listeners can take it into
-          // account.
-          Fact fact = new Fact.MachinePaused(paused / 1_000);
-          deliver(new QueuedFact(since, FactRecord.CONDUCTOR, null, fact));
-        }
-        if (offered != null) {
+        // A pause before the first fact is only a slow start.
+        if (offered != null && (arrivals > 0 || !(offered.fact() instanceof Fact.MachinePaused))) {
           deliver(offered);
         }
         long lost = dropped.getAndSet(0);

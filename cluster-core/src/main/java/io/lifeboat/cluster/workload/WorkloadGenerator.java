@@ -145,7 +145,7 @@ public final class WorkloadGenerator {
     cancelTick();
     if (running && !isBatched()) {
       long tick = rate() <= COARSE_UP_TO_RATE || isOverload() ? COARSE_TICK_MS : FINE_TICK_MS;
-      ticking = thread.scheduleAtFixedRate(this::tick, 0, tick, TimeUnit.MILLISECONDS);
+      ticking = thread.scheduleWithFixedDelay(this::tick, 0, tick, TimeUnit.MILLISECONDS);
     }
   }
 

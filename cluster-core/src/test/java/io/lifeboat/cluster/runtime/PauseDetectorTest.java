@@ -2,38 +2,39 @@ package io.lifeboat.cluster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class PauseDetectorTest {
-  private final PauseDetector meter = new PauseDetector(50_000);
+  private final List<Long> lengths = new ArrayList<>();
+  private final PauseDetector detector =
+      new PauseDetector(50_000, (from, until) -> lengths.add(until - from));
+
+  private List<Long> pausesIn(long... reportsMicros) {
+    LongStream.of(reportsMicros).forEach(detector::recordActivity);
+    return lengths;
+  }
 
   @Test
   void ignoresShortSchedulingDelay() {
-    meter.recordActivity(1_000_000);
-    assertThat(meter.detectPause(1_050_000)).isZero();
-    assertThat(meter.detectPause(1_349_999)).isZero();
+    assertThat(pausesIn(50_000, 349_999)).isEmpty();
   }
 
   @Test
   void reportsLongSilenceAsPauseOnce() {
-    meter.recordActivity(1_000_000);
-    assertThat(meter.detectPause(2_200_000)).isEqualTo(1_200_000);
-    assertThat(meter.detectPause(2_250_000)).isZero();
+    assertThat(pausesIn(100_000, 1_300_000, 1_300_001, 1_350_000)).containsExactly(1_200_000L);
   }
 
   @Test
-  void reportsNoPauseWhileAnotherThreadEmitsFacts() {
-    meter.recordActivity(1_000_000);
-    for (long at = 1_100_000; at < 3_000_000; at += 100_000) {
-      assertThat(meter.detectPause(at)).isZero();
-    }
+  void reportsNoPauseWhileAnyThreadRuns() {
+    assertThat(pausesIn(LongStream.range(1, 30).map(step -> step * 100_000).toArray())).isEmpty();
   }
 
   @Test
-  void lateProcessedFactDoesNotCountAsPause() {
-    meter.recordActivity(1_000_000);
-    meter.recordActivity(5_000_000);
-    assertThat(meter.detectPause(1_100_000)).isZero();
-    assertThat(meter.lastActivityMicros()).isEqualTo(5_000_000);
+  void lateReportNeitherHidesNorRepeatsPause() {
+    assertThat(pausesIn(100_000, 120_000, 15_120_000, 130_000, 15_150_000))
+        .containsExactly(15_000_000L);
   }
 }

@@ -11,6 +11,7 @@ import io.atomix.protocols.raft.storage.log.RaftLogWriter;
 import io.atomix.protocols.raft.storage.snapshot.Snapshot;
 import io.atomix.protocols.raft.storage.system.MetaStore;
 import io.atomix.storage.StorageLevel;
+import io.atomix.utils.concurrent.ThreadContext;
 import io.atomix.utils.concurrent.ThreadModel;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.engine.DiskMonitor;
@@ -44,6 +45,7 @@ final class GuardedContext extends RaftContext {
   private final DiskMonitor monitor;
   private final LogMonitor terms;
   private final AcknowledgedState mark;
+  private final @Nullable GuardedThread thread;
   private boolean replaying;
 
   /** Null while the engine's constructor runs. */
@@ -85,6 +87,12 @@ final class GuardedContext extends RaftContext {
         ThreadModel.SHARED_THREAD_POOL.factory("raft-" + self + "-%d", 2, LOG),
         true);
     this.snapshots = stored;
+    ClockGuard clock =
+        new ClockGuard(
+            new LeadershipController(self, this).asGuarded(),
+            System::currentTimeMillis,
+            config.electionTimeoutMs());
+    this.thread = new GuardedThread(super.getThreadContext(), clock::check);
     snapshots.setStateThread(getServiceManager().executor());
     super.getLogReader().close();
     this.reader = getLog().openReader(1);
@@ -130,6 +138,12 @@ final class GuardedContext extends RaftContext {
               super.getLog(), storage.directory().toPath(), storage.isFlushOnCommit(), monitor);
     }
     return log;
+  }
+
+  /** The engine's constructor asks before there is a guard. */
+  @Override
+  public ThreadContext getThreadContext() {
+    return thread == null ? super.getThreadContext() : thread;
   }
 
   @Override

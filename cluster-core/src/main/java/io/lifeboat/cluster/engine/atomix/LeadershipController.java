@@ -2,6 +2,7 @@ package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.RaftServer;
+import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import io.atomix.protocols.raft.impl.RaftContext;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
@@ -35,6 +36,26 @@ final class LeadershipController {
     if (context.getTerm() == term && context.getLastVotedFor() == null) {
       context.setLastVotedFor(member);
     }
+  }
+
+  ClockGuard.Leader asGuarded() {
+    return new ClockGuard.Leader() {
+      @Override
+      public void excuseSilence(long ms) {
+        if (context.getRole() == RaftServer.Role.LEADER) {
+          for (RaftMemberContext member : context.getCluster().getRemoteMemberStates()) {
+            member.setResponseTime(member.getResponseTime() + ms);
+          }
+        }
+      }
+
+      @Override
+      public void stepDown() {
+        if (context.getRole() == RaftServer.Role.LEADER) {
+          LeadershipController.this.stepDown();
+        }
+      }
+    };
   }
 
   /** Makes a leader a follower if another node is in a later term (Raft §5.1). */

@@ -1,6 +1,5 @@
 package io.lifeboat.cluster.engine.etcd;
 
-import java.nio.file.Files;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.ExternalCluster;
@@ -23,6 +22,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 final class ClientSession {
   private static final Logger LOG = LoggerFactory.getLogger(ClientSession.class);
   private static final String SERVICE = "store";
-  private static final long SESSION_TIMEOUT_MS = 60_000;
+  static final long SESSION_TIMEOUT_MS = 60_000;
   private static final long BACKOFF_MS = 50;
   private static final int UNKNOWN_SESSION_LIMIT = 6;
   private static final int[] PATIENCE = {1, 1, 2, 4};

@@ -63,6 +63,7 @@ public final class SessionPool implements EngineClient {
   @Nullable Long readyNanos;
 
   @Nullable Long acknowledgedNanos;
+  private long awakeMs = System.currentTimeMillis();
   private boolean closed;
 
   /**
@@ -212,7 +213,20 @@ public final class SessionPool implements EngineClient {
             });
   }
 
+  /**
+   * The engine ends sessions by the wall clock. After a long sleep, each would fail its next write
+   * before it is replaced.
+   */
+  private void replaceSessionsAfterSleep() {
+    long nowMs = System.currentTimeMillis();
+    if (nowMs - awakeMs > ClientSession.SESSION_TIMEOUT_MS - 2 * KEEP_ALIVE_MS) {
+      slots.forEach(ClientSession::abandon);
+    }
+    awakeMs = nowMs;
+  }
+
   private void accept(Request request) {
+    replaceSessionsAfterSleep();
     if (closed) {
       request.complete(new OperationResult.Fail(OperationResult.Reason.CLOSED));
     } else if (!(isUrgent(request.operation)
@@ -276,6 +290,7 @@ public final class SessionPool implements EngineClient {
   }
 
   private void keepAlive() {
+    replaceSessionsAfterSleep();
     NodeId to = leader;
     List<ClientSession> open = slots.stream().filter(slot -> slot.session != 0).toList();
     if (to == null || open.isEmpty()) {

@@ -60,6 +60,8 @@ public record DamageConditions(
     scannedMicros.forEach(
         (node, at) ->
             found.addNodeCondition(
-                AlarmKind.SCRUB_OVERDUE, node, Long.valueOf(at + OVERDUE_MICROS)));
+                AlarmKind.SCRUB_OVERDUE,
+                node,
+                Long.valueOf(found.afterRunningFor(at, OVERDUE_MICROS))));
   }
 }

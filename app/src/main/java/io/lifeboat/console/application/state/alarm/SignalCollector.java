@@ -89,6 +89,11 @@ final class SignalCollector {
     }
   }
 
+  /** The moment at which the machine has run for so long since this one, without its pauses. */
+  long afterRunningFor(long fromMicros, long micros) {
+    return fromMicros + micros + pauses.pausedMicrosSince(fromMicros);
+  }
+
   /** Starts with the conditions that held before, except those of these kinds. */
   void keepAllExcept(Set<AlarmKind> kinds) {
     found.putAll(before);

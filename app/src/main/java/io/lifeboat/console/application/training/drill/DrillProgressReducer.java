@@ -81,8 +81,11 @@ final class DrillProgressReducer {
     riskMicros = was.riskMicros();
     missing = was.missing();
     deadlineMicros = was.deadlineMicros();
-    // The clock is already stopped during a hold.
-    pauses = was.holds().isHeld() ? was.pauses() : was.pauses().next(moment.record());
+    // The clock is already stopped during a hold or a sleep.
+    pauses =
+        was.holds().isHeld() || Holds.isSleep(moment.record())
+            ? was.pauses()
+            : was.pauses().next(moment.record());
   }
 
   /** The first drill of a recording counts. */

@@ -99,6 +99,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private long openedNanos;
   private long heardMicros;
   private long heardNanos;
+  private long awakeNanos = System.nanoTime();
   private boolean written;
   private long restSince;
   private long answersUntil;
@@ -322,6 +323,13 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   }
 
   private long nowMicros() {
+    // After a sleep the time is not estimated: the facts say first that the machine slept.
+    long gapNanos = System.nanoTime() - awakeNanos;
+    awakeNanos += gapNanos;
+    if (gapNanos >= TimeUnit.MILLISECONDS.toNanos(Fact.MachinePaused.SLEEP_MS)) {
+      heardNanos = nanos.getAsLong();
+      openedNanos += gapNanos;
+    }
     return heardMicros + (nanos.getAsLong() - heardNanos) / NANOS_PER_MICRO;
   }
 

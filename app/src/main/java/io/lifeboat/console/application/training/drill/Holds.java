@@ -7,20 +7,27 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.console.application.state.alarm.Pauses;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The times during which the instructor stopped the drill's clock, on the fact clock.
  *
  * @param all oldest first; a hold that has not ended lasts until {@link Long#MAX_VALUE}
+ * @param sleeps when the machine slept outside a hold, which stops the clock too
  */
-public record Holds(List<Pauses.Pause> all) {
-  static final Holds NONE = new Holds(List.of());
+public record Holds(List<Pauses.Pause> all, List<Pauses.Pause> sleeps) {
+  static final Holds NONE = new Holds(List.of(), List.of());
 
   public Holds {
     all = List.copyOf(all);
+    sleeps = List.copyOf(sleeps);
   }
 
   Holds next(FactRecord record) {
+    if (isSleep(record) && !isHeld()) {
+      return new Holds(
+          all, Stream.concat(sleeps.stream(), Pauses.NONE.next(record).last().stream()).toList());
+    }
     if (!(record.fact() instanceof Fact.CommandRequested asked)
         || !(asked.command() instanceof LogbookCommand.Hold(boolean begins))
         || asked.actor() == Actor.OPERATOR
@@ -33,7 +40,12 @@ public record Holds(List<Pauses.Pause> all) {
         begins
             ? new Pauses.Pause(at, Long.MAX_VALUE)
             : new Pauses.Pause(next.removeLast().fromMicros(), at));
-    return new Holds(next);
+    return new Holds(next, sleeps);
+  }
+
+  static boolean isSleep(FactRecord record) {
+    return record.fact() instanceof Fact.MachinePaused(long ms)
+        && ms >= Fact.MachinePaused.SLEEP_MS;
   }
 
   public boolean isHeld() {
@@ -42,13 +54,17 @@ public record Holds(List<Pauses.Pause> all) {
 
   /** How long the clock was stopped between two moments. */
   long heldMicros(long fromMicros, long toMicros) {
-    long held = 0;
-    for (Pauses.Pause hold : all) {
-      held +=
+    return overlap(all, fromMicros, toMicros) + overlap(sleeps, fromMicros, toMicros);
+  }
+
+  private static long overlap(List<Pauses.Pause> stops, long fromMicros, long toMicros) {
+    long sum = 0;
+    for (Pauses.Pause stop : stops) {
+      sum +=
           Math.max(
-              0, Math.min(hold.untilMicros(), toMicros) - Math.max(hold.fromMicros(), fromMicros));
+              0, Math.min(stop.untilMicros(), toMicros) - Math.max(stop.fromMicros(), fromMicros));
     }
-    return held;
+    return sum;
   }
 
   /** How far the drill's clock moved between two moments. */

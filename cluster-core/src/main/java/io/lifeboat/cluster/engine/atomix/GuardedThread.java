@@ -1,0 +1,80 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.utils.concurrent.Scheduled;
+import io.atomix.utils.concurrent.ThreadContext;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The Raft thread as the engine's roles see it. A periodic task does not make up for the runs that
+ * it missed while the machine slept: those would be 288,000 heartbeats after eight hours.
+ *
+ * @param beforeTask runs before each task
+ */
+record GuardedThread(ThreadContext thread, Runnable beforeTask) implements ThreadContext {
+  private Runnable guarded(Runnable task) {
+    return () -> {
+      beforeTask.run();
+      task.run();
+    };
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    thread.execute(guarded(task));
+  }
+
+  @Override
+  public Scheduled schedule(Duration delay, Runnable task) {
+    return thread.schedule(delay, guarded(task));
+  }
+
+  @Override
+  public Scheduled schedule(Duration delay, Duration interval, Runnable task) {
+    AtomicBoolean isCancelled = new AtomicBoolean();
+    repeat(System.nanoTime() + delay.toNanos(), interval.toNanos(), task, isCancelled);
+    return () -> isCancelled.set(true);
+  }
+
+  private void repeat(long dueNanos, long periodNanos, Runnable task, AtomicBoolean isCancelled) {
+    schedule(
+        Duration.ofNanos(dueNanos - System.nanoTime()),
+        () -> {
+          if (!isCancelled.get()) {
+            long missed = Math.max(0, System.nanoTime() - dueNanos) / periodNanos;
+            repeat(dueNanos + (missed + 1) * periodNanos, periodNanos, task, isCancelled);
+            task.run();
+          }
+        });
+  }
+
+  @Override
+  public boolean isCurrentContext() {
+    return thread.isCurrentContext();
+  }
+
+  @Override
+  public void checkThread() {
+    thread.checkThread();
+  }
+
+  @Override
+  public boolean isBlocked() {
+    return thread.isBlocked();
+  }
+
+  @Override
+  public void block() {
+    thread.block();
+  }
+
+  @Override
+  public void unblock() {
+    thread.unblock();
+  }
+
+  @Override
+  public void close() {
+    thread.close();
+  }
+}
