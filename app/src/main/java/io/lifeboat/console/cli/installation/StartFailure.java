@@ -48,6 +48,7 @@ public final class StartFailure {
   }
 
   /** Whether a printed line would be lost. The launcher scripts know of terminals that close. */
+  @SuppressWarnings("SystemConsoleNull") // Since JDK 25, it is null again without a terminal.
   public static boolean needsDialog() {
     Console console = System.console();
     return System.getenv("LIFEBOAT_DIALOG") != null || console == null || !console.isTerminal();
