@@ -49,6 +49,9 @@ public final class FailoverTracker {
   private final @Nullable Failover latest;
   private final @Nullable LeaderLoss loss;
 
+  /** How long the machine has slept since the latest failover started. No duration counts it. */
+  private final long sleptMicros;
+
   private FailoverTracker(
       LeaderLossContext scene,
       FailoverCauseCandidates suspects,
@@ -56,7 +59,8 @@ public final class FailoverTracker {
       Leadership leadership,
       List<Failover> earlier,
       @Nullable Failover latest,
-      @Nullable LeaderLoss loss) {
+      @Nullable LeaderLoss loss,
+      long sleptMicros) {
     this.scene = scene;
     this.suspects = suspects;
     this.tallies = tallies;
@@ -64,6 +68,7 @@ public final class FailoverTracker {
     this.earlier = earlier;
     this.latest = latest;
     this.loss = loss;
+    this.sleptMicros = sleptMicros;
   }
 
   /** The state before any fact. */
@@ -75,7 +80,8 @@ public final class FailoverTracker {
         Leadership.NONE,
         List.of(),
         null,
-        null);
+        null,
+        0);
   }
 
   /**
@@ -139,7 +145,7 @@ public final class FailoverTracker {
   /** Closes the failovers so far, because later facts do not belong to them. */
   private FailoverTracker closeFailovers(Leadership next) {
     return new FailoverTracker(
-        scene, suspects, tallies.withoutLoss(), next, failovers(), null, null);
+        scene, suspects, tallies.withoutLoss(), next, failovers(), null, null, sleptMicros);
   }
 
   private FailoverTracker fold(FactRecord record, long at) {
@@ -175,6 +181,16 @@ public final class FailoverTracker {
       case Fact.OperationsNotKnown f -> onUnknownOperations(f, at);
       case Fact.CommandRequested f -> onCommandRequested(f.id(), f.command(), at);
       case Fact.CommandCompleted f -> onCommandCompleted(f.id(), f.outcome(), at);
+      case Fact.MachinePaused(long ms) when ms >= Fact.MachinePaused.SLEEP_MS ->
+          new FailoverTracker(
+              scene,
+              suspects,
+              tallies,
+              leadership,
+              earlier,
+              latest,
+              loss,
+              sleptMicros + ms * 1_000);
       case Fact.ClusterStopped _,
           Fact.FactsDropped _,
           Fact.MachinePaused _,
@@ -403,7 +419,7 @@ public final class FailoverTracker {
             number, cause, Objects.requireNonNull(leadership.leader), leadership.term, at);
     Failover known = detectedMs == null ? begun : begun.withDetected(detectedMs);
     return new FailoverTracker(
-            scene, suspects, tallies.withoutLoss(), leadership, before, known, lost)
+            scene, suspects, tallies.withoutLoss(), leadership, before, known, lost, 0)
         .measureGap();
   }
 
@@ -427,7 +443,8 @@ public final class FailoverTracker {
   }
 
   private FailoverTracker withdraw() {
-    return new FailoverTracker(scene, suspects, tallies, leadership, earlier, null, null);
+    return new FailoverTracker(
+        scene, suspects, tallies, leadership, earlier, null, null, sleptMicros);
   }
 
   // The next leader
@@ -461,7 +478,7 @@ public final class FailoverTracker {
             open -> open.withElected(node, term, msSince(open, at)));
     Leadership next = new Leadership(node, term, false, false);
     return new FailoverTracker(
-        scene.withoutCandidates(), suspects, tallies, next, earlier, now, null);
+        scene.withoutCandidates(), suspects, tallies, next, earlier, now, null, sleptMicros);
   }
 
   private boolean isAwaitingReady(Failover open) {
@@ -477,7 +494,14 @@ public final class FailoverTracker {
             open -> open.leader() != null && open.term() == term,
             open -> open.withFirstCommit(msSince(open, at)));
     return new FailoverTracker(
-        scene, suspects, tallies, new Leadership(node, term, true, false), earlier, now, loss);
+        scene,
+        suspects,
+        tallies,
+        new Leadership(node, term, true, false),
+        earlier,
+        now,
+        loss,
+        sleptMicros);
   }
 
   private FailoverTracker onFirstWriteAcknowledged(long term, long at) {
@@ -492,8 +516,8 @@ public final class FailoverTracker {
     return latest != null && when.test(latest) ? change.apply(latest) : latest;
   }
 
-  private static double msSince(Failover failover, long at) {
-    return Math.max(0, at - failover.startedAtMicros()) / 1_000.0;
+  private double msSince(Failover failover, long at) {
+    return Math.max(0, at - failover.startedAtMicros() - sleptMicros) / 1_000.0;
   }
 
   // Client operations
@@ -518,7 +542,7 @@ public final class FailoverTracker {
         UnansweredOperations.assignToFailovers(
             latest == null ? earlier : append(earlier, latest), f, at);
     return latest == null
-        ? new FailoverTracker(scene, suspects, tallies, leadership, all, null, loss)
+        ? new FailoverTracker(scene, suspects, tallies, leadership, all, null, loss, sleptMicros)
         : new FailoverTracker(
             scene,
             suspects,
@@ -526,33 +550,38 @@ public final class FailoverTracker {
             leadership,
             all.subList(0, all.size() - 1),
             all.getLast(),
-            loss);
+            loss,
+            sleptMicros);
   }
 
   // Copies
 
   private FailoverTracker with(LeaderLossContext next) {
-    return new FailoverTracker(next, suspects, tallies, leadership, earlier, latest, loss);
+    return new FailoverTracker(
+        next, suspects, tallies, leadership, earlier, latest, loss, sleptMicros);
   }
 
   private FailoverTracker with(FailoverCauseCandidates next) {
     return Objects.equals(next, suspects)
         ? this
-        : new FailoverTracker(scene, next, tallies, leadership, earlier, latest, loss);
+        : new FailoverTracker(scene, next, tallies, leadership, earlier, latest, loss, sleptMicros);
   }
 
   private FailoverTracker with(ClientOperationCounts next, @Nullable Failover measured) {
-    return new FailoverTracker(scene, suspects, next, leadership, earlier, measured, loss);
+    return new FailoverTracker(
+        scene, suspects, next, leadership, earlier, measured, loss, sleptMicros);
   }
 
   private FailoverTracker with(LeaderLoss next) {
-    return new FailoverTracker(scene, suspects, tallies, leadership, earlier, latest, next);
+    return new FailoverTracker(
+        scene, suspects, tallies, leadership, earlier, latest, next, sleptMicros);
   }
 
   private FailoverTracker with(@Nullable Failover next) {
     return Objects.equals(next, latest)
         ? this
-        : new FailoverTracker(scene, suspects, tallies, leadership, earlier, next, loss);
+        : new FailoverTracker(
+            scene, suspects, tallies, leadership, earlier, next, loss, sleptMicros);
   }
 
   private static List<Failover> append(List<Failover> list, Failover last) {

@@ -76,6 +76,7 @@ public final class Gateway {
   private final Map<Long, Unanswered> unanswered = new TreeMap<>();
 
   private long wokeMicros;
+  private long awakeMicros;
   private long leaderSinceMicros;
   private long unservedSinceMicros = -1;
   private long unavailableSinceMicros = -1;
@@ -175,7 +176,12 @@ public final class Gateway {
       if (unservedSinceMicros >= 0) {
         unservedSinceMicros = now;
       }
+      if (askingSinceMicros >= 0) {
+        askedInVainMicros += Math.max(0, awakeMicros - askingSinceMicros);
+        askingSinceMicros = now;
+      }
     }
+    awakeMicros = now;
   }
 
   /** Discards earlier results, because they say nothing about the new leader. */

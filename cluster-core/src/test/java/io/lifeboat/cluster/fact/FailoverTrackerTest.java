@@ -641,6 +641,22 @@ class FailoverTrackerTest {
   }
 
   @Test
+  void sleepOfTheMachineIsNoPartOfAFailover() {
+    FailoverTracker tracker = FailoverTracker.start();
+    for (FactRecord record : parse(BEGIN + "1000 killed n1\n21500 elected n2 2\n")) {
+      if (record.atMicros() == 21_500_000) {
+        tracker =
+            tracker.next(
+                new FactRecord(
+                    0, 1_200_000, FactRecord.CONDUCTOR, null, new Fact.MachinePaused(20_000)));
+      }
+      tracker = tracker.next(record);
+    }
+
+    assertThat(tracker.failovers().getLast().electedMs()).isEqualTo(500);
+  }
+
+  @Test
   void nodeLevelsLeaveTrackerUnchanged() {
     FailoverTracker tracker = FailoverTracker.start();
     Fact levels = new Fact.NodeLevels(NodeId.of(1), 1, null, 1, 1, 1);

@@ -162,8 +162,8 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
       entries.add(new Entry(atMicros, Math.max(0, elapsed), kind, text, good));
     }
 
-    private static Duration duration(long fromMicros, long toMicros) {
-      return Duration.ofMillis((toMicros - fromMicros) / 1_000);
+    private Duration duration(long fromMicros, long toMicros) {
+      return Duration.ofMillis(course.holds().awakeMicros(fromMicros, toMicros) / 1_000);
     }
   }
 }

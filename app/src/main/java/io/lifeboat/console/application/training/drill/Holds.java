@@ -57,6 +57,11 @@ public record Holds(List<Pauses.Pause> all, List<Pauses.Pause> sleeps) {
     return overlap(all, fromMicros, toMicros) + overlap(sleeps, fromMicros, toMicros);
   }
 
+  /** How long the cluster ran between two moments. It runs during a hold, but not in a sleep. */
+  public long awakeMicros(long fromMicros, long toMicros) {
+    return toMicros - fromMicros - overlap(sleeps, fromMicros, toMicros);
+  }
+
   private static long overlap(List<Pauses.Pause> stops, long fromMicros, long toMicros) {
     long sum = 0;
     for (Pauses.Pause stop : stops) {
