@@ -1,4 +1,4 @@
-package io.lifeboat.console.application.state;
+package io.lifeboat.console.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -36,10 +36,11 @@ class MachineSleepTest {
   private static final long EIGHT_HOURS = 28_800;
   private static final Duration BACK_WITHIN = Duration.ofSeconds(3);
 
-  /** Longer than the delay of every alarm that a pause could raise. */
+  /** Longer than the delay of every alarm that a pause could raise. A random time is added. */
   private static final Duration WATCHED = Duration.ofSeconds(7);
 
   @TempDir Path folder;
+  private final Random random = new Random(SEED);
   private Process console;
   private BufferedReader answers;
   private long wallSeconds;
@@ -104,7 +105,11 @@ class MachineSleepTest {
     long runningNanos = System.nanoTime();
     run("kill", "-STOP", Long.toString(console.pid()));
     long stoppedNanos = System.nanoTime();
-    Thread.sleep(stop);
+    Path status = Path.of("/proc", Long.toString(console.pid()), "status");
+    await()
+        .during(stop)
+        .atMost(stop.plusSeconds(10))
+        .until(() -> Files.readString(status).contains("(stopped)"));
     shiftClocks(wall, monotonic);
     runningNanos += System.nanoTime() - stoppedNanos;
     run("kill", "-CONT", Long.toString(console.pid()));
@@ -119,27 +124,35 @@ class MachineSleepTest {
               assertThat(now.pausedMs())
                   .isGreaterThanOrEqualTo(stop.plusSeconds(monotonic).toMillis());
             });
-    Thread.sleep(WATCHED);
+    assertStaysAs(before, WATCHED.plusMillis(random.nextInt(1_000)), when);
     SleepingConsole.Report after = ask("");
-    assertThat(after.alarms()).as(when + after.events()).isEqualTo(before.alarms());
-    assertThat(after.term()).as(when + after.events()).isEqualTo(before.term());
-    assertThat(after.status()).as(when).isEqualTo(before.status());
     assertThat(before.leftMs() - after.leftMs())
         .as(when)
         .isLessThan((System.nanoTime() - runningNanos) / 1_000_000 + BACK_WITHIN.toMillis());
+  }
+
+  /** Alarms and terms only grow, so a change cannot go unnoticed between two reports. */
+  private void assertStaysAs(SleepingConsole.Report before, Duration time, String when) {
+    await(when)
+        .during(time)
+        .atMost(time.plus(BACK_WITHIN))
+        .untilAsserted(
+            () -> {
+              SleepingConsole.Report now = ask("");
+              assertThat(now.alarms()).as(now.events()).isEqualTo(before.alarms());
+              assertThat(now.term()).as(now.events()).isEqualTo(before.term());
+              assertThat(now.status()).isEqualTo(before.status());
+            });
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"atomix", "paxos"})
   void pausesAndSleepChangeNothing(String engine) throws Exception {
     start(engine);
-    Random random = new Random(SEED);
     for (int pause = 0; pause < PAUSES; pause++) {
-      Thread.sleep(random.nextInt(1_000));
       sleep(Duration.ofSeconds(15), 0, 0);
     }
     for (int night = 0; night < 4; night++) {
-      Thread.sleep(random.nextInt(1_000));
       sleep(Duration.ofSeconds(1), EIGHT_HOURS, EIGHT_HOURS);
     }
 

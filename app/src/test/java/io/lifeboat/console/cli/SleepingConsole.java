@@ -1,4 +1,4 @@
-package io.lifeboat.console.application.state;
+package io.lifeboat.console.cli;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
@@ -8,6 +8,9 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.text.Language;
