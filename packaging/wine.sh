@@ -86,11 +86,11 @@ try() { # ARGUMENTS...: the command must hold, or be refused with its reason, an
     code="$code, with a stack trace"
   fi
   if [ "$code" = 0 ]; then
-    echo "holds    $*"
+    printf 'holds    %s\n' "$*"
   elif [ "$code" = 2 ] && reason=$(grep -a '^lifeboat: .*cannot' "$work/output"); then
-    echo "refused  $*: $reason"
+    printf 'refused  %s: %s\n' "$*" "$reason"
   else
-    echo "FAILED   $*: exit code $code"
+    printf 'FAILED   %s: exit code %s\n' "$*" "$code"
     tail -n 25 "$work/output"
     failures=$((failures + 1))
   fi

@@ -185,6 +185,7 @@ public final class ConsoleApplication {
       sessions.closeAll(session);
     } catch (NoWindowException e) {
       session.close();
+      session.recording().discard();
       throw e;
     }
     return exitCode;

@@ -7,6 +7,7 @@ import io.lifeboat.console.application.recording.Recorder;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -89,6 +90,17 @@ public final class RunRecording implements AutoCloseable {
             log.error("{}: the recording has stopped", Failure.RECORDING_STOPPED.code());
             failure.accept(FileErrorText.of(e));
           });
+    }
+  }
+
+  /** Deletes the closed recording of a console that never opened. */
+  void discard() {
+    try {
+      if (recorder != null) {
+        Files.deleteIfExists(recorder.file());
+      }
+    } catch (IOException e) {
+      log.debug("The empty recording stays", e);
     }
   }
 

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
-/** A console without a window in a process of its own, which answers each line with its state. */
+/** A console without a window in a separate process, which answers each line with its state. */
 public final class SleepingConsole {
   private static final long SEED = 53;
 

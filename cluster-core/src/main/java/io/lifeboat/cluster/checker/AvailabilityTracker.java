@@ -29,6 +29,11 @@ public final class AvailabilityTracker {
         intervals.add(new Interval(from, from + length));
         openSince = null;
       }
+      case Fact.MachinePaused(long ms) when ms >= Fact.MachinePaused.SLEEP_MS -> {
+        if (openSince != null) {
+          openSince += ms * MICROS_PER_MS;
+        }
+      }
       default -> {
         // Other facts do not concern the service.
       }

@@ -113,6 +113,9 @@ public enum Explanation implements Template {
           + " directory away"),
   ETCD_ADD_FIRST("{0} is not a member; add it first with etcdctl member add"),
   ETCD_ADDED_OUTSIDE("etcd lists it as a member, so start it now"),
+  ETCD_ADDED_WITH_WRONG_URL(
+      "it stands for a member that was added at {0}, where no node listens; correct the URL with"
+          + " etcdctl member update {1} --peer-urls=…"),
   ETCD_SAME_HASH("the same hash at revision {0#}: {1*}"),
   ETCD_HASHES_DIFFER("the hashes differ at revision {0#}"),
   ETCD_TOO_FEW_HASHES("fewer than two members reported a hash of the latest revision"),

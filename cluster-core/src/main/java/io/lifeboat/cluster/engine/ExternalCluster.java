@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,6 @@ public interface ExternalCluster extends AutoCloseable {
 
   /** What each program explains in its own words. The comments name the arguments. */
   enum Situation {
-    ADDED_OUTSIDE,
     /** The node. */
     NOT_A_MEMBER,
     QUOTA_ACTIVE,
@@ -58,6 +58,9 @@ public interface ExternalCluster extends AutoCloseable {
   EngineClient client();
 
   Explanation explain(Situation situation);
+
+  /** What to do about a member that was added with the program's own tools. */
+  Phrase explainAdded(NodeId node);
 
   /** Adds a learner to the cluster's list, unless it has the node already. It blocks. */
   void addLearner(NodeId node) throws IOException;

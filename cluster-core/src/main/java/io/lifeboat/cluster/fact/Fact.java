@@ -178,8 +178,19 @@ public sealed interface Fact {
   @JsonTypeName("node-stopped")
   record NodeStopped(NodeId node) implements Fact {}
 
+  /**
+   * A node's process has ended without a handover.
+   *
+   * @param exited true if no command ended it, and a {@link NodeDied} follows; null if one did
+   */
   @JsonTypeName("node-killed")
-  record NodeKilled(NodeId node) implements Fact {}
+  record NodeKilled(
+      NodeId node, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean exited)
+      implements Fact {
+    public NodeKilled(NodeId node) {
+      this(node, null);
+    }
+  }
 
   /** Why a process ended without a command. It follows the {@link NodeKilled} of that node. */
   @JsonTypeName("node-died")
@@ -468,9 +479,14 @@ public sealed interface Fact {
     }
   }
 
-  /** These keys under {@value KeysObserved#PREFIX} had a value, and the leader now has none. */
+  /** These keys had a value, and the leader now has none. */
   @JsonTypeName("keys-deleted")
   record KeysDeleted(List<String> keys) implements Fact {
+    public static final String LOAD_PREFIX = "run-";
+
+    /** Stands for any number of the load's keys. */
+    public static final String LOAD_KEYS = LOAD_PREFIX + "…";
+
     public KeysDeleted {
       keys = List.copyOf(keys);
     }

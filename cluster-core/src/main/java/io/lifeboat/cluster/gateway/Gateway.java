@@ -171,6 +171,7 @@ public final class Gateway {
     if (facts.wokeMicros() > wokeMicros) {
       wokeMicros = facts.wokeMicros();
       leaderSinceMicros = now;
+      lastReportMicros = Math.min(now, lastReportMicros + now - awakeMicros);
       recent.clear();
       breaker.ignoreOpenRequests();
       if (unservedSinceMicros >= 0) {
@@ -513,6 +514,7 @@ public final class Gateway {
    * reported.
    */
   public synchronized void report() {
+    noteWaking();
     long now = facts.nowMicros();
     long periodMs = Math.max(1, (now - lastReportMicros) / 1_000);
     lastReportMicros = now;

@@ -77,8 +77,7 @@ public final class ExternalMembers {
       if (!context.members().contains(member.node())) {
         admit(member.node());
         context.publish(
-            new Fact.NodeStartRefused(member.node(), cluster.explain(Situation.ADDED_OUTSIDE).of()),
-            null);
+            new Fact.NodeStartRefused(member.node(), cluster.explainAdded(member.node())), null);
       }
       NodeHandle slot = context.nodeHandle(member.node());
       slot.learning = member.learner();

@@ -322,7 +322,7 @@ public final class NodeProcesses implements ProcessControl {
           .forEach(
               freeze -> faults.markCompleted(freeze.id(), Explanation.NODE_WAS_KILLED.of(), null));
       terminate(life.slot, NodeStatus.KILLED);
-      context.publish(new Fact.NodeKilled(life.slot.node), null);
+      context.publish(new Fact.NodeKilled(life.slot.node, true), null);
       context.publish(new Fact.NodeDied(life.slot.node, reason), null);
     }
   }

@@ -151,7 +151,7 @@ final class ClusterComponents {
             OPERATION_TIMEOUT_MS,
             UNAVAILABLE_AFTER_MS);
     String run = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
-    String loadPrefix = "run-" + run + "/";
+    String loadPrefix = Fact.KeysDeleted.LOAD_PREFIX + run + "/";
     String ownKeys = loadPrefix + "k";
     OperationRecorder operations =
         new OperationRecorder(facts::nowMicros, ownKeys, config.dataDirectory() == null);

@@ -7,7 +7,9 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -20,13 +22,14 @@ import tools.jackson.core.json.JsonFactory;
  * the same kind, so a mistyped name cannot destroy a scenario or a recording.
  */
 public enum OutputKind {
-  RECORDING("\\{[^\\n]*\"lifeboatHistory\""),
-  JSON_REPORT("\\{"),
+  RECORDING("Lifeboat", "\\{[^\\n]*\"lifeboatHistory\""),
+  JSON_REPORT("JSON", "\\{"),
   /** Reports of all versions have this content security policy, which other pages rarely have. */
-  HTML_REPORT("(?is)<!doctype html.*content=\"default-src 'none'; style-src 'unsafe-inline'\""),
-  CSV_REPORT("\"?at_ms\"?[,;\\t]"),
-  CSV_SCORES("name.drill.title.date.seed.points.of.percent"),
-  TEXT_SCORES("(Drill results|演练成绩)\\R");
+  HTML_REPORT(
+      "HTML", "(?is)<!doctype html.*content=\"default-src 'none'; style-src 'unsafe-inline'\""),
+  CSV_REPORT("CSV", "\"?at_ms\"?[,;\\t]"),
+  CSV_SCORES("CSV", "name.drill.title.date.seed.points.of.percent"),
+  TEXT_SCORES("TXT", "(Drill results|演练成绩)\\R");
 
   /** How much is read to recognise a kind. */
   private static final int HEAD_BYTES = 64 * 1024;
@@ -44,9 +47,15 @@ public enum OutputKind {
 
   private static final JsonFactory FACTORY = new JsonFactory();
 
+  /** The endings by which other programs expect a format. */
+  private static final Pattern TELLING_SUFFIX =
+      Pattern.compile("(?i).*\\.(csv|json|html|xlsx?|ods|docx?|pdf)\\s*");
+
+  private final String format;
   private final Pattern start;
 
-  OutputKind(String start) {
+  OutputKind(String format, String start) {
+    this.format = format;
     this.start = Pattern.compile("\\s*" + start);
   }
 
@@ -62,6 +71,14 @@ public enum OutputKind {
       String head = decodeHead(in.readNBytes(HEAD_BYTES));
       return start.matcher(head).lookingAt() && (this != JSON_REPORT || mayBeReport(head));
     }
+  }
+
+  /** The format of this kind, if a file of this name promises another one. */
+  public Optional<String> formatUnlike(String fileName) {
+    Matcher name = TELLING_SUFFIX.matcher(fileName);
+    return name.matches() && !name.group(1).equalsIgnoreCase(format)
+        ? Optional.of(format)
+        : Optional.empty();
   }
 
   private static boolean mayBeReport(String head) {

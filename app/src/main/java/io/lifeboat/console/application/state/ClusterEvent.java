@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Set;
@@ -64,6 +65,14 @@ public record ClusterEvent(
         nodes,
         cause,
         List.of());
+  }
+
+  /** How long this machine paused, if the event reports that; else 0. */
+  public long pausedMs() {
+    return title.key() == FactsMsg.MACHINE_PAUSED
+            && title.arguments().getFirst() instanceof Number seconds
+        ? Math.round(seconds.doubleValue() * 1_000)
+        : 0;
   }
 
   /** The categories for the filter. */

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.text.Phrase;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param unreachable whether its process runs but does not respond, for an unknown reason
  * @param silent whether its process runs but no longer reports its status
  * @param votesGranted the nodes that granted their vote or pre-vote in the current round
- * @param statusReason why it was not started, or null
+ * @param statusReason why it was not started or has exited, or null
  * @param digestIndex the index at which digests are shown, the same for all nodes
  * @param digest null if the node has reported none at that index
  */
@@ -41,7 +42,7 @@ public record NodeView(
     long lastLogIndex,
     long digestIndex,
     @Nullable String digest,
-    @Nullable String statusReason) {
+    @Nullable Phrase statusReason) {
   public NodeView {
     votesGranted = java.util.List.copyOf(votesGranted);
   }

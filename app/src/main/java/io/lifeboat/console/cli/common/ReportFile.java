@@ -22,13 +22,15 @@ public final class ReportFile {
   private static final String STANDARD_OUTPUT = "-";
 
   private final @Nullable String name;
+  private final OutputKind kind;
   private final Terminal terminal;
 
   /**
    * @param name the report's path, {@value #STANDARD_OUTPUT}, or null for no report
    */
-  private ReportFile(@Nullable String name, Terminal terminal) {
+  private ReportFile(@Nullable String name, OutputKind kind, Terminal terminal) {
     this.name = name;
+    this.kind = kind;
     this.terminal = terminal;
   }
 
@@ -47,6 +49,7 @@ public final class ReportFile {
         name == null || name.equals(STANDARD_OUTPUT)
             ? name
             : require(name, kind, inputs).toString(),
+        kind,
         terminal);
   }
 
@@ -121,6 +124,9 @@ public final class ReportFile {
     } else if (name != null) {
       writePartial(mark + json);
       console().println(messages.get(CliMsg.REPORT_WRITTEN, name));
+      kind.formatUnlike(name)
+          .map(format -> messages.get(CliMsg.REPORT_OTHER_FORMAT, name, format))
+          .ifPresent(warning -> UserErrorPrinter.print(terminal, warning));
     }
   }
 

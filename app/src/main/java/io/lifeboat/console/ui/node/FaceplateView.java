@@ -296,7 +296,7 @@ public final class FaceplateView extends VBox implements Foldable {
     role.setText(i18n.text(model.role()));
     setTextOrHide(
         disagreement, model.disagreement() == null ? null : i18n.text(model.disagreement()));
-    setTextOrHide(reason, model.statusReason());
+    setTextOrHide(reason, model.statusReason() == null ? null : i18n.text(model.statusReason()));
     arrange(model);
     fill(model);
   }

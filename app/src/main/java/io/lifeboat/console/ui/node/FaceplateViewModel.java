@@ -11,6 +11,7 @@ import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.SurroundingsRows;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.DurationFormatter;
@@ -39,7 +40,7 @@ record FaceplateViewModel(
     @Nullable Text disagreement,
     List<Row> indexes,
     List<Row> rows,
-    @Nullable String statusReason) {
+    @Nullable Text statusReason) {
 
   /** One value as the node sees it and as the cluster does. */
   record Comparison(Text label, Text belief, Text truth, boolean disagrees) {}
@@ -62,7 +63,9 @@ record FaceplateViewModel(
         disagreement(state, node, comparisons),
         indexes(state, node),
         rows(state, node),
-        node.statusReason());
+        node.statusReason() == null
+            ? null
+            : Text.of(UiMsg.STATUS_REASON, Phrases.toText(node.statusReason())));
   }
 
   private static List<Row> checks(NodeHealth health) {

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.occurrence;
 
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
@@ -23,7 +24,7 @@ record EventGroup(List<ClusterEvent> events) {
   private static final Set<Category> CAUSES =
       Set.of(Category.PROCESS, Category.LINK, Category.STATE, Category.DETECTION);
 
-  /** Splits events at quiet periods, commands and notes, and keeps their order. */
+  /** Splits events at quiet periods, commands, notes and sleeps, and keeps their order. */
   static List<EventGroup> of(List<ClusterEvent> all) {
     List<EventGroup> groups = new ArrayList<>();
     int from = 0;
@@ -40,10 +41,14 @@ record EventGroup(List<ClusterEvent> events) {
     long length = next.atMicros() - first.atMicros();
     return next.atMicros() - previous.atMicros() > QUIET_MICROS
         || length > LONGEST_MICROS
-        || next.category() == Category.NOTE
-        || previous.category() == Category.NOTE
+        || standsAlone(next)
+        || standsAlone(previous)
         || (next.title().key() == FactsMsg.COMMAND_REQUESTED
             && (length > SAME_CLICK_MICROS || first.category() != Category.COMMAND));
+  }
+
+  private static boolean standsAlone(ClusterEvent event) {
+    return event.category() == Category.NOTE || event.pausedMs() >= Fact.MachinePaused.SLEEP_MS;
   }
 
   /** Identifies the group while it grows. */

@@ -270,6 +270,7 @@ final class BandPainter {
           pen.fill(
               box.x0, box.x1, box.middle() - 2, 4, blendWithBackground(pen.palette().line(), 0.55));
       case IDLE -> pen.drawHorizontalLine(box.x0, box.x1, Pen.snap(box.middle()), muted, 1, 1, 4);
+      case PAUSED -> drawTerminated(box, muted, TimelineMsg.BAND_PAUSED);
       case REFUSED -> {
         Color notice = pen.palette().notice();
         pen.fill(box.x0, box.x1, box.y, box.height, blendWithBackground(notice, SOFT));

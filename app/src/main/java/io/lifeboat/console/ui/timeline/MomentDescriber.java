@@ -134,6 +134,7 @@ final class MomentDescriber {
               case REFUSED -> TimelineMsg.MOMENT_REFUSED;
               case UNAVAILABLE -> TimelineMsg.MOMENT_UNAVAILABLE;
               case IDLE -> TimelineMsg.MOMENT_IDLE;
+              case PAUSED -> TimelineMsg.MOMENT_PAUSED;
             }),
         interval);
   }

@@ -7,6 +7,9 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeView;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -67,6 +70,38 @@ class EtcdMembersTest {
           .contains("Using the exported variables", "n2 is running");
       etcd.type("ETCDCTL_ENDPOINTS=$N2_CLIENT etcdctl put joined yes");
     }
+  }
+
+  @Test
+  void memberWithMistypedUrlIsExplainedAndOneThatExitsIsNotCalledKilled() throws Exception {
+    try (EtcdTerminal etcd = new EtcdTerminal(home, 3)) {
+      NodeId n4 = NodeId.of(4);
+      NodeId n9 = NodeId.of(9);
+      String endpoint = "export ETCDCTL_ENDPOINTS=$N1_CLIENT\n";
+      etcd.type(
+          endpoint
+              + "until etcdctl member add n4 --learner --peer-urls=$N4_CLIENT; do sleep 1; done");
+      etcd.awaitState(state -> reasonOf(state, n9).contains("etcdctl member update"));
+      assertFails(etcd, "lifeboat member start n9", 1, "where no node listens");
+
+      etcd.type(
+          endpoint
+              + "etcdctl member update $(etcdctl member list | grep unstarted | cut -d, -f1)"
+              + " --peer-urls=$N4_PEER");
+      etcd.awaitState(state -> reasonOf(state, n4).contains("start it now"));
+      etcd.type("lifeboat member start n4");
+
+      ProcessHandle.current()
+          .descendants()
+          .filter(process -> process.info().commandLine().orElse("").contains("--name=n4"))
+          .forEach(ProcessHandle::destroy);
+      etcd.awaitState(state -> !reasonOf(state, n4).isEmpty());
+      assertThat(etcd.state().node(n4).orElseThrow().status()).isEqualTo(NodeStatus.STOPPED);
+    }
+  }
+
+  private static String reasonOf(ConsoleState state, NodeId node) {
+    return state.node(node).map(NodeView::statusReason).map(Object::toString).orElse("");
   }
 
   @Test

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A real etcd cluster with the console's state, and a shell with etcdctl and {@code lifeboat}. */
-final class EtcdTerminal implements AutoCloseable {
+public final class EtcdTerminal implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   final EmbeddedCluster cluster;
@@ -32,7 +32,7 @@ final class EtcdTerminal implements AutoCloseable {
   private final ConsoleStore store;
   private final TerminalSocket socket;
 
-  record Result(int code, String output) {}
+  public record Result(int code, String output) {}
 
   EtcdTerminal(Path home, int size) throws IOException {
     Optional<Phrase> missing = CommandSupport.of(EngineKind.ETCD).unavailableReason();
@@ -91,9 +91,15 @@ final class EtcdTerminal implements AutoCloseable {
         """
             + String.join(
                 "\n", EtcdEnvironment.of(state()).orElseThrow().lines(EtcdEnvironment.Shell.SH));
+    return runShell(prologue + "\n" + script, home, LIMIT);
+  }
+
+  /** Runs a script in {@code home}, with {@code $JAVA} and the class path of the tests. */
+  public static Result runShell(String script, Path home, Duration limit)
+      throws IOException, InterruptedException {
     Path output = home.resolve("output");
     ProcessBuilder shell =
-        new ProcessBuilder("/bin/sh", "-c", prologue + "\n" + script)
+        new ProcessBuilder("/bin/sh", "-c", script)
             .directory(home.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
@@ -106,7 +112,9 @@ final class EtcdTerminal implements AutoCloseable {
     }
     Process process = shell.start();
     try {
-      assertThat(process.waitFor(LIMIT)).as(script).isTrue();
+      assertThat(process.waitFor(limit))
+          .as(() -> contentOf(output.toFile(), StandardCharsets.UTF_8))
+          .isTrue();
       return new Result(process.exitValue(), contentOf(output.toFile(), StandardCharsets.UTF_8));
     } finally {
       process.destroyForcibly();

@@ -123,6 +123,15 @@ class RecordingCommandsTest {
         .contains("\n\"Ann; B. Lee\";\"the-leader-dies\";", ";7;70;70;100;");
   }
 
+  @ParameterizedTest
+  @CsvSource({"a.xlsx, true", "a.PDF, true", "a.html, false", "a.csv, false", "a.out, false"})
+  void warnsOfNameThatSuggestsAnotherFormat(String name, boolean warns) throws IOException {
+    String file = write("a.lifeboat").toString();
+
+    assertThat(execute("report", file, "--lang=en", "--out=" + folder.resolve(name))).isZero();
+    assertThat(err.toString().contains("holds HTML, although")).isEqualTo(warns);
+  }
+
   @Test
   void refusesSeparatorWithoutCsv() throws IOException {
     String file = write("a.lifeboat").toString();

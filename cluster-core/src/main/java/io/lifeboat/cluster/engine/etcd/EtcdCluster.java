@@ -246,7 +246,6 @@ final class EtcdCluster implements ExternalCluster {
   @Override
   public Explanation explain(Situation situation) {
     return switch (situation) {
-      case ADDED_OUTSIDE -> Explanation.ETCD_ADDED_OUTSIDE;
       case NOT_A_MEMBER -> Explanation.ETCD_ADD_FIRST;
       case QUOTA_ACTIVE -> Explanation.ETCD_QUOTA_ACTIVE;
       case NO_SPACE -> Explanation.ETCD_NO_SPACE;
@@ -254,6 +253,22 @@ final class EtcdCluster implements ExternalCluster {
       case HASHES_DIFFER -> Explanation.ETCD_HASHES_DIFFER;
       case TOO_FEW_HASHES -> Explanation.ETCD_TOO_FEW_HASHES;
     };
+  }
+
+  @Override
+  public Phrase explainAdded(NodeId node) {
+    return wrongPeerUrl(node).orElseGet(Explanation.ETCD_ADDED_OUTSIDE::of);
+  }
+
+  /** The others would look for this member where none of the nodes listens. */
+  private Optional<Phrase> wrongPeerUrl(NodeId node) {
+    return list.find(node)
+        .filter(entry -> entry.name().isEmpty())
+        .filter(entry -> ports.nodeWithPeerUrl(entry.peerUrl()).isEmpty())
+        .map(
+            entry ->
+                Explanation.ETCD_ADDED_WITH_WRONG_URL.of(
+                    entry.peerUrl(), Long.toHexString(entry.id())));
   }
 
   // Processes
@@ -294,6 +309,10 @@ final class EtcdCluster implements ExternalCluster {
   /** One start at a time, so that each knows which other members run. */
   private synchronized EtcdMember launch(NodeSetup node) throws IOException {
     ports.requireFree(node.node());
+    Optional<Phrase> wrongUrl = wrongPeerUrl(node.node());
+    if (wrongUrl.isPresent()) {
+      throw new ExplainedIOException(wrongUrl.get());
+    }
     requireNoFilesOfOldId(node);
     MemberFlags.Start start = flags.takeStart(node.node());
     reportSettings();
@@ -302,7 +321,7 @@ final class EtcdCluster implements ExternalCluster {
     Optional<HistoryOrigin> origin = history.admit(node.node(), node.directory(), start, others);
     if (origin.isPresent()) {
       list.restart();
-      keys.forget();
+      keys.restart();
       awaitsResumption.set(true);
       Objects.requireNonNull(listener).onRestarted();
       setup

@@ -11,7 +11,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Reads the keys that Lifeboat follows from the leader: its own settings, and those of drills. */
+/**
+ * Reads the keys that Lifeboat follows from the leader: its settings, and those of drills and the
+ * load.
+ */
 final class ObservedKeys {
   private static final String SETTINGS = "lifeboat/";
   private static final int MOST_KEYS = 32;
@@ -21,6 +24,11 @@ final class ObservedKeys {
   private final FactSink facts;
   private volatile Map<String, Versioned> settings = Map.of();
   private Map<String, String> reported = Map.of();
+
+  /** The load never deletes a key, so within one history this number only grows. */
+  private long loadKeys;
+
+  private long countedRevision;
 
   ObservedKeys(FactSink facts) {
     this.facts = facts;
@@ -35,30 +43,50 @@ final class ObservedKeys {
     Map<String, String> values = new HashMap<>();
     read(leader, Fact.KeysObserved.PREFIX)
         .forEach((key, entry) -> values.put(shorten(key), shorten(entry.value())));
+    JsonNode load = range(leader, Fact.KeysDeleted.LOAD_PREFIX, true);
     synchronized (this) {
       if (!leader.hasEnded()) {
+        countLoadKeys(load);
         settings = own;
         report(values);
       }
     }
   }
 
+  private void countLoadKeys(JsonNode answer) {
+    long revision = EtcdApi.number(answer.path("header").path("revision"));
+    long count = EtcdApi.number(answer.path("count"));
+    if (revision > countedRevision) {
+      if (count < loadKeys) {
+        facts.offer(
+            FactRecord.CONDUCTOR, new Fact.KeysDeleted(List.of(Fact.KeysDeleted.LOAD_KEYS)));
+      }
+      loadKeys = count;
+      countedRevision = revision;
+    }
+  }
+
+  private static JsonNode range(EtcdMember leader, String prefix, boolean countOnly)
+      throws IOException {
+    return leader.api.post(
+        "kv/range",
+        Map.of(
+            "key",
+            EtcdApi.toBase64(prefix),
+            "range_end",
+            EtcdApi.rangeEnd(prefix),
+            "limit",
+            MOST_KEYS,
+            "count_only",
+            countOnly,
+            "serializable",
+            true),
+        ANSWER_MS);
+  }
+
   private static Map<String, Versioned> read(EtcdMember leader, String prefix) throws IOException {
-    JsonNode answer =
-        leader.api.post(
-            "kv/range",
-            Map.of(
-                "key",
-                EtcdApi.toBase64(prefix),
-                "range_end",
-                EtcdApi.rangeEnd(prefix),
-                "limit",
-                MOST_KEYS,
-                "serializable",
-                true),
-            ANSWER_MS);
     Map<String, Versioned> found = new HashMap<>();
-    answer
+    range(leader, prefix, false)
         .path("kvs")
         .forEach(pair -> found.put(EtcdApi.fromBase64(pair.path("key")), EtcdApi.toEntry(pair)));
     return found;
@@ -71,6 +99,13 @@ final class ObservedKeys {
   /** Call this while there is no leader. */
   synchronized void forget() {
     settings = Map.of();
+  }
+
+  /** Call this when another history starts, which may lack keys that no client deleted. */
+  synchronized void restart() {
+    forget();
+    loadKeys = 0;
+    countedRevision = 0;
   }
 
   private void report(Map<String, String> values) {

@@ -52,7 +52,7 @@ public final class HtmlReport {
       .stale{fill:url(#hatch);stroke:#d55e00;stroke-width:2}.down{fill:#fff;stroke:#1c1c1c}
       svg .onDark{fill:#fff;font-weight:600}
       .cut{fill:#d55e00}.partly{fill:#f0b384}
-      .served{fill:#d9d9d9}.idle{fill:#f4f4f4}.refused{fill:url(#hatch);stroke:#0072b2;\
+      .served{fill:#d9d9d9}.idle,.paused{fill:#f4f4f4}.refused{fill:url(#hatch);stroke:#0072b2;\
       stroke-width:1.5}
       .unavailable{fill:#d55e00;stroke:#1c1c1c}.fault{fill:#cfe5f2;stroke:#0072b2;stroke-width:1.5}
       .legend{display:flex;flex-wrap:wrap;gap:.2em 1.2em;margin:.5em 0;color:#4d4d4d;font-size:.92em}

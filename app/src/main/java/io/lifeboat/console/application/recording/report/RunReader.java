@@ -289,13 +289,17 @@ public final class RunReader {
     }
     double[] ms = new double[ClientAvailability.values().length];
     double longest = 0;
+    double outage = 0;
     int times = 0;
     for (Interval<ClientAvailability> interval : all) {
       double took = (interval.endMicros(last.nowMicros()) - interval.fromMicros()) / 1_000.0;
       ms[interval.value().ordinal()] += took;
       if (interval.value() == ClientAvailability.UNAVAILABLE) {
-        times++;
-        longest = Math.max(longest, took);
+        times += outage == 0 ? 1 : 0;
+        outage += took;
+        longest = Math.max(longest, outage);
+      } else if (interval.value() != ClientAvailability.PAUSED) {
+        outage = 0;
       }
     }
     ClientView client = last.client();

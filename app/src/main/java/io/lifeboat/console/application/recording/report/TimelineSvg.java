@@ -149,6 +149,7 @@ final class TimelineSvg {
             case REFUSED -> "refused";
             case UNAVAILABLE -> "unavailable";
             case IDLE -> "idle";
+            case PAUSED -> "paused";
           };
       drawBand(got, y, BAND, name, name);
     }

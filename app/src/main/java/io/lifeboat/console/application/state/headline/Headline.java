@@ -247,8 +247,7 @@ public record Headline(
   private static boolean isNoteworthy(ClusterEvent event) {
     if (event.title().key() == FactsMsg.MACHINE_PAUSED) {
       // A pause that the user hardly notices must not replace the sentence about a fault.
-      return event.title().arguments().getFirst() instanceof Number seconds
-          && seconds.doubleValue() >= 1;
+      return event.pausedMs() >= 1_000;
     }
     return switch (event.category()) {
       case PROCESS ->
@@ -330,7 +329,7 @@ public record Headline(
             : null;
     return new Headline(
         Wording.joinSentences(what, ServiceHeadline.describeEffect(state)),
-        event.atMicros(),
+        event.atMicros() + event.pausedMs() * 1_000,
         event.weight() == Severity.ABNORMAL,
         damaged == null ? null : new RebuildNode(damaged));
   }

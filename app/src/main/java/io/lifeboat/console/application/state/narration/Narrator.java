@@ -88,8 +88,8 @@ public final class Narrator {
           ProcessEvents.processLost(
               context,
               f.node(),
-              FactsMsg.NODE_KILLED,
-              FactsMsg.NODE_KILLED_LEADER,
+              f.exited() == null ? FactsMsg.NODE_KILLED : FactsMsg.NODE_EXITED,
+              f.exited() == null ? FactsMsg.NODE_KILLED_LEADER : FactsMsg.NODE_EXITED_LEADER,
               FactsMsg.NODE_KILLED_WHY);
       case Fact.NodeFrozen f ->
           ProcessEvents.processLost(

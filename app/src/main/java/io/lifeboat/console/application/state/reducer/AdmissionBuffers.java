@@ -25,6 +25,14 @@ record AdmissionBuffers(
         refused.plus(at, rate(f, ClassFigures::refused)));
   }
 
+  AdmissionBuffers plusGap(long at) {
+    return new AdmissionBuffers(
+        full.plus(at, Double.NaN),
+        stale.plus(at, Double.NaN),
+        queued.plus(at, Double.NaN),
+        refused.plus(at, Double.NaN));
+  }
+
   private static double rate(Fact.GatewayFigures f, ToLongFunction<ClassFigures> what) {
     return f.periodMs() <= 0
         ? Double.NaN

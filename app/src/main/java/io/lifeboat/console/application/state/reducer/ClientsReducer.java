@@ -43,6 +43,16 @@ final class ClientsReducer {
           admission);
     }
 
+    Buffers plusGap(long at) {
+      return new Buffers(
+          throughput.plus(at, Double.NaN),
+          p50.plus(at, Double.NaN),
+          p99.plus(at, Double.NaN),
+          commitSpread.plus(at, Double.NaN),
+          suspicion.plus(at, Double.NaN),
+          admission.plusGap(at));
+    }
+
     Buffers plusSpread(double entries, long at) {
       return new Buffers(
           throughput, p50, p99, commitSpread.plus(at, entries), suspicion, admission);

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.ElectionsView;
 import io.lifeboat.console.application.state.LogsView;
@@ -77,12 +78,13 @@ final class NodeLifecycleReducer {
         });
   }
 
-  static void onNodeStartRefused(StateBuilder draft, Fact.NodeStartRefused f) {
+  /** The node was not started, or its process has exited without a command. */
+  static void onNodeFailed(StateBuilder draft, NodeId node, Phrase reason) {
     draft.nodes.update(
-        f.node(),
+        node,
         card -> {
           card.status = NodeStatus.STOPPED;
-          card.statusReason = f.reason();
+          card.statusReason = reason;
         });
   }
 
@@ -92,7 +94,7 @@ final class NodeLifecycleReducer {
         f.node(),
         card -> {
           card.status = NodeStatus.QUARANTINED;
-          card.statusReason = f.reason();
+          card.statusReason = f.explanation();
         });
   }
 

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state.reducer;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.NodeView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ final class NodeViewBuilder {
   long lastLogIndex;
   long digestIndex;
   @Nullable String digest;
-  @Nullable String statusReason;
+  @Nullable Phrase statusReason;
 
   NodeViewBuilder(NodeId node) {
     this.node = node;

@@ -119,7 +119,7 @@ final class ReducerStep {
         draft.digestsChanged = true;
       }
       case Fact.Replication f -> draft.logs = LogsReducer.onReplication(draft.logs, f, draft.at);
-      case Fact.LogBlock _, Fact.BallotOvertaken _, Fact.NodeDied _, Fact.ConnectionRefused _ -> {}
+      case Fact.LogBlock _, Fact.BallotOvertaken _, Fact.ConnectionRefused _ -> {}
       case Fact.ClientTally _,
           Fact.ValuesSampled _,
           Fact.RequestAnswered _,
@@ -140,10 +140,12 @@ final class ReducerStep {
       case Fact.ClusterStarting f -> NodeLifecycleReducer.onClusterStarting(draft, f);
       case Fact.ClusterStopped _ -> NodeLifecycleReducer.onClusterStopped(draft);
       case Fact.FactsDropped _ -> draft.addMark(TimelineMark.Kind.FACTS_MISSING, null);
-      case Fact.MachinePaused f -> draft.run = draft.run.withPause(draft.at, f);
+      case Fact.MachinePaused f -> onMachinePaused(f);
       case Fact.NodeStarting f -> NodeLifecycleReducer.onNodeStarting(draft, f.node());
       case Fact.NodeStarted f -> NodeLifecycleReducer.onNodeStarted(draft, f);
-      case Fact.NodeStartRefused f -> NodeLifecycleReducer.onNodeStartRefused(draft, f);
+      case Fact.NodeStartRefused f ->
+          NodeLifecycleReducer.onNodeFailed(draft, f.node(), f.explanation());
+      case Fact.NodeDied f -> NodeLifecycleReducer.onNodeFailed(draft, f.node(), f.explanation());
       case Fact.NodeStopped f ->
           NodeLifecycleReducer.onNodeEnded(draft, f.node(), NodeStatus.STOPPED);
       case Fact.NodeKilled f ->
@@ -432,6 +434,20 @@ final class ReducerStep {
     draft.degradation = DegradationReducer.onGatewayFigures(draft.degradation, f, draft.at);
     draft.buffers = draft.buffers.plusFigures(f, draft.at);
     draft.trends = ClientsReducer.withAdmissionTrends(draft.trends, draft.buffers);
+  }
+
+  /** A sleep is a gap in the trends, and no part of an outage. */
+  private void onMachinePaused(Fact.MachinePaused f) {
+    draft.run = draft.run.withPause(draft.at, f);
+    if (f.pausedMs() >= Fact.MachinePaused.SLEEP_MS) {
+      long micros = f.pausedMs() * 1_000;
+      draft.timeline =
+          TimelineReducer.markPaused(draft.timeline, draft.at, draft.at + micros, draft.sequence);
+      draft.buffers = draft.buffers.plusGap(draft.at + micros / 2);
+      if (draft.downSinceMicros != null) {
+        draft.downSinceMicros += micros;
+      }
+    }
   }
 
   /** Without requests, nothing could end an outage, so the nodes alone decide the status. */

@@ -9,5 +9,7 @@ public enum ClientAvailability {
   /** There were requests, but none was acknowledged. */
   UNAVAILABLE,
   /** There were no requests, so the status is not defined. */
-  IDLE
+  IDLE,
+  /** This machine slept, so neither the clients nor the nodes ran. */
+  PAUSED
 }

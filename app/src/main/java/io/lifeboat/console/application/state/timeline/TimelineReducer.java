@@ -95,6 +95,19 @@ public final class TimelineReducer {
         before, before.clients().withValue(ClientAvailability.SERVED, atMicros, sequence));
   }
 
+  /** Marks a sleep of this machine, after which the service is as it was before. */
+  public static TimelineView markPaused(
+      TimelineView before, long fromMicros, long untilMicros, long sequence) {
+    Interval<ClientAvailability> open = before.clients().openInterval();
+    Lane<ClientAvailability> paused =
+        before.clients().withValue(ClientAvailability.PAUSED, fromMicros, sequence);
+    return withClients(
+        before,
+        open == null
+            ? paused.end(untilMicros, sequence)
+            : paused.withValue(open.value(), untilMicros, sequence));
+  }
+
   private static TimelineView withClients(TimelineView before, Lane<ClientAvailability> clients) {
     return clients == before.clients()
         ? before

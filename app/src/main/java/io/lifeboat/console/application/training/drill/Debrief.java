@@ -246,6 +246,7 @@ public record Debrief(
                     case REFUSED -> DrillMsg.SPAN_REFUSED;
                     case UNAVAILABLE -> DrillMsg.SPAN_UNAVAILABLE;
                     case IDLE -> DrillMsg.SPAN_IDLE;
+                    case PAUSED -> DrillMsg.SPAN_PAUSED;
                   }),
               bad));
     }

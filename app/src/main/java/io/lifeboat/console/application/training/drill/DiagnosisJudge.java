@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeHealth;
+import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
@@ -130,7 +131,13 @@ final class DiagnosisJudge {
   /** A node may also die after the malfunction began, or by the trainee's hand. */
   private boolean isDead(NodeId node) {
     return said.isDeath()
-        && seen.node(node).filter(view -> view.status() == NodeStatus.KILLED).isPresent();
+        && seen.node(node)
+            .filter(view -> view.status() == NodeStatus.KILLED || hasExited(view))
+            .isPresent();
+  }
+
+  private static boolean hasExited(NodeView view) {
+    return view.status() == NodeStatus.STOPPED && view.statusReason() != null;
   }
 
   private boolean isNear(StartedMalfunction malfunction) {

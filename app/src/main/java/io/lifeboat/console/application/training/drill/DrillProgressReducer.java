@@ -384,7 +384,9 @@ final class DrillProgressReducer {
         && keys.stream()
             .anyMatch(
                 key ->
-                    was.drill().rightValue(key).isPresent() && !values.wrongKeys().contains(key))) {
+                    key.equals(Fact.KeysDeleted.LOAD_KEYS)
+                        || (was.drill().rightValue(key).isPresent()
+                            && !values.wrongKeys().contains(key)))) {
       riskMicros = moment.at();
     }
   }

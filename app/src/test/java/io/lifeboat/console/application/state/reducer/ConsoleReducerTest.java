@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state.reducer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -27,7 +28,10 @@ import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.RecordView;
 import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.timeline.ClientAvailability;
+import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.state.trend.Series;
+import io.lifeboat.console.application.text.FactsMsg;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -373,9 +377,41 @@ class ConsoleReducerTest {
   void reportsWhyNodeFailedToStart() {
     Facts facts = Facts.healthy(3).killed(2).add(new Fact.NodeStartRefused(N2, "bad checksum"));
     assertThat(node(facts, 2).status()).isEqualTo(NodeStatus.STOPPED);
-    assertThat(node(facts, 2).statusReason()).isEqualTo("bad checksum");
+    assertThat(node(facts, 2).statusReason()).hasToString("bad checksum");
     facts.add(new Fact.NodeStarting(N2));
     assertThat(node(facts, 2).statusReason()).isNull();
+  }
+
+  @Test
+  void nodeThatExitsIsStoppedWithItsReason() {
+    Facts facts =
+        Facts.healthy(3).add(new Fact.NodeKilled(N2, true)).add(new Fact.NodeDied(N2, "panic"));
+    assertThat(node(facts, 2).status()).isEqualTo(NodeStatus.STOPPED);
+    assertThat(node(facts, 2).statusReason()).hasToString("panic");
+    assertThat(facts.state().events())
+        .extracting(event -> event.title().key())
+        .contains(FactsMsg.NODE_EXITED)
+        .doesNotContain(FactsMsg.NODE_KILLED);
+  }
+
+  @Test
+  void sleepIsNoPartOfAnOutageAndLeavesGapInTrends() {
+    Facts facts = Facts.healthy(3).killed(1);
+    long since = facts.state().nowMicros();
+    facts.add(new Fact.ServiceUnavailable(since)).pause(300);
+    facts.add(new Fact.MachinePaused(60_000)).pause(60_000).add(new Fact.Suspicions(List.of()));
+    ConsoleState awake = facts.state();
+    assertThat(awake.service().downSinceMicros()).isEqualTo(since + 60_000_000);
+    assertThat(awake.trends().suspicion().value(0)).isNaN();
+    assertThat(awake.trends().suspicion().atMicros(0)).isLessThan(awake.nowMicros() - 20_000_000);
+
+    ConsoleState served = facts.pause(200).add(new Fact.ServiceAvailable(500)).state();
+    assertThat(served.timeline().clients().closedIntervals())
+        .extracting(Interval::value, each -> (each.endMicros(0) - each.fromMicros()) / 100_000)
+        .containsExactly(
+            tuple(ClientAvailability.UNAVAILABLE, 3L),
+            tuple(ClientAvailability.PAUSED, 600L),
+            tuple(ClientAvailability.UNAVAILABLE, 2L));
   }
 
   @Test

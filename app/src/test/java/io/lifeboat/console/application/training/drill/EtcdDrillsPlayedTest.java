@@ -131,6 +131,15 @@ class EtcdDrillsPlayedTest {
               """,
               "acknowledged data was at risk"),
           new Script(
+              "etcd-nospace",
+              """
+              all del --prefix run-
+              all compact --physical $(revision)
+              all defrag
+              all alarm disarm
+              """,
+              "acknowledged data was at risk"),
+          new Script(
               "etcd-first-look",
               """
               leader=$(all endpoint status | grep ", true, " | cut -d, -f1)

@@ -1,16 +1,15 @@
 package io.lifeboat.console.application.training.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.engine.EngineAdapter;
+import io.lifeboat.console.application.etcd.EtcdTerminal;
 import io.lifeboat.console.application.etcd.TerminalSocket;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -100,26 +99,8 @@ final class TerminalPlay {
     List<String> lines =
         EngineAdapter.of(state)
             .forInstalledVersion(Stream.concat(PROLOGUE.lines(), typed.stream()).toList(), state);
-    Path output = home.resolve("output");
-    ProcessBuilder shell =
-        new ProcessBuilder("/bin/sh", "-c", String.join("\n", lines))
-            .directory(home.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
-    shell
-        .environment()
-        .put("JAVA", Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    shell.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-    for (String name : List.of("DATA", "CONFIG", "STATE", "CACHE")) {
-      shell.environment().put("XDG_" + name + "_HOME", home.toString());
-    }
-    Process process = shell.start();
-    try {
-      assertThat(process.waitFor(LIMIT.dividedBy(2)) && process.exitValue() == 0)
-          .as(() -> contentOf(output.toFile(), StandardCharsets.UTF_8))
-          .isTrue();
-    } finally {
-      process.destroyForcibly();
-    }
+    EtcdTerminal.Result result =
+        EtcdTerminal.runShell(String.join("\n", lines), home, LIMIT.dividedBy(2));
+    assertThat(result.code()).as(result.output()).isZero();
   }
 }
