@@ -1,12 +1,12 @@
 package io.lifeboat.console.bootstrap;
 
+import io.lifeboat.console.application.classroom.ClassFolder;
+import io.lifeboat.console.application.classroom.InstructorClassController;
+import io.lifeboat.console.application.classroom.TraineeClassController;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.classroom.ClassFolder;
-import io.lifeboat.console.application.training.classroom.InstructorClassController;
-import io.lifeboat.console.application.training.classroom.TraineeClassController;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.classroom.ClassBanner;

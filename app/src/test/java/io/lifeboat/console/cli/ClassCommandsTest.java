@@ -2,7 +2,7 @@ package io.lifeboat.console.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.console.application.training.classroom.ClassServer;
+import io.lifeboat.console.application.classroom.ClassServer;
 import io.lifeboat.console.cli.common.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;

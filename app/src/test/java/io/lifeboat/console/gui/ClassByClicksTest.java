@@ -2,13 +2,13 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.console.application.training.classroom.ClassClient;
-import io.lifeboat.console.application.training.classroom.ClassPlan;
-import io.lifeboat.console.application.training.classroom.ClassServer;
-import io.lifeboat.console.application.training.classroom.ClassStatus;
-import io.lifeboat.console.application.training.classroom.JoinLine;
-import io.lifeboat.console.application.training.classroom.Roster;
-import io.lifeboat.console.application.training.classroom.TraineeProgress;
+import io.lifeboat.console.application.classroom.ClassClient;
+import io.lifeboat.console.application.classroom.ClassPlan;
+import io.lifeboat.console.application.classroom.ClassServer;
+import io.lifeboat.console.application.classroom.ClassStatus;
+import io.lifeboat.console.application.classroom.JoinLine;
+import io.lifeboat.console.application.classroom.Roster;
+import io.lifeboat.console.application.classroom.TraineeProgress;
 import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.RecordedScore;
 import io.lifeboat.console.bootstrap.ConsoleApplication;

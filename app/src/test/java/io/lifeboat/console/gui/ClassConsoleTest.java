@@ -3,7 +3,7 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.console.application.training.classroom.JoinLine;
+import io.lifeboat.console.application.classroom.JoinLine;
 import io.lifeboat.console.bootstrap.ConsoleApplication;
 import io.lifeboat.console.bootstrap.VisitedConsole;
 import org.junit.jupiter.api.AfterEach;

@@ -3,9 +3,9 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.lifeboat.console.application.training.classroom.JavaProcess;
-import io.lifeboat.console.application.training.classroom.JoinLine;
-import io.lifeboat.console.application.training.classroom.ScriptedClass;
+import io.lifeboat.console.application.classroom.JavaProcess;
+import io.lifeboat.console.application.classroom.JoinLine;
+import io.lifeboat.console.application.classroom.ScriptedClass;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import org.awaitility.Awaitility;

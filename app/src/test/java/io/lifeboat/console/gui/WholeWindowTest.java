@@ -1,9 +1,9 @@
 package io.lifeboat.console.gui;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.console.application.classroom.InstructorClassController;
+import io.lifeboat.console.application.classroom.TraineeClassController;
 import io.lifeboat.console.application.recording.Recordings;
-import io.lifeboat.console.application.training.classroom.InstructorClassController;
-import io.lifeboat.console.application.training.classroom.TraineeClassController;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillFiles;

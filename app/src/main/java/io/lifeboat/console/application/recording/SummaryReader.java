@@ -11,6 +11,7 @@ import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.console.application.files.ReadingStopped;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Attendance;

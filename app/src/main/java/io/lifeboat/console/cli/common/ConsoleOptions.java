@@ -1,12 +1,12 @@
 package io.lifeboat.console.cli.common;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.console.application.classroom.JoinLine;
 import io.lifeboat.console.application.diagnostics.bench.AgeingBenchmark;
 import io.lifeboat.console.application.diagnostics.bench.AgeingMeasurement;
 import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.training.classroom.JoinLine;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.join.JoinedExercise;

@@ -1,11 +1,11 @@
 package io.lifeboat.console.cli.drill;
 
+import io.lifeboat.console.application.classroom.ClassFolder;
+import io.lifeboat.console.application.classroom.ClassFormatter;
+import io.lifeboat.console.application.classroom.ClassResults;
 import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.CsvSeparator;
-import io.lifeboat.console.application.training.classroom.ClassFolder;
-import io.lifeboat.console.application.training.classroom.ClassFormatter;
-import io.lifeboat.console.application.training.classroom.ClassResults;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.CsvOptions;

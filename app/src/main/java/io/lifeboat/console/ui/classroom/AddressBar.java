@@ -1,10 +1,10 @@
 package io.lifeboat.console.ui.classroom;
 
+import io.lifeboat.console.application.classroom.ClassServer;
+import io.lifeboat.console.application.classroom.InstructorClassController;
+import io.lifeboat.console.application.classroom.JoinLine;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.classroom.ClassServer;
-import io.lifeboat.console.application.training.classroom.InstructorClassController;
-import io.lifeboat.console.application.training.classroom.JoinLine;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;

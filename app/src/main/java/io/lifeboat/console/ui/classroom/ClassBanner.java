@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.classroom;
 
+import io.lifeboat.console.application.classroom.TraineeClassController;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.classroom.TraineeClassController;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.classroom;
 
-import io.lifeboat.console.application.training.classroom.InstructorClassController;
-import io.lifeboat.console.application.training.classroom.TraineeClassController;
+import io.lifeboat.console.application.classroom.InstructorClassController;
+import io.lifeboat.console.application.classroom.TraineeClassController;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;

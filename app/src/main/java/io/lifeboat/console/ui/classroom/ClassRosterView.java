@@ -1,15 +1,15 @@
 package io.lifeboat.console.ui.classroom;
 
+import io.lifeboat.console.application.classroom.ClassFormatter;
+import io.lifeboat.console.application.classroom.ClassPlan;
+import io.lifeboat.console.application.classroom.ClassRow;
+import io.lifeboat.console.application.classroom.ClassServer;
+import io.lifeboat.console.application.classroom.InstructorClassController;
+import io.lifeboat.console.application.classroom.JoinLine;
+import io.lifeboat.console.application.classroom.Roster;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.classroom.ClassFormatter;
-import io.lifeboat.console.application.training.classroom.ClassPlan;
-import io.lifeboat.console.application.training.classroom.ClassRow;
-import io.lifeboat.console.application.training.classroom.ClassServer;
-import io.lifeboat.console.application.training.classroom.InstructorClassController;
-import io.lifeboat.console.application.training.classroom.JoinLine;
-import io.lifeboat.console.application.training.classroom.Roster;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Labels;

@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.classroom;
 
+import io.lifeboat.console.application.classroom.InstructorClassController;
+import io.lifeboat.console.application.classroom.TraineeClassController;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.classroom.InstructorClassController;
-import io.lifeboat.console.application.training.classroom.TraineeClassController;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Labels;

@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.classroom;
 
+import io.lifeboat.console.application.classroom.InstructorClassController;
+import io.lifeboat.console.application.classroom.Roster;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.MessageKey;
-import io.lifeboat.console.application.training.classroom.InstructorClassController;
-import io.lifeboat.console.application.training.classroom.Roster;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Objects;

@@ -1,14 +1,14 @@
 package io.lifeboat.console.ui.classroom;
 
+import io.lifeboat.console.application.classroom.ClassFormatter;
+import io.lifeboat.console.application.classroom.ClassPlan;
+import io.lifeboat.console.application.classroom.ClassRow;
+import io.lifeboat.console.application.classroom.InstructorClassController;
+import io.lifeboat.console.application.classroom.Roster;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.classroom.ClassFormatter;
-import io.lifeboat.console.application.training.classroom.ClassPlan;
-import io.lifeboat.console.application.training.classroom.ClassRow;
-import io.lifeboat.console.application.training.classroom.InstructorClassController;
-import io.lifeboat.console.application.training.classroom.Roster;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;

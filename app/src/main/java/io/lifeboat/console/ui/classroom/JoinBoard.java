@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.classroom;
 
+import io.lifeboat.console.application.classroom.ClassRow;
+import io.lifeboat.console.application.classroom.JoinLine;
 import io.lifeboat.console.application.text.ClassMsg;
-import io.lifeboat.console.application.training.classroom.ClassRow;
-import io.lifeboat.console.application.training.classroom.JoinLine;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;

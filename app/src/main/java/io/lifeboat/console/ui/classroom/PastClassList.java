@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.classroom;
 
+import io.lifeboat.console.application.classroom.ClassFolder;
+import io.lifeboat.console.application.classroom.ClassFormatter;
+import io.lifeboat.console.application.classroom.InstructorClassController;
 import io.lifeboat.console.application.text.ClassMsg;
-import io.lifeboat.console.application.training.classroom.ClassFolder;
-import io.lifeboat.console.application.training.classroom.ClassFormatter;
-import io.lifeboat.console.application.training.classroom.InstructorClassController;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.Converters;

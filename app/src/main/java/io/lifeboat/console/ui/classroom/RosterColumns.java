@@ -1,13 +1,13 @@
 package io.lifeboat.console.ui.classroom;
 
+import io.lifeboat.console.application.classroom.ClassFormatter;
+import io.lifeboat.console.application.classroom.ClassPlan;
+import io.lifeboat.console.application.classroom.ClassRow;
+import io.lifeboat.console.application.classroom.TraineeProgress;
+import io.lifeboat.console.application.results.CourseNumbers;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.training.classroom.ClassFormatter;
-import io.lifeboat.console.application.training.classroom.ClassPlan;
-import io.lifeboat.console.application.training.classroom.ClassRow;
-import io.lifeboat.console.application.training.classroom.TraineeProgress;
 import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.results.CourseNumbers;
 import io.lifeboat.console.ui.classroom.RosterTable.Column;
 import io.lifeboat.console.ui.drill.DrillPanel;
 import io.lifeboat.console.ui.i18n.I18n;

@@ -1,10 +1,10 @@
 package io.lifeboat.console.ui.classroom;
 
+import io.lifeboat.console.application.classroom.ClassRow;
+import io.lifeboat.console.application.classroom.InstructorClassController;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.classroom.ClassRow;
-import io.lifeboat.console.application.training.classroom.InstructorClassController;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Labels;

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.command.healing.NodeRepair;
+import io.lifeboat.console.application.healing.NodeRepair;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.state.narration.RecoveryFormatter;

@@ -14,7 +14,7 @@ import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
-import io.lifeboat.console.ui.nemesis.FaultNames;
+import io.lifeboat.console.ui.faults.FaultNames;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.safety;
 
 import io.lifeboat.console.application.recording.linearizability.ConflictDiagramModel;
-import io.lifeboat.console.application.recording.linearizability.LinearizabilityMsg;
+import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.scene.control.Label;

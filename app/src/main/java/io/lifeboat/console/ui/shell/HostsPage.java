@@ -5,9 +5,9 @@ import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.etcd.EtcdPanel;
+import io.lifeboat.console.ui.hosts.ProcessesOffer;
+import io.lifeboat.console.ui.hosts.SurroundingsPanel;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.surroundings.ProcessesOffer;
-import io.lifeboat.console.ui.surroundings.SurroundingsPanel;
 import java.util.function.Supplier;
 import javafx.scene.layout.BorderPane;
 

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.status;
 
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
-import io.lifeboat.console.application.command.healing.HealingProcedure;
+import io.lifeboat.console.application.healing.HealingProcedure;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.headline.Headline;

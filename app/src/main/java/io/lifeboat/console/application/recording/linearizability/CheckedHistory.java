@@ -4,6 +4,8 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.linearizability.CheckLimits;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityChecker;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
+import io.lifeboat.console.application.state.narration.ConflictFormatter;
+import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Text;
 
 /**

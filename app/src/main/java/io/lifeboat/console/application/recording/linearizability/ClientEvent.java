@@ -2,6 +2,7 @@ package io.lifeboat.console.application.recording.linearizability;
 
 import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.console.application.recording.linearizability.Edn.Form;
+import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

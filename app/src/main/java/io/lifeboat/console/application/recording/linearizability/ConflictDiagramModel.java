@@ -3,6 +3,7 @@ package io.lifeboat.console.application.recording.linearizability;
 import io.lifeboat.cluster.checker.linearizability.HistoryConflict;
 import io.lifeboat.console.application.recording.linearizability.ClientHistory.FaultBand;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.narration.ConflictFormatter;
 import io.lifeboat.console.application.text.Messages;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

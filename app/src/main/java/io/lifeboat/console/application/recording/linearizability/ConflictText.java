@@ -4,6 +4,7 @@ import io.lifeboat.console.application.recording.linearizability.ConflictLayout.
 import io.lifeboat.console.application.recording.linearizability.ConflictLayout.Bar;
 import io.lifeboat.console.application.recording.linearizability.ConflictLayout.Lane;
 import io.lifeboat.console.application.recording.linearizability.ConflictLayout.Tick;
+import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Messages;
 import java.util.ArrayList;
 import java.util.List;

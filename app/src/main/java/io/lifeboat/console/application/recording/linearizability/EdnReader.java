@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.recording.linearizability;
 
 import io.lifeboat.console.application.recording.linearizability.Edn.Form;
+import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;

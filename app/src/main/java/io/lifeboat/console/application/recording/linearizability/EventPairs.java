@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.OperationEnding;
 import io.lifeboat.console.application.recording.linearizability.ClientEvent.Stage;
 import io.lifeboat.console.application.recording.linearizability.ClientHistory.FaultBand;
 import io.lifeboat.console.application.recording.linearizability.Edn.Form;
+import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.EnumSet;

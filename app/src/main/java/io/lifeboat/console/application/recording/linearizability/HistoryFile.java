@@ -2,6 +2,7 @@ package io.lifeboat.console.application.recording.linearizability;
 
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.TextFile;
+import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.charset.Charset;

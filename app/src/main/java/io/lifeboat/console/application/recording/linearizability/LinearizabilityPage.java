@@ -4,6 +4,8 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.linearizability.HistoryConflict;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
 import io.lifeboat.cluster.model.ClientOperation;
+import io.lifeboat.console.application.state.narration.ConflictFormatter;
+import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.TextEscaper;
 import java.util.List;

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.OperationEnding;
 import io.lifeboat.console.application.recording.linearizability.ClientHistory.FaultBand;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
+import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;

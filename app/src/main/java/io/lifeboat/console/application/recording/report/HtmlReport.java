@@ -4,7 +4,6 @@ import io.lifeboat.cluster.checker.linearizability.HistoryConflict;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.console.application.recording.SideNotes.SideNote;
 import io.lifeboat.console.application.recording.linearizability.ClientHistory;
-import io.lifeboat.console.application.recording.linearizability.ConflictFormatter;
 import io.lifeboat.console.application.recording.linearizability.ConflictSvg;
 import io.lifeboat.console.application.recording.linearizability.LinearizabilityPage;
 import io.lifeboat.console.application.recording.report.RunReport.RaisedAlarm;
@@ -13,6 +12,7 @@ import io.lifeboat.console.application.recording.report.RunReport.SubmittedComma
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.SafetyView.PropertyResult;
+import io.lifeboat.console.application.state.narration.ConflictFormatter;
 import io.lifeboat.console.application.state.narration.FailoverCauseFormatter;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ReportMsg;

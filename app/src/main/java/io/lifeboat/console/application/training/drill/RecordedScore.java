@@ -8,7 +8,7 @@ import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.history.HistoryOrder;
 import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.cluster.history.ParsedAhead;
-import io.lifeboat.console.application.recording.ReadingStopped;
+import io.lifeboat.console.application.files.ReadingStopped;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.OperationEnding;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Messages;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -1,0 +1,62 @@
+package io.lifeboat.console.application.classroom;
+
+import io.lifeboat.console.application.training.drill.DrillReducer;
+import io.lifeboat.console.application.training.drill.DrillSession;
+import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.TaskState;
+
+/** One run of a class's drill on the trainee's machine. Thread-safe. */
+final class ClassAttempt {
+  private final int round;
+  private final DrillSession session;
+  private final Runnable stopRecording;
+
+  private long activity;
+  private long activeMicros;
+
+  ClassAttempt(int round, DrillSession session, Runnable stopRecording) {
+    this.round = round;
+    this.session = session;
+    this.stopRecording = stopRecording;
+  }
+
+  int round() {
+    return round;
+  }
+
+  synchronized TraineeProgress progress() {
+    DrillView.Phase phase = session.view().phase();
+    if (phase == DrillView.Phase.FAILED) {
+      return TraineeProgress.at(round, TraineeProgress.Stage.FAILED);
+    }
+    DrillReducer.DrillProgress course = session.reducer().course();
+    if (course == null) {
+      return TraineeProgress.at(
+          round,
+          phase == DrillView.Phase.BRIEFING
+              ? TraineeProgress.Stage.BRIEFING
+              : TraineeProgress.Stage.PREPARING);
+    }
+    long done =
+        course.actions().size()
+            + course.diagnoses().size()
+            + course.acknowledged().size()
+            + course.tasks().stream().mapToLong(TaskState::hints).sum();
+    if (done != activity) {
+      activity = done;
+      activeMicros = course.nowMicros();
+    }
+    return TraineeProgress.of(
+        round, course, course.holds().elapsedMicros(activeMicros, course.nowMicros()));
+  }
+
+  /** Ends the drill with the points so far, unless it has ended. */
+  void endEarly() {
+    session.giveUp();
+  }
+
+  /** The instructor gets the drill, and nothing that the trainee does afterwards. */
+  void stopRecording() {
+    stopRecording.run();
+  }
+}

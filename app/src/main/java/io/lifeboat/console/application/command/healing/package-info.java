@@ -1,5 +1,0 @@
-/** Returns the cluster to normal: finds the differences and the commands that correct them. */
-@NullMarked
-package io.lifeboat.console.application.command.healing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,237 @@
+package io.lifeboat.console.application.healing;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.healing.Deviation.Kind;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.alarm.AlarmState;
+import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.text.HealingMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Returns the cluster to normal, one kind of difference after another. It uses the same commands as
+ * an operator, and continues when facts show that they worked. Recordings and drills contain
+ * ordinary commands.
+ */
+public final class HealingProcedure {
+  /** How long to wait without progress before giving up on a step. */
+  static final long PATIENCE_NANOS = 20_000_000_000L;
+
+  private final String reason;
+  private final boolean keepsLock;
+  private final BiPredicate<Command, ConsoleState> possible;
+  private final long startedMicros;
+  private final int faults;
+  private final boolean wasNormal;
+  private final List<Deviation> given = new ArrayList<>();
+  private final List<Deviation> abandoned = new ArrayList<>();
+  private List<Deviation> before = List.of();
+  private long changedNanos;
+  private boolean over;
+
+  /**
+   * Plans the first step for this state.
+   *
+   * @param reason for the command log; may be empty
+   * @param keepsLock whether faults that were locked before stay locked
+   * @param possible whether a command is possible in a state
+   */
+  public HealingProcedure(
+      ConsoleState state,
+      String reason,
+      boolean keepsLock,
+      BiPredicate<Command, ConsoleState> possible,
+      long nowNanos) {
+    this.reason = reason;
+    this.keepsLock = keepsLock && state.areFaultsLocked();
+    this.possible = possible;
+    this.startedMicros = state.nowMicros();
+    this.faults = state.faults().size();
+    this.changedNanos = nowNanos;
+    this.wasNormal = isNormal(state);
+  }
+
+  /** The commands to submit now, usually none. */
+  public List<Command> nextCommands(ConsoleState state, long nowNanos) {
+    if (over) {
+      return List.of();
+    }
+    List<Deviation> left = remainingDeviations(state);
+    if (!left.equals(before)) {
+      before = left;
+      changedNanos = nowNanos;
+    }
+    boolean late = nowNanos - changedNanos > PATIENCE_NANOS;
+    for (Kind kind : Kind.values()) {
+      List<Deviation> open = left.stream().filter(each -> isOpen(each, kind)).toList();
+      List<Command> commands = commandsFor(open, state);
+      if (!commands.isEmpty()) {
+        changedNanos = nowNanos;
+        return commands;
+      }
+      for (Deviation each : open) {
+        if (late || hasFailed(each, state)) {
+          abandoned.add(each);
+          changedNanos = nowNanos;
+        }
+      }
+      if (left.stream().anyMatch(each -> isOpen(each, kind))) {
+        return List.of();
+      }
+    }
+    over = late || !left.isEmpty() || !isRecovering(state);
+    return List.of();
+  }
+
+  /** If nothing was wrong that healing could change, the symptoms have no reason to end. */
+  private boolean isRecovering(ConsoleState state) {
+    return !Symptoms.ofNodes(state).isEmpty()
+        || (!given.isEmpty() && Symptoms.ofService(state).isPresent());
+  }
+
+  private List<Deviation> remainingDeviations(ConsoleState state) {
+    return Deviation.of(state, reason).stream()
+        .filter(each -> each.kind() != Kind.LOCK || !keepsLock)
+        .toList();
+  }
+
+  private boolean isOpen(Deviation each, Kind kind) {
+    return each.kind() == kind && !contains(abandoned, each);
+  }
+
+  private static boolean contains(List<Deviation> all, Deviation one) {
+    return all.stream().anyMatch(one::isSame);
+  }
+
+  /** Damaged nodes are rebuilt one at a time, because each is unavailable during its rebuild. */
+  private List<Command> commandsFor(List<Deviation> open, ConsoleState state) {
+    List<Command> commands = new ArrayList<>();
+    for (Deviation each : open) {
+      boolean alone = each.kind() == Kind.DAMAGE;
+      if (alone && open.stream().anyMatch(other -> contains(given, other))) {
+        break;
+      }
+      if (!contains(given, each) && possible.test(each.command(), state)) {
+        given.add(each);
+        commands.add(each.command());
+        if (alone) {
+          break;
+        }
+      }
+    }
+    return commands;
+  }
+
+  private boolean hasFailed(Deviation each, ConsoleState state) {
+    // An automatic repair may have come first.
+    if (each.command() instanceof RebuildNode(NodeId node) && state.isUnderRepair(node)) {
+      return false;
+    }
+    return state.commands().stream()
+        .anyMatch(
+            asked ->
+                asked.requestedAtMicros() >= startedMicros
+                    && asked.command().equals(each.command())
+                    && (asked.outcome() instanceof Outcome.Fail
+                        || Outcome.isPartlyDone(asked.outcome())));
+  }
+
+  /** Whether a fault was injected after its start. It reverts faults only once. */
+  public boolean isOvertaken(ConsoleState state) {
+    return state.faults().stream().anyMatch(fault -> fault.sinceMicros() > startedMicros);
+  }
+
+  /** Whether everything is back to normal or the remaining steps were abandoned. */
+  public boolean isFinished() {
+    return over;
+  }
+
+  /** Whether a leader serves, every member answers, and no alarm or deviation is left. */
+  public boolean isNormal(ConsoleState state) {
+    return remainingDeviations(state).isEmpty() && Symptoms.of(state).isEmpty();
+  }
+
+  /** The cleared alarms that only need an acknowledgement, for problems that are solved now. */
+  public static List<AlarmAction> acknowledgements(ConsoleState state) {
+    return state.alarms().active().stream()
+        .filter(line -> line.state() == AlarmState.RETURNED)
+        .map(AlarmLine::key)
+        .<AlarmAction>map(AlarmAction.Dismiss::new)
+        .toList();
+  }
+
+  // Words
+
+  /** Describes what healing would do in this state. */
+  public static Text plan(ConsoleState state) {
+    List<Deviation> all = Deviation.of(state, "");
+    List<Text> unsettled = Symptoms.of(state);
+    if (all.isEmpty() && !unsettled.isEmpty()) {
+      return Text.of(HealingMsg.PLAN_WAIT, unsettled);
+    }
+    return all.isEmpty()
+        ? Text.of(HealingMsg.PLAN_NOTHING)
+        : Text.of(HealingMsg.PLAN, HealingFormatter.describeCompleted(all, state.faults().size()));
+  }
+
+  /** Summarises the completed and the remaining work. */
+  public Text report(ConsoleState state) {
+    List<Deviation> left = remainingDeviations(state);
+    List<Deviation> done = given.stream().filter(each -> !contains(left, each)).toList();
+    if (isNormal(state)) {
+      return done.isEmpty()
+          ? Text.of(wasNormal ? HealingMsg.DONE_NOTHING : HealingMsg.DONE_BY_ITSELF)
+          : Text.of(HealingMsg.DONE, HealingFormatter.describeCompleted(done, faults));
+    }
+    List<Text> open = describeRemaining(state);
+    return done.isEmpty()
+        ? Text.of(HealingMsg.LEFT_ONLY, open)
+        : Text.of(HealingMsg.LEFT, HealingFormatter.describeCompleted(done, faults), open);
+  }
+
+  private Text progress(ConsoleState state) {
+    List<Deviation> open =
+        remainingDeviations(state).stream().filter(each -> contains(given, each)).toList();
+    List<Text> steps =
+        HealingFormatter.describeRemaining(open.isEmpty() ? remainingDeviations(state) : open);
+    return Text.of(HealingMsg.UNDER_WAY, steps.isEmpty() ? Symptoms.of(state) : steps);
+  }
+
+  /** The suggested action for the first remaining problem; null for none. */
+  public @Nullable Command suggestedCommand(ConsoleState state) {
+    List<Deviation> left = remainingDeviations(state);
+    return left.isEmpty() ? Symptoms.remedy(state) : left.getFirst().command();
+  }
+
+  /** The current step, or the result with the way back. */
+  public Headline headline(ConsoleState state, long atMicros) {
+    if (!over) {
+      return new Headline(progress(state), atMicros, false, null);
+    }
+    if (isNormal(state)) {
+      return new Headline(report(state), atMicros, false, null);
+    }
+    return new Headline(
+        report(state),
+        atMicros,
+        true,
+        suggestedCommand(state),
+        Text.of(HealingMsg.LEFT_ONLY, describeRemaining(state)));
+  }
+
+  private List<Text> describeRemaining(ConsoleState state) {
+    List<Text> open =
+        new ArrayList<>(HealingFormatter.describeRemaining(remainingDeviations(state)));
+    open.addAll(Symptoms.of(state));
+    return open;
+  }
+}

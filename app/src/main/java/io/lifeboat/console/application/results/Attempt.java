@@ -1,0 +1,54 @@
+package io.lifeboat.console.application.results;
+
+import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.ResultMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillResult;
+import io.lifeboat.console.application.training.drill.DrillScore;
+import io.lifeboat.console.application.training.drill.TraineeNames;
+
+/**
+ * One run of a drill: a row of the table.
+ *
+ * @param file the path of its recording, relative to the folder that contains all inputs
+ */
+public record Attempt(String file, DrillResult result) {
+  DrillScore score() {
+    return result.score();
+  }
+
+  /** The names on one line; empty when none was given. */
+  String names() {
+    return TraineeNames.of(score().attendance());
+  }
+
+  /** The names for readers, with a mark for a team. */
+  String who(Messages messages) {
+    if (score().attendance().isTeam()) {
+      return messages.get(ResultMsg.TEAM, names());
+    }
+    return names().isEmpty() ? messages.get(ResultMsg.NO_NAME) : names();
+  }
+
+  String title(Messages messages) {
+    return PlainLine.abbreviate(result.title().in(messages.language()));
+  }
+
+  /** How it ended, in a word or two. */
+  Text ending() {
+    Text end =
+        Text.of(
+            switch (score().end()) {
+              case null -> ResultMsg.END_UNFINISHED;
+              case DONE -> ResultMsg.END_DONE;
+              case TIME_OVER -> ResultMsg.END_TIME_OVER;
+              case DATA_AT_RISK -> ResultMsg.END_DATA_AT_RISK;
+              case GIVEN_UP, NO_FAULT -> ResultMsg.END_GIVEN_UP;
+            });
+    if (score().end() != null) {
+      end = Text.of(score().passed() ? ResultMsg.END_PASSED : ResultMsg.END_NOT_PASSED, end);
+    }
+    return result.hasGaps() ? Text.of(ResultMsg.END_GAPS, end) : end;
+  }
+}

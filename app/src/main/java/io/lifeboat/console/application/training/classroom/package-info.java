@@ -1,5 +1,0 @@
-/** A live class: every trainee plays the instructor's drill on a cluster of their own. */
-@NullMarked
-package io.lifeboat.console.application.training.classroom;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The results of many recorded drills as one table. It is documented in docs/reports.md. */
-@NullMarked
-package io.lifeboat.console.application.training.results;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,123 @@
+package io.lifeboat.console.ui.events;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.training.glossary.Glossary;
+import io.lifeboat.console.application.training.glossary.Term;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.display.Clock;
+import io.lifeboat.console.ui.glossary.TermLinks;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.UiMsg;
+import java.util.Set;
+import java.util.function.Consumer;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/** The explanation of one event, with its terms, its cause and the other events of that cause. */
+final class EventDetail extends VBox {
+  private final I18n i18n;
+  private final Runnable onClose;
+  private Consumer<Term> openTerm = term -> {};
+
+  EventDetail(I18n i18n, Runnable onClose) {
+    this.i18n = i18n;
+    this.onClose = onClose;
+    setId("occurrence-detail");
+    getStyleClass().add("occurrence-detail");
+  }
+
+  void setOnTerm(Consumer<Term> open) {
+    openTerm = open;
+  }
+
+  /** Shows this event, or nothing for null. */
+  void show(@Nullable ClusterEvent open, ConsoleState state) {
+    getChildren().clear();
+    if (open == null) {
+      return;
+    }
+    Label title = new Label(i18n.text(open.title()));
+    title.getStyleClass().add("detail-title");
+    title.setWrapText(true);
+    title.setMinHeight(USE_PREF_SIZE);
+    HBox.setHgrow(title, Priority.ALWAYS);
+    title.setMaxWidth(Double.MAX_VALUE);
+    Button close = new Button("×");
+    close.setId("detail-close");
+    close.setMinWidth(USE_PREF_SIZE);
+    close.getStyleClass().addAll("flat", "small");
+    close.setAccessibleText(i18n.text(UiMsg.CLOSE));
+    close.setTooltip(new Tooltip(i18n.text(UiMsg.CLOSE)));
+    close.setOnAction(e -> onClose.run());
+    HBox head = new HBox(8, title, close);
+    head.setAlignment(Pos.TOP_LEFT);
+    Label explanation = new Label(i18n.text(open.explanation()));
+    explanation.setId("detail-explanation");
+    explanation.setWrapText(true);
+    explanation.setMinHeight(USE_PREF_SIZE);
+    Label when =
+        new Label(
+            i18n.text(
+                UiMsg.DETAIL_WHEN,
+                Clock.formatAbsolute(open.atMicros()),
+                Long.toString(open.sequence())));
+    when.getStyleClass().add("muted");
+    when.setWrapText(true);
+    getChildren().addAll(head, when, explanation);
+    Glossary glossary = Glossary.of(i18n.language());
+    Set<Term> terms =
+        glossary.findTerms(i18n.text(open.title()) + "\n" + i18n.text(open.explanation()));
+    if (!terms.isEmpty()) {
+      getChildren().add(new TermLinks(glossary, terms, term -> openTerm.accept(term)));
+    }
+    CommandId cause = open.cause();
+    if (cause != null) {
+      getChildren().add(causeLine(cause, state));
+      showKin(open, cause, state);
+    }
+  }
+
+  private Label causeLine(CommandId cause, ConsoleState state) {
+    String name =
+        state.commands().stream()
+            .filter(c -> c.id().equals(cause))
+            .map(CommandView::command)
+            .map(Actions::name)
+            .map(i18n::text)
+            .findFirst()
+            .orElse("");
+    Label label = new Label(i18n.text(UiMsg.DETAIL_CAUSE, cause, name));
+    label.setWrapText(true);
+    label.getStyleClass().add("detail-cause");
+    return label;
+  }
+
+  private void showKin(ClusterEvent open, CommandId cause, ConsoleState state) {
+    Label heading = Labels.of(i18n.text(UiMsg.DETAIL_KIN), "column-head");
+    getChildren().add(heading);
+    state.events().stream()
+        .filter(o -> cause.equals(o.cause()))
+        .limit(20)
+        .forEach(
+            o -> {
+              Label line =
+                  new Label(
+                      Clock.formatRelative(o.atMicros(), open.atMicros(), i18n)
+                          + "  "
+                          + i18n.text(o.title()));
+              line.setWrapText(true);
+              line.setMinHeight(USE_PREF_SIZE);
+              getChildren().add(line);
+            });
+  }
+}

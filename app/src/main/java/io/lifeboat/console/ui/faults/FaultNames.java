@@ -1,0 +1,101 @@
+package io.lifeboat.console.ui.faults;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand.BridgeNodes;
+import io.lifeboat.cluster.command.NemesisCommand.CatchMessage;
+import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
+import io.lifeboat.cluster.command.NemesisCommand.DisturbLinks;
+import io.lifeboat.cluster.command.NemesisCommand.FlapLeader;
+import io.lifeboat.cluster.command.NemesisCommand.HoldMessages;
+import io.lifeboat.cluster.command.NemesisCommand.HotKey;
+import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
+import io.lifeboat.cluster.command.NemesisCommand.MajoritiesRing;
+import io.lifeboat.cluster.command.NemesisCommand.Overload;
+import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
+import io.lifeboat.cluster.command.NemesisCommand.SlowClient;
+import io.lifeboat.cluster.command.NemesisCommand.SplitVote;
+import io.lifeboat.cluster.model.DelayShape;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
+import io.lifeboat.console.application.state.narration.KindNames;
+import io.lifeboat.console.application.state.narration.LinkFormatter;
+import io.lifeboat.console.application.state.narration.RecoveryFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.NemesisMsg;
+import io.lifeboat.console.application.text.Text;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/** Names an active fault, including its command's parameters. */
+public final class FaultNames {
+  private FaultNames() {}
+
+  /**
+   * Names the fault with its parameters if its command is still in the log, otherwise by its kind
+   * and targets.
+   */
+  public static Text of(FaultView fault, ConsoleState state) {
+    return cause(fault, state)
+        .flatMap(FaultNames::of)
+        .orElseGet(() -> FaultKindNames.label(fault.kind(), fault.targets()));
+  }
+
+  /** The command that caused the fault, if it is still in the command log. */
+  public static Optional<Command> cause(FaultView fault, ConsoleState state) {
+    return state.commands().stream()
+        .filter(command -> command.id().equals(fault.cause()))
+        .map(CommandView::command)
+        .findFirst();
+  }
+
+  private static Optional<Text> of(Command command) {
+    return Optional.ofNullable(
+        switch (command) {
+          case PartitionNodes c ->
+              Text.of(NemesisMsg.LEDGER_PARTITION, Wording.of(c.groupA()), Wording.of(c.groupB()));
+          case BridgeNodes c -> Text.of(NemesisMsg.LEDGER_BRIDGE, c.bridge());
+          case MajoritiesRing _ -> Text.of(NemesisMsg.LEDGER_RING);
+          case DisturbLinks c ->
+              describeMessageFault(c.links(), c.kinds(), LinkFormatter.of(c.effect()));
+          case HoldMessages c ->
+              describeMessageFault(c.links(), c.kinds(), Text.of(NemesisMsg.LEDGER_HELD));
+          case CatchMessage c ->
+              Text.of(
+                  NemesisMsg.LEDGER_CATCH,
+                  Wording.of(c.kind()),
+                  Wording.of(c.from()),
+                  Wording.of(c.to()),
+                  KindNames.verb(c.action()));
+          case SplitVote _ -> Text.of(NemesisMsg.LEDGER_SPLIT_VOTE);
+          case FlapLeader c -> Text.of(NemesisMsg.LEDGER_FLAP, Duration.ofMillis(c.periodMs()));
+          case LoadBurst c -> Text.of(NemesisMsg.LEDGER_BURST, c.operationsPerSecond());
+          case Overload c -> Text.of(NemesisMsg.LEDGER_OVERLOAD, c.factor());
+          case SlowClient c ->
+              Text.of(
+                  NemesisMsg.LEDGER_SLOW_CLIENT,
+                  LinkFormatter.of(
+                      LinkEffect.NONE.withDelay(c.delayMs(), c.jitterMs(), DelayShape.UNIFORM)));
+          case HotKey c -> Text.of(NemesisMsg.LEDGER_HOT_KEY, c.percent());
+          case DamageFiles c ->
+              Text.of(CommandMsg.ACTION_DAMAGE, c.node(), RecoveryFormatter.of(c.damage()));
+          default -> null;
+        });
+  }
+
+  private static Text describeMessageFault(Set<Link> links, Set<MessageKind> kinds, Object effect) {
+    return kinds.isEmpty()
+        ? Text.of(NemesisMsg.LEDGER_ALL_MESSAGES, LinkFormatter.of(links), effect)
+        : Text.of(
+            NemesisMsg.LEDGER_SOME_MESSAGES,
+            LinkFormatter.of(links),
+            LinkFormatter.messages(kinds),
+            effect);
+  }
+}

@@ -1,0 +1,211 @@
+package io.lifeboat.console.ui.faults;
+
+import io.lifeboat.cluster.command.NemesisCommand.HealAll;
+import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.HealingMsg;
+import io.lifeboat.console.application.text.NemesisMsg;
+import io.lifeboat.console.ui.action.ActionItem;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
+import io.lifeboat.console.ui.faults.LedgerViewModel.Entry;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.UiMsg;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the active faults, with buttons to revert one or all. */
+final class LedgerView extends BorderPane {
+  private static final PseudoClass VERIFIED = PseudoClass.getPseudoClass("verified");
+
+  private final Actions actions;
+  private final I18n i18n;
+  private final VBox list = new VBox();
+  private final TextField reason = new TextField();
+  private final ActionButton heal;
+  private final ActionButton rearm;
+  private final ActionButton lock;
+  private final Label blocked = new Label();
+  private final Map<String, Row> rows = new LinkedHashMap<>();
+  private @Nullable LedgerViewModel last;
+  private Consumer<String> onHeal = why -> {};
+  private BooleanSupplier mayLock = () -> false;
+
+  LedgerView(Actions actions, I18n i18n) {
+    this.actions = actions;
+    this.i18n = i18n;
+    setId("ledger-page");
+    list.setId("ledger");
+    list.getStyleClass().add("ledger");
+    ScrollPane scroll = new LiveScrollPane(list);
+    scroll.setFitToWidth(true);
+    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    scroll.getStyleClass().add("fault-scroll");
+    setCenter(scroll);
+    heal = new ActionButton("ledger-heal-all", this::healAll);
+    heal.button().getStyleClass().add("heal-all");
+    rearm = new ActionButton("ledger-rearm", () -> actions.submit(new RearmFaults()));
+    lock = new ActionButton("ledger-lock", this::healAndLock);
+    setBottom(createFooter());
+    i18n.languageProperty()
+        .addListener(
+            (o, was, is) -> {
+              last = null;
+              rows.clear();
+            });
+  }
+
+  private Node createFooter() {
+    reason.setId("heal-reason");
+    reason.promptTextProperty().bind(i18n.bind(NemesisMsg.HEAL_REASON));
+    reason.accessibleTextProperty().bind(i18n.bind(NemesisMsg.HEAL_REASON));
+    reason.setMinWidth(0);
+    reason.setOnAction(e -> healAll());
+    HBox.setHgrow(reason, Priority.ALWAYS);
+    heal.setMinWidth(Region.USE_PREF_SIZE);
+    rearm.setMinWidth(Region.USE_PREF_SIZE);
+    HBox buttons = new HBox(6, reason, heal);
+    buttons.setAlignment(Pos.CENTER_LEFT);
+    blocked.setId("ledger-blocked");
+    blocked.setWrapText(true);
+    blocked.setMinHeight(Region.USE_PREF_SIZE);
+    HBox.setHgrow(blocked, Priority.ALWAYS);
+    HBox lever = new HBox(8, blocked, rearm);
+    lever.setAlignment(Pos.CENTER_LEFT);
+    lever.visibleProperty().bind(rearm.button().disableProperty().not());
+    lever.managedProperty().bind(lever.visibleProperty());
+    lock.setMinWidth(Region.USE_PREF_SIZE);
+    HBox locking = new HBox(lock);
+    locking.setAlignment(Pos.CENTER_RIGHT);
+    locking.visibleProperty().bind(lock.visibleProperty());
+    locking.managedProperty().bind(lock.visibleProperty());
+    VBox foot = new VBox(lever, buttons, locking);
+    foot.getStyleClass().add("fault-foot");
+    return foot;
+  }
+
+  /**
+   * Sets the handler of Heal all.
+   *
+   * @param heal receives the reason, which may be empty
+   * @param locks whether faults can be locked in this window
+   */
+  void setHealAllHandler(Consumer<String> heal, BooleanSupplier locks) {
+    onHeal = heal;
+    mayLock = locks;
+  }
+
+  private void healAll() {
+    onHeal.accept(reason.getText().strip());
+    reason.clear();
+  }
+
+  private void healAndLock() {
+    actions.submit(new HealAll(reason.getText().strip()));
+    reason.clear();
+  }
+
+  void show(ConsoleState state) {
+    show(heal, actions.healAll());
+    lock.setVisible(mayLock.getAsBoolean());
+    lock.show(
+        i18n.text(HealingMsg.LOCK),
+        i18n.text(HealingMsg.LOCK_LINE),
+        actions.isPossible(new HealAll(""), state));
+    show(rearm, actions.item("rearm", new RearmFaults()));
+    String why = state.lockReason();
+    blocked.setText(
+        why == null || why.isBlank()
+            ? i18n.text(NemesisMsg.BLOCKED)
+            : i18n.text(NemesisMsg.BLOCKED_BECAUSE, why));
+    LedgerViewModel model = LedgerViewModel.of(state);
+    if (!model.equals(last)) {
+      last = model;
+      render(model);
+    }
+  }
+
+  private void show(ActionButton button, ActionItem item) {
+    button.show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
+  }
+
+  private void render(LedgerViewModel model) {
+    List<String> ids = model.entries().stream().map(Entry::id).toList();
+    if (!ids.equals(List.copyOf(rows.keySet())) || ids.isEmpty()) {
+      rows.clear();
+      list.getChildren().clear();
+      if (ids.isEmpty()) {
+        Label none = new Label(i18n.text(UiMsg.LEDGER_EMPTY));
+        none.getStyleClass().add("empty-words");
+        list.getChildren().add(none);
+      }
+      for (Entry entry : model.entries()) {
+        Row row = new Row(entry);
+        rows.put(entry.id(), row);
+        list.getChildren().add(row);
+      }
+    }
+    for (Entry entry : model.entries()) {
+      Row row = rows.get(entry.id());
+      if (row != null) {
+        row.show(entry);
+      }
+    }
+  }
+
+  /** One fault. It stays the same control while the fault is active, so that it keeps the focus. */
+  private final class Row extends HBox {
+    private final Label name = new Label();
+    private final Label detail = new Label();
+    private final Label evidence = new Label();
+    private final ActionButton revert;
+
+    Row(Entry entry) {
+      super(8);
+      setId("fault-" + entry.id());
+      getStyleClass().add("ledger-row");
+      setAlignment(Pos.CENTER_LEFT);
+      name.getStyleClass().add("ledger-name");
+      detail.getStyleClass().add("muted");
+      evidence.getStyleClass().addAll("muted", "ledger-evidence");
+      for (Label label : List.of(name, detail, evidence)) {
+        label.setWrapText(true);
+        label.setMinHeight(Region.USE_PREF_SIZE);
+      }
+      VBox words = new VBox(name, detail, evidence);
+      words.setMinWidth(0);
+      HBox.setHgrow(words, Priority.ALWAYS);
+      revert = new ActionButton("revert-" + entry.id(), () -> actions.submit(entry.revert()));
+      revert.setMinWidth(Region.USE_PREF_SIZE);
+      getChildren().addAll(words, revert);
+    }
+
+    void show(Entry entry) {
+      name.setText(i18n.text(entry.name()));
+      detail.setText(i18n.text(UiMsg.LEDGER_DETAIL, entry.id(), entry.phase(), entry.timeLeft()));
+      String seen = entry.evidence();
+      evidence.setText(seen == null ? "" : seen);
+      Labels.setShown(evidence, seen != null && !seen.isBlank());
+      ActionItem item = actions.item("revert", entry.revert());
+      revert.show(i18n.text(UiMsg.REVERT), i18n.text(item.statusText()), item.isPossible());
+      pseudoClassStateChanged(VERIFIED, entry.verified());
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.lifeboat.console.ui.faults;
+
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.text.NemesisMsg;
+import io.lifeboat.console.application.training.demo.Demo.Part;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Foldable;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import javafx.scene.Node;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import org.controlsfx.control.SegmentedButton;
+
+/** The Faults tab, with one page for injecting and one for active faults. */
+public final class NemesisView extends BorderPane implements Foldable {
+  private final Display display;
+  private final I18n i18n;
+  private final ToggleButton setUpPage = new ToggleButton();
+  private final ToggleButton activePage = new ToggleButton();
+  private final FaultFormView form;
+  private final LedgerView ledger;
+
+  public NemesisView(Display display, Actions actions, I18n i18n) {
+    this.display = display;
+    this.i18n = i18n;
+    form = new FaultFormView(display, actions, i18n);
+    ledger = new LedgerView(actions, i18n);
+    setId("nemesis");
+    getStyleClass().addAll("panel", "nemesis");
+    setUpPage.setId("faults-set-up");
+    setUpPage.textProperty().bind(i18n.bind(NemesisMsg.PAGE_SET_UP));
+    activePage.setId("faults-active");
+    setUpPage.setMnemonicParsing(false);
+    activePage.setMnemonicParsing(false);
+    setUpPage.setOnAction(e -> openPage(form));
+    activePage.setOnAction(e -> openPage(ledger));
+    SegmentedButton pages = new SegmentedButton(setUpPage, activePage);
+    pages.getStyleClass().add("pages");
+    HBox head = new HBox(pages);
+    head.getStyleClass().add("nemesis-head");
+    setTop(head);
+    openPage(form);
+  }
+
+  private void openPage(Node page) {
+    setCenter(page);
+    setUpPage.setSelected(page == form);
+    activePage.setSelected(page == ledger);
+    show(display.shown());
+  }
+
+  @Override
+  public List<Part> parts() {
+    form.show(display.shown());
+    ledger.show(display.shown());
+    return List.of(
+        new Part("", form, () -> openPage(form)), new Part("", ledger, this::showLedger));
+  }
+
+  public void show(ConsoleState state) {
+    activePage.setText(activeTabTitle(state));
+    if (getCenter() == form) {
+      form.show(state);
+    } else {
+      ledger.show(state);
+    }
+  }
+
+  /** "Active · 2 · 8 s": the number of faults, and the time until the next one expires. */
+  private String activeTabTitle(ConsoleState state) {
+    List<FaultView> active =
+        state.faults().stream().filter(fault -> fault.phase().isActive()).toList();
+    if (active.isEmpty()) {
+      return i18n.text(NemesisMsg.PAGE_ACTIVE_NONE);
+    }
+    return active.stream()
+        .map(FaultView::expiresAtMicros)
+        .filter(Objects::nonNull)
+        .min(Comparator.naturalOrder())
+        .map(next -> LedgerViewModel.secondsLeft(next, state.nowMicros()))
+        .map(left -> i18n.text(NemesisMsg.PAGE_ACTIVE_LEFT, active.size(), left))
+        .orElseGet(() -> i18n.text(NemesisMsg.PAGE_ACTIVE, active.size()));
+  }
+
+  /** Opens and focuses the fault form with these contents. */
+  public void openForm(FaultForm wanted) {
+    openPage(form);
+    form.setForm(wanted);
+    form.focusType();
+  }
+
+  /** Opens and focuses the fault form as the user left it. */
+  public void showForm() {
+    openPage(form);
+    form.focusType();
+  }
+
+  /** Sets the handler of Heal all, and whether faults can be locked. */
+  public void setHealAllHandler(Consumer<String> heal, BooleanSupplier mayLock) {
+    ledger.setHealAllHandler(heal, mayLock);
+  }
+
+  /** Opens the list of active faults. */
+  public void showLedger() {
+    openPage(ledger);
+  }
+}

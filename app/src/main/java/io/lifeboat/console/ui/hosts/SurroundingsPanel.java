@@ -1,0 +1,210 @@
+package io.lifeboat.console.ui.hosts;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.SurroundingsRows;
+import io.lifeboat.console.application.state.SurroundingsView;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.action.ActionItem;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
+
+/**
+ * The panel for hosts or security: buttons for the selected node, a summary, and a table of all
+ * nodes. While the cluster does not use the subject, it offers to turn it on.
+ */
+public final class SurroundingsPanel extends ScrollPane {
+  private static final List<MessageKey> COLUMNS =
+      List.of(
+          SurroundingsMsg.HOST,
+          SurroundingsMsg.PROCESS,
+          SurroundingsMsg.MEMORY,
+          SurroundingsMsg.PAUSES,
+          SurroundingsMsg.FINGERPRINT,
+          SurroundingsMsg.EXPIRES,
+          SurroundingsMsg.CLOCK,
+          SurroundingsMsg.CONNECTIONS);
+
+  private static final String EXPIRE_ALL = "expire-all";
+  private static final Command ENCRYPT = new SwitchCommand.SetTolerance(ToleranceLevel.HIGH);
+  private final Topic topic;
+  private final Display display;
+  private final Actions actions;
+  private final I18n i18n;
+  private final ActionGrid grid;
+  private final Label preview = new Label();
+  private final Label summary = new Label();
+  private final Label role = new Label();
+  private final NodeTable table;
+  private final VBox body;
+  private final FeatureOffer offer;
+  private final Supplier<ProcessesOffer> processes;
+
+  /** The subject of the panel. */
+  public enum Topic {
+    HOSTS,
+    SECURITY
+  }
+
+  public SurroundingsPanel(
+      Topic topic,
+      Display display,
+      Actions actions,
+      I18n i18n,
+      Supplier<ProcessesOffer> processes) {
+    this.topic = topic;
+    this.processes = processes;
+    this.display = display;
+    this.actions = actions;
+    this.i18n = i18n;
+    table = new NodeTable(display, i18n, COLUMNS);
+    grid = new ActionGrid(i18n, preview, this::items, this::runAction);
+    setId(topic.name().toLowerCase(Locale.ROOT));
+    summary.setId(getId() + "-summary");
+    summary.getStyleClass().add("surroundings-summary");
+    preview.getStyleClass().add("surroundings-preview");
+    role.getStyleClass().add("muted");
+    for (Label label : List.of(preview, summary, role)) {
+      label.setWrapText(true);
+      label.setMinHeight(USE_PREF_SIZE);
+    }
+
+    offer =
+        new FeatureOffer(
+            getId(),
+            topic == Topic.HOSTS ? MaterialDesignS.SERVER : MaterialDesignS.SHIELD_LOCK_OUTLINE,
+            this::turnOn);
+    body = new VBox(10, summary, grid, preview, table, role);
+    body.getStyleClass().add("surroundings");
+    getStyleClass().add("detection-scroll");
+
+    setFitToWidth(true);
+  }
+
+  public void show(ConsoleState state) {
+    SurroundingsView around = state.run().surroundings();
+    boolean inUse =
+        topic == Topic.HOSTS ? around.placement() != Placement.THREADS : around.isSecure();
+    setContent(inUse ? body : offer);
+    setFitToHeight(!inUse);
+    if (inUse) {
+      showNodes(state);
+    } else {
+      showOffer();
+    }
+  }
+
+  private void showOffer() {
+    if (topic == Topic.HOSTS) {
+      ProcessesOffer way = processes.get();
+      offer.show(
+          i18n.text(SurroundingsMsg.IN_THREADS),
+          i18n.text(SurroundingsMsg.HOSTS_TURN_ON),
+          i18n.text(way.note()),
+          way.open() != null);
+    } else {
+      Text refusal = actions.item("encrypt", ENCRYPT).refusal();
+      offer.show(
+          i18n.text(SurroundingsMsg.NOT_SECURE),
+          i18n.text(SurroundingsMsg.SECURITY_TURN_ON),
+          i18n.text(refusal == null ? Text.of(SurroundingsMsg.SECURITY_TURN_ON_MEANS) : refusal),
+          refusal == null);
+    }
+  }
+
+  private void turnOn() {
+    if (topic == Topic.HOSTS) {
+      Optional.ofNullable(processes.get().open()).ifPresent(Runnable::run);
+    } else {
+      // This keeps the focus from moving to a button that changes certificates.
+      requestFocus();
+      actions.submit(ENCRYPT);
+    }
+  }
+
+  private void showNodes(ConsoleState state) {
+    Map<NodeId, Map<SurroundingsMsg, Text>> rows = new LinkedHashMap<>();
+    state.members().all().stream()
+        .sorted()
+        .forEach(
+            node ->
+                rows.put(
+                    node,
+                    topic == Topic.HOSTS
+                        ? SurroundingsRows.process(state, node)
+                        : SurroundingsRows.identity(state, node)));
+    if (topic == Topic.HOSTS) {
+      summary.setText(i18n.text(SurroundingsRows.placement(state)));
+    } else {
+      rows.put(NodeId.CLIENT, SurroundingsRows.identity(state, NodeId.CLIENT));
+      summary.setText(i18n.text(SurroundingsMsg.SECURE));
+      role.setText(i18n.text(SurroundingsMsg.ROLE_COURTESY, roleName()));
+    }
+    table.show(rows);
+    grid.show();
+  }
+
+  private SurroundingsMsg roleName() {
+    return switch (actions.role()) {
+      case VIEWER -> SurroundingsMsg.VIEWER;
+      case OPERATOR -> SurroundingsMsg.OPERATOR;
+      case INSTRUCTOR -> SurroundingsMsg.INSTRUCTOR;
+    };
+  }
+
+  private List<ActionItem> items() {
+    NodeId node = Objects.requireNonNullElse(display.selected(), NodeId.of(1));
+    if (topic == Topic.HOSTS) {
+      return List.of(
+          actions.hazard(Hazard.LOSE_HOST, node),
+          actions.hazard(Hazard.EXHAUST_MEMORY, node),
+          actions.hazard(Hazard.FILL_DISK, node),
+          actions.slowDisk(node),
+          actions.wipeDisk(node),
+          actions.hazard(Hazard.REFUSE_CONNECTIONS, node));
+    }
+    ActionItem expire = actions.hazard(Hazard.EXPIRE_CERTIFICATE, node);
+    return List.of(
+        actions.item("renew-certificates", new OperatorCommand.RenewCertificates()),
+        expire,
+        new ActionItem(
+            EXPIRE_ALL,
+            Text.of(SurroundingsMsg.ACTION_EXPIRE_ALL),
+            expire.command(),
+            expire.refusal(),
+            Text.of(SurroundingsMsg.PREVIEW_EXPIRE_ALL, Hazard.EXPIRE_CERTIFICATE.usualSeconds())),
+        actions.hazard(Hazard.REPLACE_KEY, node),
+        actions.hazard(Hazard.SKEW_CLOCK, node),
+        actions.hazard(Hazard.STRANGER, node));
+  }
+
+  private void runAction(ActionItem asked) {
+    Stream<ActionItem> chosen =
+        asked.id().equals(EXPIRE_ALL)
+            ? display.latest().members().all().stream()
+                .map(node -> actions.hazard(Hazard.EXPIRE_CERTIFICATE, node))
+            : Stream.of(asked);
+    chosen.forEach(item -> actions.submit(item.command()));
+  }
+}

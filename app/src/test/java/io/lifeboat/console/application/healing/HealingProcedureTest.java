@@ -1,0 +1,194 @@
+package io.lifeboat.console.application.healing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.NemesisCommand.HealAll;
+import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.OperatorCommand.StartNode;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** From something broken back to normal, judged by facts. */
+class HealingProcedureTest {
+  private static final NodeId N2 = NodeId.of(2);
+  private static final NodeId N3 = NodeId.of(3);
+  private static final NodeId N4 = NodeId.of(4);
+
+  private final Facts facts =
+      Facts.healthy(5)
+          .pause(5_000)
+          .fault("f1", FaultKind.KILL, 4, FaultPhase.INJECTING, null)
+          .killed(4)
+          .add(new Fact.NodeStopped(N3))
+          .fault("f2", FaultKind.FILES, 2, FaultPhase.VERIFIED, null, "1 bit", "c1")
+          .fault("f2", FaultKind.FILES, 2, FaultPhase.COMPLETED, null);
+
+  private ConsoleState state() {
+    return facts.fold().state();
+  }
+
+  private HealingProcedure begin(boolean keepsLock) {
+    return new HealingProcedure(state(), "", keepsLock, (command, now) -> true, 0);
+  }
+
+  private static String english(Text text) {
+    return Messages.of(Language.ENGLISH).format(text);
+  }
+
+  @Test
+  void healsInStagesAndReportsResult() {
+    HealingProcedure healing = begin(false);
+    assertThat(healing.nextCommands(state(), 1)).containsExactly(new HealAll(""));
+    facts.add(new Fact.FaultsBlocked(""));
+    assertThat(healing.nextCommands(state(), 2)).as("the fault is still active").isEmpty();
+
+    facts
+        .fault("f1", FaultKind.KILL, 4, FaultPhase.COMPLETED, null)
+        .add(new Fact.NodeStarting(N4))
+        .add(new Fact.NodeStarted(N4, 1, 10));
+    assertThat(healing.nextCommands(state(), 3)).containsExactly(new RearmFaults());
+    facts.add(new Fact.FaultsRearmed());
+    assertThat(healing.nextCommands(state(), 4)).containsExactly(new StartNode(N3));
+    facts.add(new Fact.NodeStarting(N3)).add(new Fact.NodeStarted(N3, 1, 10));
+    assertThat(healing.nextCommands(state(), 5)).containsExactly(new RebuildNode(N2));
+    facts.add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, "", null));
+    assertThat(healing.nextCommands(state(), 6)).isEmpty();
+    assertThat(healing.isFinished()).isFalse();
+
+    facts.add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "", null));
+    assertThat(healing.nextCommands(state(), 7)).isEmpty();
+    assertThat(healing.isFinished()).isTrue();
+    assertThat(english(healing.report(state())))
+        .isEqualTo("Back to normal: one fault reverted, n3 started and n2 repaired.");
+    assertThat(healing.suggestedCommand(state())).isNull();
+  }
+
+  @Test
+  void reportsFailedRepair() {
+    HealingProcedure healing = begin(false);
+    healing.nextCommands(state(), 1);
+    facts.fault("f1", FaultKind.KILL, 4, FaultPhase.COMPLETED, null);
+    facts.add(new Fact.NodeStarted(N4, 1, 10)).add(new Fact.NodeStarted(N3, 1, 10));
+    Command rebuild = new RebuildNode(N2);
+    assertThat(healing.nextCommands(state(), 2)).containsExactly(rebuild);
+    facts.requested("c9", rebuild).completed("c9", new Outcome.Fail(FailReason.ENGINE, "no room"));
+    healing.nextCommands(state(), 3);
+    assertThat(healing.isFinished()).isTrue();
+    assertThat(english(healing.report(state()))).endsWith("Not healed: n2 has damaged data.");
+    assertThat(healing.suggestedCommand(state())).isEqualTo(rebuild);
+  }
+
+  @Test
+  void givesUpWithoutProgress() {
+    HealingProcedure healing = begin(false);
+    long now = 1;
+    for (int i = 0; i < 20 && !healing.isFinished(); i++) {
+      healing.nextCommands(state(), now);
+      now += HealingProcedure.PATIENCE_NANOS + 1;
+    }
+    assertThat(healing.isFinished()).isTrue();
+    assertThat(english(healing.report(state()))).startsWith("Not healed: a fault is still active");
+  }
+
+  @Test
+  void keepsFaultLockSetByInstructor() {
+    Facts locked = Facts.healthy(3).add(new Fact.FaultsBlocked("pause"));
+    ConsoleState state = locked.fold().state();
+    HealingProcedure kept = new HealingProcedure(state, "", true, (command, now) -> true, 0);
+    assertThat(kept.nextCommands(state, 1)).isEmpty();
+    assertThat(kept.isFinished()).isTrue();
+    HealingProcedure free = new HealingProcedure(state, "", false, (command, now) -> true, 0);
+    assertThat(free.nextCommands(state, 1)).isEqualTo(List.of(new RearmFaults()));
+  }
+
+  @Test
+  void renewsRejectedCertificateWithoutActiveFault() {
+    ConsoleState state =
+        Facts.healthy(3)
+            .add(new Fact.Certificates(List.of(), List.of(new Link(N2, N3)), Map.of()))
+            .fold()
+            .state();
+    assertThat(
+            new HealingProcedure(state, "", false, (command, now) -> true, 0)
+                .nextCommands(state, 1))
+        .containsExactly(new OperatorCommand.RenewCertificates());
+  }
+
+  @Test
+  void leaderlessClusterIsNotReportedAsNormal() {
+    Facts leaderless = Facts.healthy(3).pause(5_000).add(new Fact.SteppedDown(NodeId.of(1), 1));
+    HealingProcedure healing =
+        new HealingProcedure(leaderless.state(), "", false, (command, now) -> true, 0);
+
+    healing.nextCommands(leaderless.state(), 1);
+    assertThat(healing.isFinished()).as("it waits for an election").isFalse();
+    healing.nextCommands(leaderless.state(), HealingProcedure.PATIENCE_NANOS + 2);
+
+    assertThat(healing.isFinished()).isTrue();
+    assertThat(english(healing.report(leaderless.state())))
+        .isEqualTo("Not healed: no leader is ready.");
+    assertThat(english(HealingProcedure.plan(leaderless.state()))).contains("no leader is ready");
+    assertThat(english(healing.report(leaderless.ready(2, 2).state())))
+        .isEqualTo("Back to normal.");
+  }
+
+  @Test
+  void resumesUnresponsiveProcess() {
+    Facts silent = Facts.healthy(3).pause(5_000).add(new Fact.NodeAnswering(N2, false));
+    HealingProcedure healing =
+        new HealingProcedure(silent.state(), "", false, (command, now) -> true, 0);
+
+    assertThat(healing.nextCommands(silent.state(), 1)).containsExactly(new HealAll(""));
+    healing.nextCommands(silent.add(new Fact.NodeAnswering(N2, true)).state(), 2);
+
+    assertThat(english(healing.report(silent.state()))).isEqualTo("Back to normal: n2 resumed.");
+  }
+
+  @Test
+  void rebuildsNodeQuarantinedOnStartup() {
+    Facts down = Facts.healthy(3).pause(5_000).killed(2);
+    HealingProcedure healing =
+        new HealingProcedure(down.state(), "", false, (command, now) -> true, 0);
+    assertThat(healing.nextCommands(down.state(), 1)).containsExactly(new StartNode(N2));
+
+    healing.nextCommands(down.add(new Fact.NodeStarting(N2)).state(), 2);
+
+    assertThat(healing.nextCommands(down.add(new Fact.NodeQuarantined(N2, "lost")).state(), 3))
+        .containsExactly(new RebuildNode(N2));
+  }
+
+  @Test
+  void namesWhatNoCommandHeals() {
+    assertThat(reportOn(Facts.healthyEtcd(3).add(new Fact.SpaceAlarm(true, 1))))
+        .isEqualTo("Not healed: etcd is out of space.");
+    assertThat(reportOn(Facts.healthy(3).add(new Fact.LeaderElected(N2, 1))))
+        .isEqualTo("Not healed: Election Safety is broken (only a new cluster clears this).");
+    assertThat(reportOn(Facts.healthy(3).add(new Fact.DiskLatency(N2, true, 900))))
+        .startsWith("Not healed: the alarm");
+  }
+
+  private static String reportOn(Facts facts) {
+    HealingProcedure healing =
+        new HealingProcedure(facts.state(), "", false, (command, now) -> true, 0);
+    assertThat(healing.nextCommands(facts.state(), 1)).isEmpty();
+    return english(healing.headline(facts.state(), 0).sentence());
+  }
+}
