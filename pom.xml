@@ -4,7 +4,7 @@
 
   <groupId>io.lifeboat</groupId>
   <artifactId>lifeboat</artifactId>
-  <version>${revision}${changelist}</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
 
   <name>Lifeboat</name>
@@ -23,9 +23,8 @@
   </modules>
 
   <properties>
-    <!-- The one place of the version. Installers want the bare number. -->
-    <revision>0.1.0</revision>
-    <changelist>-SNAPSHOT</changelist>
+    <!-- The one place of the version. -->
+    <revision>1.0.0</revision>
 
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.lifeboat</groupId>
     <artifactId>lifeboat</artifactId>
-    <version>${revision}${changelist}</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>assets</artifactId>

@@ -73,10 +73,7 @@ jobs:
       - name: Build
         run: |
           version=${GITHUB_REF_NAME#v}
-          installer=$version
-          # macOS accepts no version that starts with 0.
-          [ "$KIND" != dmg ] || installer=${version#0.}
-          ./mvnw -B "-P$PROFILE" -DskipTests "-Drevision=$version" -Dchangelist= "-Dinstaller.version=$installer" package
+          ./mvnw -B "-P$PROFILE" -DskipTests "-Drevision=$version" package
           mkdir files
           # jpackage gives both .dmg files the same name.
           for file in packaging/target/dist/*."$KIND"; do

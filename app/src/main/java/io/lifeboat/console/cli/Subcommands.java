@@ -1,8 +1,10 @@
 package io.lifeboat.console.cli;
 
+import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.audit.AuditCommands;
 import io.lifeboat.console.cli.bench.BenchCommands;
 import io.lifeboat.console.cli.common.BaseCommand;
+import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.drill.ClassCommand;
 import io.lifeboat.console.cli.drill.ClassesCommand;
@@ -29,55 +31,95 @@ import io.lifeboat.console.cli.storage.RenewCommand;
 import io.lifeboat.console.cli.storage.RestoreCommand;
 import io.lifeboat.console.cli.storage.ScrubCommand;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The subcommands of {@code lifeboat} by name, in the order of the help. */
+/** The subcommands of {@code lifeboat}, grouped by task in the order of the help. */
 final class Subcommands {
+  private record Entry(
+      String name, CliMsg summary, Function<CommandContext, BaseCommand> factory) {}
+
+  private record Group(CliMsg heading, List<Entry> entries) {}
+
+  private static final List<Group> GROUPS =
+      List.of(
+          new Group(
+              CliMsg.GROUP_WINDOW,
+              List.of(
+                  new Entry("open", CliMsg.SUMMARY_OPEN, ConsoleCommands.Open::new),
+                  new Entry("present", CliMsg.SUMMARY_PRESENT, PresentCommand::new),
+                  new Entry("drill", CliMsg.SUMMARY_DRILL, DrillCommands.Play::new),
+                  new Entry("drills", CliMsg.SUMMARY_DRILLS, DrillsCommand::new),
+                  new Entry("incidents", CliMsg.SUMMARY_INCIDENTS, IncidentsCommand::new))),
+          new Group(
+              CliMsg.GROUP_TEACH,
+              List.of(
+                  new Entry("instruct", CliMsg.SUMMARY_INSTRUCT, DrillCommands.Instruct::new),
+                  new Entry("class", CliMsg.SUMMARY_CLASS, ClassCommand::new),
+                  new Entry("classes", CliMsg.SUMMARY_CLASSES, ClassesCommand::new),
+                  new Entry("join", CliMsg.SUMMARY_JOIN, RemoteCommands.Join::new),
+                  new Entry("score", CliMsg.SUMMARY_SCORE, ScoreCommand::new))),
+          new Group(
+              CliMsg.GROUP_TEST,
+              List.of(
+                  new Entry("run", CliMsg.SUMMARY_RUN, RunCommand::new),
+                  new Entry("scenarios", CliMsg.SUMMARY_SCENARIOS, ScenariosCommand::new),
+                  new Entry("compare", CliMsg.SUMMARY_COMPARE, CompareCommand::new),
+                  new Entry("hunt", CliMsg.SUMMARY_HUNT, HuntCommand::new),
+                  new Entry("policy", CliMsg.SUMMARY_POLICY, PolicyCommands::new),
+                  new Entry("lab", CliMsg.SUMMARY_LAB, LabCommands::new))),
+          new Group(
+              CliMsg.GROUP_REVIEW,
+              List.of(
+                  new Entry("recordings", CliMsg.SUMMARY_RECORDINGS, RecordingCommands::new),
+                  new Entry("report", CliMsg.SUMMARY_REPORT, ReportCommand::new),
+                  new Entry(
+                      "check-history", CliMsg.SUMMARY_CHECK_HISTORY, CheckHistoryCommand::new),
+                  new Entry("audit", CliMsg.SUMMARY_AUDIT, AuditCommands::new))),
+          new Group(
+              CliMsg.GROUP_OPERATE,
+              List.of(
+                  new Entry("scrub", CliMsg.SUMMARY_SCRUB, ScrubCommand::new),
+                  new Entry("backup", CliMsg.SUMMARY_BACKUP, BackupCommands::new),
+                  new Entry("restore", CliMsg.SUMMARY_RESTORE, RestoreCommand::new),
+                  new Entry(
+                      "renew-certificates", CliMsg.SUMMARY_RENEW_CERTIFICATES, RenewCommand::new),
+                  new Entry("env", CliMsg.SUMMARY_ENV, EtcdCommands.Env::new),
+                  new Entry("member", CliMsg.SUMMARY_MEMBER, EtcdCommands.Member::new))),
+          new Group(
+              CliMsg.GROUP_INSTALL,
+              List.of(
+                  new Entry("doctor", CliMsg.SUMMARY_DOCTOR, DoctorCommand::new),
+                  new Entry("smoke", CliMsg.SUMMARY_SMOKE, SmokeCommand::new),
+                  new Entry("bench", CliMsg.SUMMARY_BENCH, BenchCommands::new))));
+
+  /** Only the package build and other Lifeboats call these, so the help leaves them out. */
+  private static final Map<String, Function<CommandContext, BaseCommand>> INTERNAL =
+      Map.of(
+          "manual", ManualCommand::new,
+          "relay", RemoteCommands.RelayCommand::new,
+          "agent", RemoteCommands.AgentCommand::new);
+
   private static final Map<String, Function<CommandContext, BaseCommand>> ALL =
       new LinkedHashMap<>();
 
   static {
-    ALL.put("run", RunCommand::new);
-    ALL.put("compare", CompareCommand::new);
-    ALL.put("scenarios", ScenariosCommand::new);
-    ALL.put("hunt", HuntCommand::new);
-    ALL.put("scrub", ScrubCommand::new);
-    ALL.put("backup", BackupCommands::new);
-    ALL.put("restore", RestoreCommand::new);
-    ALL.put("lab", LabCommands::new);
-    ALL.put("recordings", RecordingCommands::new);
-    ALL.put("check-history", CheckHistoryCommand::new);
-    ALL.put("report", ReportCommand::new);
-    ALL.put("policy", PolicyCommands::new);
-    ALL.put("doctor", DoctorCommand::new);
-    ALL.put("smoke", SmokeCommand::new);
-    ALL.put("manual", ManualCommand::new);
-    ALL.put("bench", BenchCommands::new);
-    ALL.put("open", ConsoleCommands.Open::new);
-    ALL.put("present", PresentCommand::new);
-    ALL.put("drills", DrillsCommand::new);
-    ALL.put("incidents", IncidentsCommand::new);
-    ALL.put("drill", DrillCommands.Play::new);
-    ALL.put("instruct", DrillCommands.Instruct::new);
-    ALL.put("class", ClassCommand::new);
-    ALL.put("classes", ClassesCommand::new);
-    ALL.put("score", ScoreCommand::new);
-    ALL.put("env", EtcdCommands.Env::new);
-    ALL.put("member", EtcdCommands.Member::new);
-    ALL.put("join", RemoteCommands.Join::new);
-    ALL.put("relay", RemoteCommands.RelayCommand::new);
-    ALL.put("agent", RemoteCommands.AgentCommand::new);
-    ALL.put("renew-certificates", RenewCommand::new);
-    ALL.put("audit", AuditCommands::new);
+    GROUPS.stream()
+        .flatMap(group -> group.entries.stream())
+        .forEach(entry -> ALL.put(entry.name, entry.factory));
+    ALL.putAll(new TreeMap<>(INTERNAL));
   }
 
-  /** The manual and the help list all commands, and an argument file may name any. */
+  /** The manual and the help know all commands, and an argument file may name any. */
   private static final Pattern NEEDS_ALL = Pattern.compile("manual|--help|-V?h.*|@.*");
 
   private Subcommands() {}
@@ -95,5 +137,20 @@ final class Subcommands {
             root.addSubcommand(name, command.apply(context).commandLine());
           }
         });
+    Map<String, IHelpSectionRenderer> sections = new HashMap<>(root.getHelpSectionMap());
+    sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+    sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> overview(context.messages()));
+    root.getCommandSpec().usageMessage().sectionMap(sections);
+  }
+
+  private static String overview(Messages messages) {
+    StringBuilder text = new StringBuilder();
+    for (Group group : GROUPS) {
+      text.append("%n%s%n".formatted(messages.get(group.heading)));
+      for (Entry entry : group.entries) {
+        text.append("  %-20s%s%n".formatted(entry.name, messages.get(entry.summary)));
+      }
+    }
+    return text.toString();
   }
 }

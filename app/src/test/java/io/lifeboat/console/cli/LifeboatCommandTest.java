@@ -339,11 +339,17 @@ class LifeboatCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--help", "-h", "-Vh"})
-  void helpListsEverySubcommand(String option) {
+  void helpListsEverySubcommandForUsersOnOneLine(String option) {
     assertThat(execute(option)).isZero();
+    List<String> internal = List.of("manual", "relay", "agent");
     assertThat(Subcommands.names())
-        .filteredOn(name -> !name.equals("manual"))
-        .allSatisfy(name -> assertThat(out.toString()).contains("\n  " + name + " "));
+        .containsAll(internal)
+        .allSatisfy(
+            name ->
+                assertThat(out.toString().lines())
+                    .filteredOn(line -> line.matches("  " + name + " .{1,80}"))
+                    .hasSize(internal.contains(name) ? 0 : 1));
+    assertThat(out.toString()).contains("[COMMAND]");
   }
 
   @Test

@@ -3,8 +3,8 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.DrillScore;
-import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.RecordedScore;
 import io.lifeboat.console.bootstrap.ConsoleApplication;
 import io.lifeboat.console.bootstrap.VisitedConsole;

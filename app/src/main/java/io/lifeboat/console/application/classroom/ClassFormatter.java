@@ -2,12 +2,12 @@ package io.lifeboat.console.application.classroom;
 
 import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.results.CourseNumbers;
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.BilingualText;
 import io.lifeboat.console.application.training.drill.Drill;
 import java.io.IOException;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.lifeboat.console.application.classroom;
 
 import io.lifeboat.console.application.results.Percent;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillReducer;
 import io.lifeboat.console.application.training.drill.DrillScore;
-import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.ScoreCalculator;
 import io.lifeboat.console.application.training.drill.TaskState;
 import java.util.Comparator;

@@ -2,9 +2,9 @@ package io.lifeboat.console.application.recording;
 
 import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.BilingualText;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

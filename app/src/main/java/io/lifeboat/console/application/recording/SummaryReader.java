@@ -13,9 +13,9 @@ import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.console.application.files.ReadingStopped;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
+import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Attendance;
-import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.application.training.drill.TraineeNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -97,9 +97,7 @@ public final class SummaryReader {
         skim.firstFault,
         skim.bookmarks + notes.bookmarkCount(),
         skim.hasNotes,
-        skim.drill == null
-            ? null
-            : DrillFormatter.title(skim.drill.drill(), skim.drill.definition()),
+        skim.drill == null ? null : LogbookEvents.titleOf(skim.drill),
         TraineeNames.of(skim.attendance),
         skim.end,
         skim.shortOfSpace,

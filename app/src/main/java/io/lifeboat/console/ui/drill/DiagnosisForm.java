@@ -1,12 +1,12 @@
 package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Diagnosis;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillFormatter;
-import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;

@@ -1,10 +1,10 @@
 package io.lifeboat.console.ui.drill;
 
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.DrillFormMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Difficulty;
 import io.lifeboat.console.application.training.drill.DrillParser;
-import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.application.training.form.DraftPart;
 import io.lifeboat.console.application.training.form.DrillDraft;
 import io.lifeboat.console.application.training.form.FormField;

@@ -10,12 +10,18 @@ import io.lifeboat.cluster.command.LogbookCommand.GiveCue;
 import io.lifeboat.cluster.command.LogbookCommand.Housekeeping;
 import io.lifeboat.cluster.command.LogbookCommand.TakeHint;
 import io.lifeboat.cluster.command.LogbookCommand.WriteNote;
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.cluster.scenario.Fields;
+import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmNames;
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.LogbookMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillFormatter;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -69,18 +75,14 @@ public final class LogbookEvents {
           case UNSHELVE -> Text.of(LogbookMsg.ALARM_UNSHELVED, alarm);
         };
       }
-      case BeginDrill c ->
-          Text.of(
-              LogbookMsg.DRILL_BEGUN,
-              DrillFormatter.title(c.drill(), c.definition()),
-              String.valueOf(c.seed()));
+      case BeginDrill c -> Text.of(LogbookMsg.DRILL_BEGUN, titleOf(c), String.valueOf(c.seed()));
       case BeginMalfunction c ->
-          Text.of(LogbookMsg.MALFUNCTION, DrillFormatter.malfunction(c.malfunction(), c.nodes()));
+          Text.of(LogbookMsg.MALFUNCTION, MalfunctionKind.describe(c.malfunction(), c.nodes()));
       // The id of a task, such as "diagnose-bug", can give its answer away.
       case GiveCue _ -> Text.of(LogbookMsg.CUE);
       case TakeHint c -> Text.of(LogbookMsg.HINT, c.hint());
       case Diagnose c ->
-          Text.of(LogbookMsg.DIAGNOSIS, DrillFormatter.malfunction(c.malfunction(), c.nodes()));
+          Text.of(LogbookMsg.DIAGNOSIS, MalfunctionKind.describe(c.malfunction(), c.nodes()));
       case Housekeeping c ->
           Text.of(c.begins() ? LogbookMsg.CHECKPOINT_BEGINS : LogbookMsg.CHECKPOINT_ENDS);
       case LogbookCommand.Hold c ->
@@ -101,5 +103,21 @@ public final class LogbookEvents {
 
   private static EventText event(Severity weight, Text title, LogbookMsg why) {
     return EventText.of(Category.NOTE, weight, title, Text.of(why), Set.of());
+  }
+
+  /** The title of a recorded drill, or its id if the definition cannot be read. */
+  public static BilingualText titleOf(BeginDrill start) {
+    String id = start.drill();
+    try {
+      if (Located.parse(id, start.definition()) instanceof Located.Obj drill) {
+        Fields fields =
+            new Fields(id, drill, FileError.A_DRILL.of(), List.copyOf(drill.fields().keySet()));
+        return BilingualText.read(id, fields, "title", BilingualText.MAX_CHARS);
+      }
+      return new BilingualText(id, id);
+    } catch (BadScenarioException e) {
+      // The definition may be withheld from a trainee, or come from another version.
+      return new BilingualText(id, id);
+    }
   }
 }

@@ -2,7 +2,7 @@ package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.scenario.Step;
-import io.lifeboat.console.application.training.drill.BilingualText;
+import io.lifeboat.console.application.text.BilingualText;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;

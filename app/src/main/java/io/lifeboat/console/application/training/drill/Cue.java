@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.text.BilingualText;
 import java.util.Set;
 
 /**

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.alarm.Pauses;
 import io.lifeboat.console.application.state.timeline.ClientAvailability;
@@ -216,7 +217,7 @@ public record Debrief(
               each.atMicros(),
               malfunctionEndMicros(truth, course, each, to),
               Lane.BROKEN,
-              DrillFormatter.malfunction(each.kind().word(), each.nodes()),
+              MalfunctionKind.describe(each.kind().word(), each.nodes()),
               true));
     }
     for (Interval<LeadershipSpan> each :

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill;
 
-import io.lifeboat.console.application.training.drill.MalfunctionKind.Family;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.state.MalfunctionKind.Family;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

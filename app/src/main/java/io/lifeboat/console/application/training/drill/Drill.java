@@ -11,6 +11,8 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;

@@ -1,8 +1,7 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
-import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
@@ -86,16 +85,6 @@ public final class DrillFormatter {
     return drill.tasks().stream().map(DrillTask::id).toList().indexOf(task) + 1;
   }
 
-  /** The title of a recorded drill, or its id if the definition cannot be read. */
-  public static BilingualText title(String id, String definition) {
-    try {
-      return DrillParser.parse(id, definition).title();
-    } catch (BadScenarioException e) {
-      // The definition may be withheld from a trainee, or come from another version.
-      return new BilingualText(id, id);
-    }
-  }
-
   /** The durations, one line for each. What no task asks for is not reported as missing. */
   public static List<Text> times(Drill drill, DrillScore.Times times) {
     List<Text> lines = new ArrayList<>();
@@ -163,22 +152,10 @@ public final class DrillFormatter {
     };
   }
 
-  /** The name of a kind of malfunction. */
-  public static Text kind(String word) {
-    return MalfunctionKind.ofWord(word)
-        .map(kind -> Text.of(kind.label()))
-        .orElseGet(() -> Text.of(DrillMsg.KIND_UNKNOWN, word));
-  }
-
-  /** A diagnosis with its nodes. */
-  public static Text malfunction(String word, List<NodeId> nodes) {
-    return nodes.isEmpty() ? kind(word) : Text.of(DrillMsg.MALFUNCTION_AT, kind(word), nodes);
-  }
-
   /** A diagnosis with its nodes, and with the person who gave it. */
   public static Text diagnosis(Diagnosis diagnosis) {
     return LogbookEvents.withName(
-        diagnosis.name(), malfunction(diagnosis.malfunction(), diagnosis.nodes()));
+        diagnosis.name(), MalfunctionKind.describe(diagnosis.malfunction(), diagnosis.nodes()));
   }
 
   /** The acknowledged alarm, with the person who acknowledged it. */

@@ -12,6 +12,8 @@ import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepKinds;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.drill.Drill.ExpectedAction;
 import io.lifeboat.console.application.training.drill.Drill.InitialCluster;
 import io.lifeboat.console.application.training.drill.Drill.Limits;
@@ -30,7 +32,7 @@ import java.util.List;
  */
 public final class DrillParser {
   static final int MAX_KIB = 256;
-  public static final int MAX_TEXT_CHARS = 2_000;
+  public static final int MAX_TEXT_CHARS = BilingualText.MAX_CHARS;
   public static final int MAX_POINTS = 100;
   public static final long MAX_TIME_MS = 3_600_000;
 

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.console.application.text.BilingualText;
 import java.util.List;
 
 /**

@@ -2,6 +2,8 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

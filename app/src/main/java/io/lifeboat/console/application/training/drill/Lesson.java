@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.ResultMsg;

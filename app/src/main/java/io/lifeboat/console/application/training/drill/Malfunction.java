@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.scenario.Step;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import java.util.List;
 
 /**

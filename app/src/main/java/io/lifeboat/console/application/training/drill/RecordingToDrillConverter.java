@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import java.util.ArrayList;
 import java.util.Collection;

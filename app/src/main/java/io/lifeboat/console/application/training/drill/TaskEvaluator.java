@@ -12,6 +12,7 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.ExternalView;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;

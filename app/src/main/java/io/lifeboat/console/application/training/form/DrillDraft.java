@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.form;
 
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.DrillFormMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Text;
@@ -9,7 +10,6 @@ import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.Difficulty;
 import io.lifeboat.console.application.training.drill.DrillFiles;
 import io.lifeboat.console.application.training.drill.DrillParser;
-import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.RecordingToDrillConverter;
 import java.util.ArrayList;
 import java.util.List;

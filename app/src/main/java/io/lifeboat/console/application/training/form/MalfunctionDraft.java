@@ -1,10 +1,10 @@
 package io.lifeboat.console.application.training.form;
 
 import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.DrillFormMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillFormatter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,7 +52,7 @@ public final class MalfunctionDraft extends DraftPart {
     String kind = KeywordMatcher.normalize(source.path("kind").asString());
     JsonNode step = source.path("steps").path(0);
     List<Object> places = places(kind, step);
-    Text what = DrillFormatter.kind(kind).capitalised();
+    Text what = MalfunctionKind.describe(kind, List.of()).capitalised();
     Text where = places.isEmpty() ? what : Text.of(DrillMsg.MALFUNCTION_AT, what, places);
     return step.has(DURATION)
         ? Text.of(DrillFormMsg.LASTING, where, Duration.ofMillis(step.path(DURATION).asLong()))

@@ -1,9 +1,9 @@
 package io.lifeboat.console.application.training.form;
 
 import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.DrillFormMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.BilingualText;
 import io.lifeboat.console.application.training.drill.DrillParser;
 import java.util.ArrayList;
 import java.util.List;

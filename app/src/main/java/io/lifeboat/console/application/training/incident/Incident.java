@@ -1,10 +1,10 @@
 package io.lifeboat.console.application.training.incident;
 
 import io.lifeboat.cluster.scenario.Scenario;
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.drill.BilingualText;
 import io.lifeboat.console.application.training.drill.Drill;
 import java.time.Duration;
 import java.time.LocalDate;

@@ -2,9 +2,9 @@ package io.lifeboat.console.application.training.incident;
 
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.Step;
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.StagePicture;
-import io.lifeboat.console.application.training.drill.BilingualText;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillCluster;
 import java.util.ArrayList;

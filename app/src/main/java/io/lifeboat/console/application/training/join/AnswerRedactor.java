@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.training.join;
 
-import io.lifeboat.console.application.training.drill.BilingualText;
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.drill.Cue;
 import io.lifeboat.console.application.training.drill.DrillTask;
 import io.lifeboat.console.application.training.drill.DrillView;

@@ -8,11 +8,11 @@ import static io.lifeboat.console.application.training.drill.DrillRecordings.wri
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillRecordings;
 import io.lifeboat.console.application.training.drill.DrillRun;
-import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

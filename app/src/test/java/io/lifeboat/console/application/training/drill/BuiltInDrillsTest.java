@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.Language;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

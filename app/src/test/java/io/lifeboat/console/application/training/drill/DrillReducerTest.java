@@ -30,6 +30,7 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.state.Degradations;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.training.drill.DrillScore.Kind;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;

@@ -19,6 +19,7 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import java.util.List;
 
 /** A drill by facts that are made up: three nodes, n1 leads term 1 and dies. */

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.PaxosMsg;
 import io.lifeboat.console.application.text.Text;

@@ -1,12 +1,12 @@
 package io.lifeboat.console.application.training.drill;
 
-import static io.lifeboat.console.application.training.drill.MalfunctionKind.BAD_WRITE;
-import static io.lifeboat.console.application.training.drill.MalfunctionKind.DISK_SLOW;
-import static io.lifeboat.console.application.training.drill.MalfunctionKind.LINK_CUT;
-import static io.lifeboat.console.application.training.drill.MalfunctionKind.LINK_SLOW;
-import static io.lifeboat.console.application.training.drill.MalfunctionKind.NODE_FROZEN;
-import static io.lifeboat.console.application.training.drill.MalfunctionKind.NODE_KILLED;
-import static io.lifeboat.console.application.training.drill.MalfunctionKind.SLOW_CLIENT;
+import static io.lifeboat.console.application.state.MalfunctionKind.BAD_WRITE;
+import static io.lifeboat.console.application.state.MalfunctionKind.DISK_SLOW;
+import static io.lifeboat.console.application.state.MalfunctionKind.LINK_CUT;
+import static io.lifeboat.console.application.state.MalfunctionKind.LINK_SLOW;
+import static io.lifeboat.console.application.state.MalfunctionKind.NODE_FROZEN;
+import static io.lifeboat.console.application.state.MalfunctionKind.NODE_KILLED;
+import static io.lifeboat.console.application.state.MalfunctionKind.SLOW_CLIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.LogbookCommand.BeginMalfunction;
@@ -20,6 +20,7 @@ import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.Diagnosis.Verdict;

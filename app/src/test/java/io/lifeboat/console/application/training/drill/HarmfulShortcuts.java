@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.NodeView;
 import java.util.List;
 import java.util.stream.Stream;

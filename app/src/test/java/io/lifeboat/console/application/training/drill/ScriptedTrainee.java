@@ -6,6 +6,7 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.classroom.TraineeClassController;
 import io.lifeboat.console.application.recording.Recorder;
 import io.lifeboat.console.application.recording.Recordings;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
@@ -15,7 +16,6 @@ import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillFiles;
 import io.lifeboat.console.application.training.drill.DrillParser;
 import io.lifeboat.console.application.training.drill.Malfunction;
-import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.RecordingToDrillConverter;
 import io.lifeboat.console.application.training.drill.Standard;
 import java.util.List;

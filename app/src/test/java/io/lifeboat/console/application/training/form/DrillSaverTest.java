@@ -3,9 +3,9 @@ package io.lifeboat.console.application.training.form;
 import static io.lifeboat.console.application.text.Language.ENGLISH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.training.drill.BilingualText;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillFiles;

@@ -1,12 +1,10 @@
-package io.lifeboat.console.application.training.drill;
+package io.lifeboat.console.application.text;
 
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Fields;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.Phrase;
-import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.text.Translated;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,6 +12,8 @@ import java.util.stream.Stream;
 public record BilingualText(String english, String chinese) implements Translated {
   /** The field for a text that is the same in every language. */
   public static final String PLAIN = "text";
+
+  public static final int MAX_CHARS = 2_000;
 
   private static final String ENGLISH = "en";
   private static final String CHINESE = "zh";

@@ -1,4 +1,4 @@
-package io.lifeboat.console.application.training.drill;
+package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -43,7 +43,7 @@ public enum MalfunctionKind {
       Family.IDENTITY, DrillMsg.CONNECTIONS_REFUSED, DrillMsg.SIGN_CONNECTIONS_REFUSED, false);
 
   /** The kinds of one family are easily mistaken for each other. */
-  enum Family {
+  public enum Family {
     NODE,
     NETWORK,
     ELECTION,
@@ -65,12 +65,12 @@ public enum MalfunctionKind {
     this.isNodeSpecific = isNodeSpecific;
   }
 
-  Family family() {
+  public Family family() {
     return family;
   }
 
   /** What the screen would show if these nodes had this malfunction, and where. */
-  Text sign(List<NodeId> nodes) {
+  public Text sign(List<NodeId> nodes) {
     return Text.of(sign, nodes);
   }
 
@@ -79,12 +79,12 @@ public enum MalfunctionKind {
     return family == Family.NETWORK && this != PARTITION;
   }
 
-  boolean isDeath() {
+  public boolean isDeath() {
     return this == LEADER_KILLED || this == NODE_KILLED;
   }
 
   /** Whether the cause lies in the node's own process or data. */
-  boolean isRepairedAtNode() {
+  public boolean isRepairedAtNode() {
     return isDamage() || (family == Family.NODE && this != NODE_ISOLATED);
   }
 
@@ -110,6 +110,15 @@ public enum MalfunctionKind {
     return isNodeSpecific;
   }
 
+  /** The name of a recorded malfunction with its nodes. A later version may know more kinds. */
+  public static Text describe(String word, List<NodeId> nodes) {
+    Text kind =
+        ofWord(word)
+            .map(known -> Text.of(known.label))
+            .orElseGet(() -> Text.of(DrillMsg.KIND_UNKNOWN, word));
+    return nodes.isEmpty() ? kind : Text.of(DrillMsg.MALFUNCTION_AT, kind, nodes);
+  }
+
   public static Optional<MalfunctionKind> ofWord(String word) {
     for (MalfunctionKind kind : values()) {
       if (kind.word().equals(word)) {
@@ -124,7 +133,7 @@ public enum MalfunctionKind {
    *
    * @param leader the current leader, or null
    */
-  static Optional<MalfunctionKind> of(
+  public static Optional<MalfunctionKind> of(
       io.lifeboat.cluster.command.Command command, @Nullable NodeId leader) {
     return Optional.ofNullable(
         switch (command) {
