@@ -43,7 +43,7 @@ public non-sealed interface EmbeddedEngine extends Engine {
   NodeProcess open(NodeSetup setup) throws IOException;
 
   /** Stops a node that this engine has opened. The future completes when its files are released. */
-  default CompletableFuture<Void> stop(NodeProcess life, Path directory) {
-    return life.discard();
+  default CompletableFuture<Void> stop(NodeProcess process, Path directory) {
+    return process.discard();
   }
 }

@@ -28,7 +28,7 @@ public interface EngineFiles {
   record RunningNode(
       NodeId node,
       Path directory,
-      NodeProcess life,
+      NodeProcess process,
       boolean tookPart,
       Supplier<ScanProgressListener> progress,
       ChecksumWriter.WriteGuard permit,

@@ -76,7 +76,7 @@ public interface ExternalCluster extends AutoCloseable {
   ObservedNodeProcess open(NodeSetup setup) throws IOException;
 
   /** Stops a member gracefully. The future completes when its files are released. */
-  CompletableFuture<Void> stop(NodeProcess life);
+  CompletableFuture<Void> stop(NodeProcess process);
 
   /** The members according to the latest leader; empty until there has been one. */
   Optional<List<Listed>> members();

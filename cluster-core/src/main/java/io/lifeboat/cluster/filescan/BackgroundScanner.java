@@ -58,7 +58,7 @@ public final class BackgroundScanner implements AutoCloseable {
   /** The pause after a large scan is a second for each megabyte, so the cost does not grow. */
   private static final long PAUSE_MICROS_PER_BYTE = 1;
 
-  private static final int MOST_RECORDS = 50;
+  private static final int MAX_RECORDS = 50;
 
   private final ClusterContext context;
   private final ScanFindings scans;
@@ -102,12 +102,12 @@ public final class BackgroundScanner implements AutoCloseable {
 
   // On demand
 
-  public CompletableFuture<Outcome> scrub(CommandId id, NodeHandle slot) {
-    CompletableFuture<Outcome> refused = refusal(slot);
+  public CompletableFuture<Outcome> scrub(CommandId id, NodeHandle handle) {
+    CompletableFuture<Outcome> refused = refusal(handle);
     if (refused != null) {
       return refused;
     }
-    return scan(slot, ScanOccasion.ON_DEMAND, id)
+    return scan(handle, ScanOccasion.ON_DEMAND, id)
         .handle(
             (scan, error) -> {
               if (error == null) {
@@ -119,7 +119,7 @@ public final class BackgroundScanner implements AutoCloseable {
                       case DAMAGED -> ScanFindings.refusalReason(scan);
                     });
               }
-              return toFailureOutcome(slot.node, error);
+              return toFailureOutcome(handle.node(), error);
             });
   }
 
@@ -134,12 +134,12 @@ public final class BackgroundScanner implements AutoCloseable {
     return new Outcome.Fail(FailReason.ENGINE, Outcomes.reasonOf(error));
   }
 
-  private static @Nullable CompletableFuture<Outcome> refusal(NodeHandle slot) {
-    if (slot.status == NodeStatus.REMOVED) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.WAS_REMOVED, slot.node);
+  private static @Nullable CompletableFuture<Outcome> refusal(NodeHandle handle) {
+    if (handle.isRemoved()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.WAS_REMOVED, handle.node());
     }
-    if (slot.status == NodeStatus.STARTING || (slot.life == null && !slot.filesFree.isDone())) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FILES_IN_USE, slot.node);
+    if (handle.isStarting() || (handle.process() == null && !handle.filesFree().isDone())) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FILES_IN_USE, handle.node());
     }
     return null;
   }
@@ -150,21 +150,21 @@ public final class BackgroundScanner implements AutoCloseable {
    * @return completes on the conductor's thread, after the result was reported
    */
   public CompletableFuture<ScanResult> scan(
-      NodeHandle slot, ScanOccasion occasion, @Nullable CommandId cause) {
-    long generation = slot.generation;
-    NodeProcess life = slot.life;
+      NodeHandle handle, ScanOccasion occasion, @Nullable CommandId cause) {
+    long generation = handle.generation();
+    NodeProcess process = handle.process();
     CompletableFuture<ScanResult> result = new CompletableFuture<>();
     try {
       thread.execute(
           () -> {
             ScanResult found;
             try {
-              found = scanFiles(slot, life, occasion);
+              found = scanFiles(handle, process, occasion);
             } catch (IOException | RuntimeException e) {
               context.run(() -> result.completeExceptionally(e));
               return;
             }
-            context.run(() -> onScanCompleted(slot, generation, occasion, found, cause, result));
+            context.run(() -> onScanCompleted(handle, generation, occasion, found, cause, result));
           });
     } catch (RejectedExecutionException e) {
       result.completeExceptionally(e);
@@ -173,20 +173,20 @@ public final class BackgroundScanner implements AutoCloseable {
   }
 
   private void onScanCompleted(
-      NodeHandle slot,
+      NodeHandle handle,
       long generation,
       ScanOccasion occasion,
       ScanResult found,
       @Nullable CommandId cause,
       CompletableFuture<ScanResult> result) {
-    if (slot.generation != generation) {
+    if (handle.generation() != generation) {
       result.completeExceptionally(new CancellationException());
       return;
     }
-    scans.publish(slot.node, occasion, found, cause);
+    scans.publish(handle.node(), occasion, found, cause);
     result.complete(found);
-    if (scans.damage(slot.node).isPresent()) {
-      onDamage.accept(slot.node);
+    if (scans.damage(handle.node()).isPresent()) {
+      onDamage.accept(handle.node());
     }
   }
 
@@ -215,23 +215,23 @@ public final class BackgroundScanner implements AutoCloseable {
 
   // On the scrubber's thread
 
-  private ScanResult scanFiles(NodeHandle slot, @Nullable NodeProcess life, ScanOccasion occasion)
-      throws IOException {
-    NodeId node = slot.node;
+  private ScanResult scanFiles(
+      NodeHandle handle, @Nullable NodeProcess process, ScanOccasion occasion) throws IOException {
+    NodeId node = handle.node();
     Path directory = context.data.of(node);
     EngineFiles files = context.engine.files();
-    if (life == null) {
+    if (process == null) {
       ScanOptions options = ScanOptions.forStoppedNode().withProgress(progress(node, occasion));
-      return files.scanStopped(node, directory, options, slot.tookPart);
+      return files.scanStopped(node, directory, options, handle.tookPart());
     }
     return files.scanRunning(
         new EngineFiles.RunningNode(
             node,
             directory,
-            life,
-            slot.tookPart,
+            process,
+            handle.tookPart(),
             () -> progress(node, occasion),
-            write -> slot.writeWhileRunning(life, write),
+            write -> handle.writeWhileRunning(process, write),
             this::pause));
   }
 
@@ -274,20 +274,20 @@ public final class BackgroundScanner implements AutoCloseable {
   }
 
   /** Scans a running node now, unless background scans are off or cannot reach its files. */
-  public CompletableFuture<?> scanIfEnabled(NodeHandle slot) {
-    if (!isBackgroundScanEnabled() || slot.life == null) {
+  public CompletableFuture<?> scanIfEnabled(NodeHandle handle) {
+    if (!isBackgroundScanEnabled() || handle.process() == null) {
       return CompletableFuture.completedFuture(null);
     }
-    scannedMicros.put(slot.node, context.facts.nowMicros());
-    return scan(slot, ScanOccasion.BACKGROUND, null);
+    scannedMicros.put(handle.node(), context.facts.nowMicros());
+    return scan(handle, ScanOccasion.BACKGROUND, null);
   }
 
   /** Scans the other nodes now, as far as background scans are on and can read their files. */
   public CompletableFuture<Void> scanAllExcept(NodeId node) {
     return CompletableFuture.allOf(
         context.nodeHandles().stream()
-            .filter(other -> isBackgroundScanEnabled() && !other.node.equals(node))
-            .filter(other -> other.status != NodeStatus.FROZEN && refusal(other) == null)
+            .filter(other -> isBackgroundScanEnabled() && !other.node().equals(node))
+            .filter(other -> other.status() != NodeStatus.FROZEN && refusal(other) == null)
             .map(other -> scan(other, ScanOccasion.BACKGROUND, null).handle((_, _) -> other))
             .toArray(CompletableFuture<?>[]::new));
   }
@@ -307,23 +307,25 @@ public final class BackgroundScanner implements AutoCloseable {
     NodeId first = urgent.poll();
     Optional<NodeHandle> next =
         first != null
-            ? context.find(first).filter(slot -> slot.status == NodeStatus.RUNNING)
+            ? context.find(first).filter(NodeHandle::isRunning)
             : context.runningNodes().stream()
-                .min(Comparator.comparingLong(slot -> scannedMicros.getOrDefault(slot.node, 0L)));
-    if (next.isEmpty() || next.get().life == null) {
+                .min(
+                    Comparator.comparingLong(
+                        handle -> scannedMicros.getOrDefault(handle.node(), 0L)));
+    if (next.isEmpty() || next.get().process() == null) {
       return;
     }
-    NodeHandle slot = next.get();
+    NodeHandle handle = next.get();
     busy = true;
-    scannedMicros.put(slot.node, now);
-    scan(slot, ScanOccasion.BACKGROUND, null)
+    scannedMicros.put(handle.node(), now);
+    scan(handle, ScanOccasion.BACKGROUND, null)
         .whenComplete(
             (found, error) -> {
               busy = false;
               long pause = found == null ? 0 : found.bytes() * PAUSE_MICROS_PER_BYTE;
               dueMicros = context.facts.nowMicros() + Math.max(EVERY_MICROS, pause);
               if (error != null) {
-                LOG.debug("The background scan of {} came to nothing", slot.node, error);
+                LOG.debug("The background scan of {} came to nothing", handle.node(), error);
               }
             });
   }
@@ -331,11 +333,11 @@ public final class BackgroundScanner implements AutoCloseable {
   // Records
 
   public CompletableFuture<Outcome> inspect(
-      CommandId id, NodeHandle slot, OperatorCommand.InspectRecords command) {
-    if (command.count() < 1 || command.count() > MOST_RECORDS || command.fromIndex() < 1) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.RECORD_RANGE, MOST_RECORDS);
+      CommandId id, NodeHandle handle, OperatorCommand.InspectRecords command) {
+    if (command.count() < 1 || command.count() > MAX_RECORDS || command.fromIndex() < 1) {
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.RECORD_RANGE, MAX_RECORDS);
     }
-    CompletableFuture<Outcome> refused = refusal(slot);
+    CompletableFuture<Outcome> refused = refusal(handle);
     if (refused != null) {
       return refused;
     }
@@ -344,7 +346,7 @@ public final class BackgroundScanner implements AutoCloseable {
       thread.execute(() -> result.complete(read(id, command)));
     } catch (RejectedExecutionException e) {
       LOG.debug("Too many scans are waiting", e);
-      result.complete(toFailureOutcome(slot.node, e));
+      result.complete(toFailureOutcome(handle.node(), e));
     }
     return result;
   }

@@ -37,7 +37,7 @@ public final class RecordChecksumWriter implements AutoCloseable {
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().name("record-marks").daemon(true).factory());
 
-  private record NodeChecksums(RecordSource life, RecordChecksums marks) {}
+  private record NodeChecksums(RecordSource process, RecordChecksums marks) {}
 
   public RecordChecksumWriter(ClusterContext context) {
     this.context = context;
@@ -61,9 +61,9 @@ public final class RecordChecksumWriter implements AutoCloseable {
     planned.set(false);
     try {
       removeStoppedNodes();
-      for (NodeHandle slot : context.nodeHandles()) {
-        if (slot.life instanceof RecordSource life) {
-          writeChecksums(slot.node, life);
+      for (NodeHandle handle : context.nodeHandles()) {
+        if (handle.process() instanceof RecordSource process) {
+          writeChecksums(handle.node(), process);
         }
       }
     } catch (RuntimeException e) {
@@ -78,23 +78,23 @@ public final class RecordChecksumWriter implements AutoCloseable {
             one ->
                 context
                     .find(one.getKey())
-                    .filter(slot -> one.getValue().life().equals(slot.life))
+                    .filter(handle -> one.getValue().process().equals(handle.process()))
                     .isEmpty());
   }
 
-  private void writeChecksums(NodeId node, RecordSource life) {
+  private void writeChecksums(NodeId node, RecordSource process) {
     try {
       NodeChecksums now = kept.get(node);
       if (now == null) {
         now =
             new NodeChecksums(
-                life, RecordChecksums.open(node, context.data.of(node), life::segments));
+                process, RecordChecksums.open(node, context.data.of(node), process::segments));
         kept.put(node, now);
-        life.onNewRecords(this::scheduleWrite);
+        process.onNewRecords(this::scheduleWrite);
       }
-      AcknowledgedState.PendingRange news = life.newRecords();
+      AcknowledgedState.PendingRange news = process.newRecords();
       now.marks.storeUpTo(news.changedFrom(), news.upTo());
-      life.confirmNewRecords();
+      process.confirmNewRecords();
     } catch (NoSuchFileException ended) {
       LOG.debug("The files of {} are gone", node, ended);
     } catch (IOException e) {

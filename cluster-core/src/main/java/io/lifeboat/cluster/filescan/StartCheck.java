@@ -37,11 +37,11 @@ public final class StartCheck {
    * @throws DamagedFilesException when they are damaged and the switch is on; the files stay
    *     unchanged
    */
-  public void beforeStart(NodeHandle slot, @Nullable CommandId cause) throws IOException {
-    NodeId node = slot.node;
+  public void beforeStart(NodeHandle handle, @Nullable CommandId cause) throws IOException {
+    NodeId node = handle.node();
     Path directory = context.data.of(node);
     EngineFiles files = context.engine.files();
-    NodeHandle.WipeRequest wipe = slot.takeWipe();
+    NodeHandle.WipeRequest wipe = handle.takeWipe();
     if (wipe != null) {
       ReplacedFiles.copy(context.data, node);
       files.wipe(node, directory, wipe.stopped());
@@ -51,7 +51,7 @@ public final class StartCheck {
       ScanOptions options =
           ScanOptions.forStoppedNode()
               .withProgress(scans.progress(node, ScanOccasion.BEFORE_START));
-      ScanResult scan = files.scanStopped(node, directory, options, slot.tookPart);
+      ScanResult scan = files.scanStopped(node, directory, options, handle.tookPart());
       scans.publish(node, ScanOccasion.BEFORE_START, scan, cause);
       if (scan.verdict() == ScanVerdict.DAMAGED) {
         throw new DamagedFilesException(ScanFindings.refusalReason(scan));

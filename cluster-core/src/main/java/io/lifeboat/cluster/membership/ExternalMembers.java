@@ -59,17 +59,20 @@ public final class ExternalMembers {
     List<NodeId> before = context.members();
     awaited.retainAll(before);
     for (NodeId node : before) {
-      NodeHandle slot = context.nodeHandle(node);
+      NodeHandle handle = context.nodeHandle(node);
       boolean stays =
           listed.stream()
-              .anyMatch(member -> member.node().equals(node) && !isReplaced(slot, member));
-      if (stays || slot.status == NodeStatus.STARTING) {
+              .anyMatch(member -> member.node().equals(node) && !isReplaced(handle, member));
+      if (stays || handle.isStarting()) {
         continue;
       }
-      if (slot.added && slot.learning && slot.life == null && !ids.containsKey(node)) {
+      if (handle.wasAdded()
+          && handle.isLearner()
+          && handle.process() == null
+          && !ids.containsKey(node)) {
         awaited.add(node);
       } else {
-        processes.retire(slot, OUTSIDE);
+        processes.retire(handle, OUTSIDE);
       }
     }
     for (ExternalCluster.Listed member : listed) {
@@ -79,10 +82,10 @@ public final class ExternalMembers {
         context.publish(
             new Fact.NodeStartRefused(member.node(), cluster.explainAdded(member.node())), null);
       }
-      NodeHandle slot = context.nodeHandle(member.node());
-      slot.learning = member.learner();
-      if (awaited.remove(member.node()) && slot.status == NodeStatus.STOPPED) {
-        var _ = processes.start(slot, OUTSIDE);
+      NodeHandle handle = context.nodeHandle(member.node());
+      handle.setLearner(member.learner());
+      if (awaited.remove(member.node()) && handle.status() == NodeStatus.STOPPED) {
+        var _ = processes.start(handle, OUTSIDE);
       }
     }
     if (!context.members().equals(before)) {
@@ -91,15 +94,13 @@ public final class ExternalMembers {
   }
 
   /** Whether the node was removed and added again between two calls. */
-  private boolean isReplaced(NodeHandle slot, ExternalCluster.Listed member) {
-    return slot.life == null && ids.getOrDefault(slot.node, member.id()) != member.id();
+  private boolean isReplaced(NodeHandle handle, ExternalCluster.Listed member) {
+    return handle.process() == null && ids.getOrDefault(handle.node(), member.id()) != member.id();
   }
 
   private void admit(NodeId node) {
     changes.reserveEndpoint(node, OUTSIDE);
-    NodeHandle slot = context.addNode(node);
-    slot.status = NodeStatus.STOPPED;
-    slot.added = false;
+    context.addNode(node).admit();
   }
 
   /**
@@ -114,16 +115,13 @@ public final class ExternalMembers {
         || (!isMember && cluster.members().isPresent() && !context.runningNodes().isEmpty())) {
       return Outcomes.fail(FailReason.WRONG_STATE, cluster.explain(Situation.NOT_A_MEMBER), node);
     }
-    if (isMember
-        && (context.nodeHandle(node).life != null
-            || context.nodeHandle(node).status == NodeStatus.STARTING)) {
+    if (isMember && context.nodeHandle(node).isUpOrStarting()) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_RUNNING, node);
     }
     try {
       cluster.setFlags(node, command.flags());
     } catch (IOException e) {
-      return CompletableFuture.completedFuture(
-          new Outcome.Fail(FailReason.BAD_ARGUMENT, Outcomes.reasonOf(e)));
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Outcomes.reasonOf(e));
     }
     if (!isMember) {
       admit(node);

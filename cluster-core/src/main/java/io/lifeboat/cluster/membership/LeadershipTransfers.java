@@ -7,7 +7,6 @@ import io.lifeboat.cluster.engine.BehindLeaderException;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.model.NodeReport;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.network.RefusedException;
 import io.lifeboat.cluster.node.ClusterContext;
@@ -29,24 +28,24 @@ public final class LeadershipTransfers {
     this.context = context;
   }
 
-  public CompletableFuture<Outcome> transferTo(NodeHandle slot) {
-    NodeProcess life = slot.life;
-    if (life == null || slot.status != NodeStatus.RUNNING) {
-      return Outcomes.unavailable(slot);
+  public CompletableFuture<Outcome> transferTo(NodeHandle handle) {
+    NodeProcess process = handle.process();
+    if (process == null || !handle.isRunning()) {
+      return Outcomes.unavailable(handle);
     }
-    if (life.lastReport().role() == Role.LEADER) {
-      return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.IS_LEADER, slot.node);
+    if (process.lastReport().role() == Role.LEADER) {
+      return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.IS_LEADER, handle.node());
     }
-    if (!life.hasKnownLeader() && context.leader().isPresent()) {
+    if (!process.hasKnownLeader() && context.leader().isPresent()) {
       // The node would start an election at once and only disturb a leader that it cannot hear
       // from.
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.DOES_NOT_HEAR_LEADER, slot.node);
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.DOES_NOT_HEAR_LEADER, handle.node());
     }
-    NodeProcess leader = context.leader().map(leading -> leading.life).orElse(null);
+    NodeProcess leader = context.leader().map(NodeHandle::process).orElse(null);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     takeOver(
-            life::acquireLeadership,
-            life::hasKnownLeader,
+            process::acquireLeadership,
+            process::hasKnownLeader,
             System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS / 2))
         .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
         .whenComplete(
@@ -58,7 +57,7 @@ public final class LeadershipTransfers {
               } else {
                 result.complete(
                     toFailureOutcome(
-                        error, life.lastReport(), leader == null ? null : leader.lastReport()));
+                        error, process.lastReport(), leader == null ? null : leader.lastReport()));
               }
             });
     return result;

@@ -47,7 +47,7 @@ public final class MembershipChanges {
   private final BiConsumer<NodeId, CommandId> endpointAdded;
   private final PendingRemovals unsettled;
   private @Nullable Phrase underWay;
-  private Consumer<NodeHandle> whenAdded = slot -> {};
+  private Consumer<NodeHandle> whenAdded = handle -> {};
 
   /**
    * @param endpointAdded called for every new node before a message is sent to it
@@ -117,8 +117,7 @@ public final class MembershipChanges {
     if (node.isClient()) {
       return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.CLIENT_IS_NO_MEMBER);
     }
-    boolean member =
-        context.find(node).filter(slot -> slot.status != NodeStatus.REMOVED).isPresent();
+    boolean member = context.find(node).filter(handle -> !handle.isRemoved()).isPresent();
     if (member) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_MEMBER, node);
     }
@@ -131,7 +130,7 @@ public final class MembershipChanges {
   }
 
   private CompletableFuture<Outcome> join(CommandId id, NodeId node) {
-    List<NodeId> contacts = context.runningNodes().stream().map(slot -> slot.node).toList();
+    List<NodeId> contacts = context.runningNodes().stream().map(NodeHandle::node).toList();
     try {
       context.data.checkUnused(node);
       if (ClusterContext.runsNodesAsThreads(context.config)
@@ -141,17 +140,15 @@ public final class MembershipChanges {
       }
       reserveEndpoint(node, id);
     } catch (IOException e) {
-      return CompletableFuture.completedFuture(
-          new Outcome.Fail(FailReason.UNSAFE, Outcomes.reasonOf(e)));
+      return Outcomes.fail(FailReason.UNSAFE, Outcomes.reasonOf(e));
     }
-    NodeHandle slot = context.addNode(node);
-    slot.added = true;
-    slot.learning = true;
+    NodeHandle handle = context.addNode(node);
+    handle.joinAsLearner();
     CompletableFuture<Void> voting = new CompletableFuture<>();
     AtomicBoolean hasStarted = new AtomicBoolean();
     processes
         .startAsLearner(
-            slot,
+            handle,
             id,
             contacts,
             joining -> {
@@ -275,12 +272,12 @@ public final class MembershipChanges {
     if (underWay != null) {
       return rejectAsBusy();
     }
-    NodeHandle slot = context.nodeHandle(node);
-    if (slot.status == NodeStatus.REMOVED) {
+    NodeHandle handle = context.nodeHandle(node);
+    if (handle.isRemoved()) {
       return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.ALREADY_REMOVED, node);
     }
-    if (slot.busyWith != null) {
-      return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, node);
+    if (handle.isBusy()) {
+      return Outcomes.busy(handle);
     }
     Topology now = knownTopology();
     Topology left = now.withoutMember(node);
@@ -313,7 +310,7 @@ public final class MembershipChanges {
   private Topology knownTopology() {
     Topology now = context.topology();
     boolean isLeaderCutOff =
-        context.leader().filter(leader -> !now.canReachQuorum(leader.node)).isPresent();
+        context.leader().filter(leader -> !now.canReachQuorum(leader.node())).isPresent();
     return isLeaderCutOff ? now.withOnlyCut(Set.of()) : now;
   }
 
@@ -327,29 +324,29 @@ public final class MembershipChanges {
   }
 
   /** Removes a node. If it is the leader, it first hands over, and the new leader removes it. */
-  private CompletableFuture<Outcome> leave(CommandId id, NodeHandle slot, Runnable whenLate) {
-    Runnable resumeEarlier = unsettled.suspend(slot.node);
-    slot.leaving = true;
-    NodeProcess life = slot.life;
+  private CompletableFuture<Outcome> leave(CommandId id, NodeHandle handle, Runnable whenLate) {
+    Runnable resumeEarlier = unsettled.suspend(handle.node());
+    handle.setLeaving(true);
+    NodeProcess process = handle.process();
     CompletableFuture<?> handedOver =
-        life == null
+        process == null
             ? CompletableFuture.completedFuture(null)
-            : processes.transferLeadership(id, slot, life);
+            : processes.transferLeadership(id, handle, process);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     handedOver.whenComplete(
         (over, handOverError) ->
-            context.run(() -> removeWhenLeaderKnown(id, slot, LEADER_LIMIT_MS, result)));
-    Outcome notKnown = new Outcome.Info(Explanation.REMOVAL_NOT_SETTLED.of(slot.node));
+            context.run(() -> removeWhenLeaderKnown(id, handle, LEADER_LIMIT_MS, result)));
+    Outcome notKnown = new Outcome.Info(Explanation.REMOVAL_NOT_SETTLED.of(handle.node()));
     CompletableFuture<Outcome> inTime =
         result.copy().completeOnTimeout(notKnown, REMOVE_LIMIT_MS, TimeUnit.MILLISECONDS);
     var _ =
         result.thenAcceptBoth(
             inTime,
-            (end, told) -> {
+            (end, reported) -> {
               if (!(end instanceof Outcome.Ok)) {
-                context.run(() -> slot.leaving = false);
+                context.run(() -> handle.setLeaving(false));
                 context.run(resumeEarlier);
-              } else if (told.equals(notKnown)) {
+              } else if (reported.equals(notKnown)) {
                 context.run(whenLate);
               }
             });
@@ -361,65 +358,66 @@ public final class MembershipChanges {
    * itself and leads until it is stopped.
    */
   private void removeWhenLeaderKnown(
-      CommandId id, NodeHandle slot, long leftMs, CompletableFuture<Outcome> result) {
+      CommandId id, NodeHandle handle, long leftMs, CompletableFuture<Outcome> result) {
     ReconfigurableNodeProcess leader =
         context
             .leader()
-            .filter(leading -> leading != slot || leftMs <= LEADER_LIMIT_MS / 2)
+            .filter(leading -> leading != handle || leftMs <= LEADER_LIMIT_MS / 2)
             .map(NodeHandle::membership)
             .orElse(null);
     if (leader != null) {
-      removeViaLeader(id, slot, leader, leftMs, result);
+      removeViaLeader(id, handle, leader, leftMs, result);
     } else if (leftMs > 0) {
-      context.schedule(LOOK_MS, () -> removeWhenLeaderKnown(id, slot, leftMs - LOOK_MS, result));
+      context.schedule(LOOK_MS, () -> removeWhenLeaderKnown(id, handle, leftMs - LOOK_MS, result));
     } else {
       result.complete(
-          new Outcome.Fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_REMOVE.of(slot.node)));
+          new Outcome.Fail(
+              FailReason.NO_LEADER, Explanation.NO_LEADER_TO_REMOVE.of(handle.node())));
     }
   }
 
   private void removeViaLeader(
       CommandId id,
-      NodeHandle slot,
+      NodeHandle handle,
       ReconfigurableNodeProcess leader,
       long leftMs,
       CompletableFuture<Outcome> result) {
     leader
-        .removeMember(slot.node)
+        .removeMember(handle.node())
         .whenComplete(
             (committed, error) ->
                 context.run(
                     () -> {
                       if (error == null) {
-                        retireNode(id, slot, result);
+                        retireNode(id, handle, result);
                       } else if (Outcomes.unwrap(error) instanceof NoSuchMemberException) {
-                        retireUnlessJoining(id, slot, leftMs, result);
+                        retireUnlessJoining(id, handle, leftMs, result);
                       } else if (Outcomes.isRefused(error) && leftMs > 0) {
                         // The previous change may not be committed yet. This one had no effect.
                         context.schedule(
                             LOOK_MS,
-                            () -> removeWhenLeaderKnown(id, slot, leftMs - LOOK_MS, result));
+                            () -> removeWhenLeaderKnown(id, handle, leftMs - LOOK_MS, result));
                       } else if (Outcomes.isRefused(error)) {
                         result.complete(Outcomes.ofError(error));
                       } else {
-                        resolveRemoval(id, slot, result);
+                        resolveRemoval(id, handle, result);
                       }
                     }));
   }
 
   /** Completes a removal that got no answer, as soon as a leader knows its fate. */
-  private void resolveRemoval(CommandId id, NodeHandle slot, CompletableFuture<Outcome> result) {
+  private void resolveRemoval(CommandId id, NodeHandle handle, CompletableFuture<Outcome> result) {
     var _ =
         unsettled
-            .isStillMember(slot.node)
+            .isStillMember(handle.node())
             .thenAccept(
                 member -> {
                   if (member) {
                     result.complete(
                         new Outcome.Fail(
-                            FailReason.ENGINE, Explanation.REMOVAL_ROLLED_BACK.of(slot.node)));
+                            FailReason.ENGINE, Explanation.REMOVAL_ROLLED_BACK.of(handle.node())));
                   } else {
-                    retireUnlessJoining(id, slot, LEADER_LIMIT_MS, result);
+                    retireUnlessJoining(id, handle, LEADER_LIMIT_MS, result);
                   }
                 });
   }
@@ -430,30 +428,33 @@ public final class MembershipChanges {
    * asked once more.
    */
   private void retireUnlessJoining(
-      CommandId id, NodeHandle slot, long leftMs, CompletableFuture<Outcome> result) {
-    if (slot.life == null && slot.status != NodeStatus.STARTING) {
-      retireNode(id, slot, result);
+      CommandId id, NodeHandle handle, long leftMs, CompletableFuture<Outcome> result) {
+    if (!handle.isUpOrStarting()) {
+      retireNode(id, handle, result);
       return;
     }
-    processes.terminate(slot, NodeStatus.STOPPED);
-    context.effects.recordChange(id, Explanation.DID_STOP, slot.node);
-    context.schedule(LOOK_MS, () -> removeWhenLeaderKnown(id, slot, leftMs - LOOK_MS, result));
+    processes.terminate(handle, NodeStatus.STOPPED);
+    context.effects.recordChange(id, Explanation.DID_STOP, handle.node());
+    context.schedule(LOOK_MS, () -> removeWhenLeaderKnown(id, handle, leftMs - LOOK_MS, result));
   }
 
   /** Stops the node and sets its files aside, once the configuration without it is committed. */
-  private void retireNode(CommandId id, NodeHandle slot, CompletableFuture<Outcome> result) {
-    processes.retire(slot, id);
+  private void retireNode(CommandId id, NodeHandle handle, CompletableFuture<Outcome> result) {
+    processes.retire(handle, id);
     persistMembers();
-    slot.filesFree.whenComplete(
-        (free, closeError) -> {
-          try {
-            processes.setFilesAside(slot.node);
-            result.complete(Outcome.Ok.PLAIN);
-          } catch (IOException e) {
-            LOG.debug("The files of {} could not be deleted", slot.node, e);
-            result.complete(new Outcome.Ok(Explanation.FILES_NOT_DELETED.of(Outcomes.reasonOf(e))));
-          }
-        });
+    handle
+        .filesFree()
+        .whenComplete(
+            (free, closeError) -> {
+              try {
+                processes.setFilesAside(handle.node());
+                result.complete(Outcome.Ok.PLAIN);
+              } catch (IOException e) {
+                LOG.debug("The files of {} could not be deleted", handle.node(), e);
+                result.complete(
+                    new Outcome.Ok(Explanation.FILES_NOT_DELETED.of(Outcomes.reasonOf(e))));
+              }
+            });
   }
 
   /** Stores the list of members on disk, so that a later run starts the same nodes. */
@@ -471,12 +472,12 @@ public final class MembershipChanges {
     if (underWay != null) {
       return rejectAsBusy();
     }
-    NodeHandle slot = context.nodeHandle(node);
-    if (slot.status == NodeStatus.REMOVED) {
+    NodeHandle handle = context.nodeHandle(node);
+    if (handle.isRemoved()) {
       return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.ALREADY_REMOVED, node);
     }
-    if (slot.busyWith != null) {
-      return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, node);
+    if (handle.isBusy()) {
+      return Outcomes.busy(handle);
     }
     CompletableFuture<Outcome> refused = validateAdd(with);
     if (refused != null) {

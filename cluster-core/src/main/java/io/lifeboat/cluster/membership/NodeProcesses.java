@@ -48,7 +48,7 @@ public final class NodeProcesses implements ProcessControl {
   private final NodeFactory nodes;
   private final SecurityPolicy security;
   private final Consumer<NodeId> began;
-  private BiConsumer<NodeHandle, NodeProcess> whenOpened = (slot, life) -> {};
+  private BiConsumer<NodeHandle, NodeProcess> whenOpened = (handle, process) -> {};
   private Consumer<NodeId> whenEnded = node -> {};
   private CompletableFuture<?> startsHeld = CompletableFuture.completedFuture(null);
 
@@ -70,31 +70,33 @@ public final class NodeProcesses implements ProcessControl {
 
   // Start
 
-  public CompletableFuture<Outcome> startManually(CommandId id, NodeHandle slot) {
-    if (slot.busyWith != null) {
-      return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, slot.node);
+  public CompletableFuture<Outcome> startManually(CommandId id, NodeHandle handle) {
+    if (handle.isBusy()) {
+      return Outcomes.busy(handle);
     }
-    if (slot.status == NodeStatus.REMOVED) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.REMOVED_SO_ADD, slot.node);
+    if (handle.isRemoved()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.REMOVED_SO_ADD, handle.node());
     }
-    if (slot.life != null || slot.status == NodeStatus.STARTING) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_RUNNING, slot.node);
+    if (handle.isUpOrStarting()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_RUNNING, handle.node());
     }
     List<ActiveFault> kills =
         Stream.of(FaultKind.KILL, FaultKind.MEMORY, FaultKind.DISK)
-            .flatMap(kind -> faults.faultsOn(slot.node, kind).stream())
+            .flatMap(kind -> faults.faultsOn(handle.node(), kind).stream())
             .toList();
     kills.forEach(fault -> faults.markReverting(fault.id(), id));
-    CompletableFuture<Void> starting = start(slot, id);
+    CompletableFuture<Void> starting = start(handle, id);
     kills.forEach(fault -> faults.endAfter(starting, fault.id(), id));
     return starting
-        .thenCompose(joined -> whenSettled(slot))
+        .thenCompose(joined -> whenSettled(handle))
         .handle((done, error) -> error == null ? Outcome.Ok.PLAIN : Outcomes.ofStartFailure(error));
   }
 
-  private CompletableFuture<Void> whenSettled(NodeHandle slot) {
+  private CompletableFuture<Void> whenSettled(NodeHandle handle) {
     CompletableFuture<Void> settled =
-        slot.life == null ? CompletableFuture.completedFuture(null) : slot.life.whenSettled();
+        handle.process() == null
+            ? CompletableFuture.completedFuture(null)
+            : handle.process().whenSettled();
     return settled.isDone()
         ? settled
         : settled.whenCompleteAsync((done, error) -> {}, context::run);
@@ -114,25 +116,23 @@ public final class NodeProcesses implements ProcessControl {
 
   /** Opens the node's log on another thread and joins it to the cluster. */
   @Override
-  public CompletableFuture<Void> start(NodeHandle slot, @Nullable CommandId cause) {
+  public CompletableFuture<Void> start(NodeHandle handle, @Nullable CommandId cause) {
     if (!startsHeld.isDone()) {
       return startsHeld.thenComposeAsync(
           released -> {
-            if (slot.status == NodeStatus.REMOVED || slot.busyWith != null) {
+            if (handle.isRemoved() || handle.isBusy()) {
               return CompletableFuture.completedFuture(null);
             }
-            return slot.life != null || slot.status == NodeStatus.STARTING
-                ? slot.started
-                : start(slot, cause);
+            return handle.isUpOrStarting() ? handle.started() : start(handle, cause);
           },
           context::run);
     }
     List<NodeId> members = context.members();
-    if (slot.added) {
-      List<NodeId> contacts = members.stream().filter(node -> !node.equals(slot.node)).toList();
-      return startAsLearner(slot, cause, contacts, joining -> {});
+    if (handle.wasAdded()) {
+      List<NodeId> contacts = members.stream().filter(node -> !node.equals(handle.node())).toList();
+      return startAsLearner(handle, cause, contacts, joining -> {});
     }
-    return launch(slot, cause, life -> life.join(members, cause));
+    return launch(handle, cause, process -> process.join(members, cause));
   }
 
   /** Until then, a fault that ends does not start its node. It does so later, if still needed. */
@@ -146,56 +146,58 @@ public final class NodeProcesses implements ProcessControl {
    * @param joining receives a future that completes when the node can vote
    */
   CompletableFuture<Void> startAsLearner(
-      NodeHandle slot,
+      NodeHandle handle,
       @Nullable CommandId cause,
       List<NodeId> contacts,
       Consumer<CompletableFuture<Void>> joining) {
     return launch(
-        slot,
+        handle,
         cause,
-        life -> {
+        process -> {
           CompletableFuture<Void> votes =
-              Objects.requireNonNull(slot.membership()).joinAsLearner(contacts, cause);
-          joining.accept(votes.thenRun(() -> context.run(() -> slot.learning = false)));
+              Objects.requireNonNull(handle.membership()).joinAsLearner(contacts, cause);
+          joining.accept(votes.thenRun(() -> context.run(() -> handle.setLearner(false))));
         });
   }
 
   private CompletableFuture<Void> launch(
-      NodeHandle slot, @Nullable CommandId cause, Consumer<NodeProcess> join) {
-    long generation = ++slot.generation;
-    slot.status = NodeStatus.STARTING;
-    context.publish(new Fact.NodeStarting(slot.node), cause);
+      NodeHandle handle, @Nullable CommandId cause, Consumer<NodeProcess> join) {
     CompletableFuture<Void> result = new CompletableFuture<>();
-    CompletableFuture<Void> before = slot.filesFree;
+    long generation = handle.beginStart(result);
+    context.publish(new Fact.NodeStarting(handle.node()), cause);
     CompletableFuture<Void> opening = new CompletableFuture<>();
-    slot.started = result;
-    slot.filesFree =
-        opening; // the next start waits until this one has opened the files, or has failed
-    StartAttempt life = new StartAttempt(slot, generation, cause, join, result, opening);
+    StartAttempt attempt = new StartAttempt(handle, generation, cause, join, result, opening);
     try {
-      security.onNodeStarting(slot.node);
+      security.onNodeStarting(handle.node());
     } catch (IOException e) {
-      slot.filesFree = before;
-      onStartFailed(life, e);
+      onStartFailed(attempt, e);
       return result;
     }
+    CompletableFuture<Void> before = handle.filesFree();
+    // The next start waits until this one has opened the files, or has failed.
+    handle.holdFilesUntil(opening);
     before.whenComplete(
         (free, closeError) ->
             Thread.ofPlatform()
-                .name("start-" + slot.node)
+                .name("start-" + handle.node())
                 .daemon(true)
-                .start(() -> openAndJoin(life)));
+                .start(() -> openAndJoin(attempt)));
     return result;
   }
 
   /** A start in progress. */
   private record StartAttempt(
-      NodeHandle slot,
+      NodeHandle handle,
       long generation,
       @Nullable CommandId cause,
       Consumer<NodeProcess> join,
       CompletableFuture<Void> result,
-      CompletableFuture<Void> opening) {}
+      CompletableFuture<Void> opening) {
+    /** Whether the node has been neither stopped nor started again since. */
+    boolean isCurrent() {
+      return handle.generation() == generation;
+    }
+  }
 
   /**
    * Sets a listener that is called for each started node before it joins. It runs on the
@@ -210,87 +212,87 @@ public final class NodeProcesses implements ProcessControl {
     whenEnded = listener;
   }
 
-  private void openAndJoin(StartAttempt life) {
-    NodeId node = life.slot.node;
+  private void openAndJoin(StartAttempt attempt) {
+    NodeId node = attempt.handle.node();
     NodeProcess opened;
     try {
       opened =
           nodes.open(
-              life.slot, life.cause, reason -> context.run(() -> onProcessDied(life, reason)));
+              attempt.handle,
+              attempt.cause,
+              reason -> context.run(() -> onProcessDied(attempt, reason)));
     } catch (StartCheck.DamagedFilesException e) {
-      life.opening.complete(null);
-      context.run(() -> onQuarantined(life, e));
+      attempt.opening.complete(null);
+      context.run(() -> onQuarantined(attempt, e));
       return;
     } catch (
         Throwable
             e) { // includes an engine that cannot be loaded, and a lack of memory or disk space
       LOG.debug("{} was not started", node, e);
-      life.opening.complete(null);
-      if (!context.run(() -> onStartFailed(life, e))) {
-        life.result.completeExceptionally(e);
+      attempt.opening.complete(null);
+      if (!context.run(() -> onStartFailed(attempt, e))) {
+        attempt.result.completeExceptionally(e);
       }
       return;
     }
-    if (!context.run(() -> join(life, opened))) {
-      opened.discard().whenComplete((done, error) -> life.opening.complete(null));
-      life.result.completeExceptionally(new SupersededException(node));
+    if (!context.run(() -> join(attempt, opened))) {
+      opened.discard().whenComplete((done, error) -> attempt.opening.complete(null));
+      attempt.result.completeExceptionally(new SupersededException(node));
     }
   }
 
-  private void onQuarantined(StartAttempt life, StartCheck.DamagedFilesException e) {
-    NodeId node = life.slot.node;
+  private void onQuarantined(StartAttempt attempt, StartCheck.DamagedFilesException e) {
+    NodeId node = attempt.handle.node();
     Phrase reason = Outcomes.reasonOf(e);
-    if (life.slot.generation == life.generation) {
-      life.slot.status = NodeStatus.QUARANTINED;
-      context.publish(new Fact.NodeQuarantined(node, reason), life.cause);
+    if (attempt.isCurrent()) {
+      attempt.handle.quarantine();
+      context.publish(new Fact.NodeQuarantined(node, reason), attempt.cause);
     }
-    life.result.completeExceptionally(
+    attempt.result.completeExceptionally(
         new QuarantinedException(Explanation.QUARANTINED.of(node, reason), e));
   }
 
-  private void onStartFailed(StartAttempt life, Throwable e) {
-    if (life.slot.generation == life.generation) {
-      life.slot.status = NodeStatus.STOPPED;
+  private void onStartFailed(StartAttempt attempt, Throwable e) {
+    if (attempt.isCurrent()) {
+      attempt.handle.failStart();
     }
-    NodeId node = life.slot.node;
-    context.publish(new Fact.NodeStartRefused(node, Outcomes.reasonOf(e)), life.cause);
-    life.result.completeExceptionally(
+    NodeId node = attempt.handle.node();
+    context.publish(new Fact.NodeStartRefused(node, Outcomes.reasonOf(e)), attempt.cause);
+    attempt.result.completeExceptionally(
         new ExplainedIOException(Explanation.NOT_STARTED.of(node, Outcomes.reasonOf(e)), e));
   }
 
-  private void join(StartAttempt life, NodeProcess opened) {
-    NodeHandle slot = life.slot;
-    if (slot.generation != life.generation) {
-      opened.discard().whenComplete((done, error) -> life.opening.complete(null));
+  private void join(StartAttempt attempt, NodeProcess opened) {
+    NodeHandle handle = attempt.handle;
+    if (!attempt.isCurrent()) {
+      opened.discard().whenComplete((done, error) -> attempt.opening.complete(null));
       CompletableFuture<Void> settled = opened.whenSettled();
-      life.result.completeExceptionally(
+      attempt.result.completeExceptionally(
           settled.isCompletedExceptionally()
               ? settled.exceptionNow()
-              : new SupersededException(slot.node));
+              : new SupersededException(handle.node()));
       return;
     }
-    life.opening.complete(null);
-    slot.life = opened;
-    slot.status = NodeStatus.RUNNING;
-    slot.tookPart = true;
-    context.effects.onNodeStarted(life.cause, slot.node);
-    whenOpened.accept(slot, opened);
-    faults.onNodeOpened(slot, life.cause);
-    began.accept(slot.node);
+    attempt.opening.complete(null);
+    handle.attach(opened);
+    context.effects.onNodeStarted(attempt.cause, handle.node());
+    whenOpened.accept(handle, opened);
+    faults.onNodeOpened(handle, attempt.cause);
+    began.accept(handle.node());
     security.distribute();
-    context.network.acceptConnections(slot.node);
-    life.join.accept(opened);
+    context.network.acceptConnections(handle.node());
+    attempt.join.accept(opened);
     context.retryUnreachableMembers();
-    life.result.complete(null);
+    attempt.result.complete(null);
   }
 
   // Stop
 
   /** Ends a node's process at once. Its files are released a little later. */
   @Override
-  public void terminate(NodeHandle slot, NodeStatus status) {
+  public void terminate(NodeHandle handle, NodeStatus status) {
     // A killed process cannot store checksums of its files.
-    terminate(slot, status, status == NodeStatus.STOPPED);
+    terminate(handle, status, status == NodeStatus.STOPPED);
   }
 
   /**
@@ -298,93 +300,88 @@ public final class NodeProcesses implements ProcessControl {
    *
    * @param sealed whether the checksums of its files are stored before they are released
    */
-  public void terminate(NodeHandle slot, NodeStatus status, boolean sealed) {
-    slot.generation++;
-    slot.status = status;
-    slot.busyWith = null;
-    context.network.refuseConnections(slot.node);
-    NodeProcess life = slot.detachProcess();
-    if (status == NodeStatus.REMOVED) {
-      slot.tookPart = false;
-      slot.leaving = false;
-    }
-    if (life != null) {
-
-      slot.filesFree = sealed ? nodes.close(slot.node, life) : life.discard();
-      whenEnded.accept(slot.node);
+  public void terminate(NodeHandle handle, NodeStatus status, boolean sealed) {
+    context.network.refuseConnections(handle.node());
+    NodeProcess process = handle.terminate(status);
+    if (process != null) {
+      handle.holdFilesUntil(sealed ? nodes.close(handle.node(), process) : process.discard());
+      whenEnded.accept(handle.node());
     }
   }
 
-  private void onProcessDied(StartAttempt life, Phrase reason) {
-    if (life.slot.generation == life.generation) {
+  private void onProcessDied(StartAttempt attempt, Phrase reason) {
+    if (attempt.isCurrent()) {
       faults
-          .faultsOn(life.slot.node, FaultKind.FREEZE)
+          .faultsOn(attempt.handle.node(), FaultKind.FREEZE)
           .forEach(
               freeze -> faults.markCompleted(freeze.id(), Explanation.NODE_WAS_KILLED.of(), null));
-      terminate(life.slot, NodeStatus.KILLED);
-      context.publish(new Fact.NodeKilled(life.slot.node, true), null);
-      context.publish(new Fact.NodeDied(life.slot.node, reason), null);
+      terminate(attempt.handle, NodeStatus.KILLED);
+      context.publish(new Fact.NodeKilled(attempt.handle.node(), true), null);
+      context.publish(new Fact.NodeDied(attempt.handle.node(), reason), null);
     }
   }
 
-  public CompletableFuture<Outcome> stop(CommandId id, NodeHandle slot) {
-    NodeProcess life = slot.life;
-    if (slot.busyWith != null) {
-      return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, slot.node);
+  public CompletableFuture<Outcome> stop(CommandId id, NodeHandle handle) {
+    NodeProcess process = handle.process();
+    if (handle.isBusy()) {
+      return Outcomes.busy(handle);
     }
-    if (life == null || slot.status != NodeStatus.RUNNING) {
-      return Outcomes.unavailable(slot);
+    if (process == null || !handle.isRunning()) {
+      return Outcomes.unavailable(handle);
     }
-    slot.busyWith = Explanation.STOPPING;
-    long generation = slot.generation;
-    CompletableFuture<?> handedOver = transferLeadership(id, slot, life);
+    handle.beginOperation(Explanation.STOPPING);
+    long generation = handle.generation();
+    CompletableFuture<?> handedOver = transferLeadership(id, handle, process);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     handedOver.whenComplete(
         (over, error) ->
             context.run(
                 () -> {
-                  if (slot.generation != generation) {
+                  if (handle.generation() != generation) {
                     result.complete(
                         new Outcome.Fail(
-                            FailReason.WRONG_STATE, Explanation.ENDED_BEFORE_STOP.of(slot.node)));
+                            FailReason.WRONG_STATE,
+                            Explanation.ENDED_BEFORE_STOP.of(handle.node())));
                     return;
                   }
-                  terminate(slot, NodeStatus.STOPPED);
-                  slot.busyWith = Explanation.STOPPING;
-                  slot.filesFree.whenComplete(
-                      (free, closeError) -> context.run(() -> onStopped(slot, id, result)));
+                  terminate(handle, NodeStatus.STOPPED);
+                  handle.beginOperation(Explanation.STOPPING);
+                  handle
+                      .filesFree()
+                      .whenComplete(
+                          (free, closeError) -> context.run(() -> onStopped(handle, id, result)));
                 }));
     return result;
   }
 
-  private void onStopped(NodeHandle slot, CommandId id, CompletableFuture<Outcome> result) {
-    slot.busyWith = null;
-    if (slot.status != NodeStatus.REMOVED) {
-      context.publish(new Fact.NodeStopped(slot.node), id);
+  private void onStopped(NodeHandle handle, CommandId id, CompletableFuture<Outcome> result) {
+    handle.endOperation();
+    if (!handle.isRemoved()) {
+      context.publish(new Fact.NodeStopped(handle.node()), id);
     }
     result.complete(Outcome.Ok.PLAIN);
   }
 
   /** A leader that stops gracefully first transfers leadership to its best follower. */
   public CompletableFuture<?> transferLeadership(
-      @Nullable CommandId cause, NodeHandle slot, NodeProcess life) {
-    if (life.lastReport().role() != Role.LEADER) {
+      @Nullable CommandId cause, NodeHandle handle, NodeProcess process) {
+    if (process.lastReport().role() != Role.LEADER) {
       return CompletableFuture.completedFuture(null);
     }
     Topology now = context.topology();
-    Topology left = now.withoutRunning(slot.node);
+    Topology left = now.withoutRunning(handle.node());
     Optional<NodeProcess> heir =
         context.runningNodes().stream()
             .filter(
                 other ->
-                    other != slot
+                    other != handle
                         && other.report().role() == Role.FOLLOWER
-                        && now.isLinked(slot.node, other.node))
+                        && now.isLinked(handle.node(), other.node()))
             .max(
-                Comparator.comparing((NodeHandle other) -> left.canReachQuorum(other.node))
-                    .thenComparing(other -> now.intactCopies().contains(other.node))
+                Comparator.comparing((NodeHandle other) -> left.canReachQuorum(other.node()))
+                    .thenComparing(other -> now.intactCopies().contains(other.node()))
                     .thenComparingLong(other -> other.report().lastLogIndex()))
-            .map(other -> other.life);
+            .map(NodeHandle::process);
     if (heir.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
@@ -401,14 +398,14 @@ public final class NodeProcesses implements ProcessControl {
   }
 
   /** Ends a node that is no longer a member, and its faults. */
-  public void retire(NodeHandle slot, CommandId cause) {
+  public void retire(NodeHandle handle, CommandId cause) {
     Phrase why = Explanation.NODE_WAS_REMOVED.of();
-    terminate(slot, NodeStatus.REMOVED);
-    endProcessFaults(slot.node, why, cause);
+    terminate(handle, NodeStatus.REMOVED);
+    endProcessFaults(handle.node(), why, cause);
     faults
-        .faultsOn(slot.node, FaultKind.WIPED_DISK)
+        .faultsOn(handle.node(), FaultKind.WIPED_DISK)
         .forEach(fault -> faults.markCompleted(fault.id(), why, cause));
-    context.publish(new Fact.NodeRemoved(slot.node), cause);
+    context.publish(new Fact.NodeRemoved(handle.node()), cause);
   }
 
   /** Ends the faults that keep a node's process away, so that none of them starts it later. */
@@ -427,8 +424,8 @@ public final class NodeProcesses implements ProcessControl {
   // Restart
 
   @Override
-  public CompletableFuture<Outcome> restart(CommandId id, NodeHandle slot, long pauseMs) {
-    return stop(id, slot)
+  public CompletableFuture<Outcome> restart(CommandId id, NodeHandle handle, long pauseMs) {
+    return stop(id, handle)
         .thenCompose(
             stopped -> {
               if (!(stopped instanceof Outcome.Ok)) {
@@ -438,7 +435,7 @@ public final class NodeProcesses implements ProcessControl {
               context.schedule(
                   pauseMs,
                   () ->
-                      startManually(id, slot)
+                      startManually(id, handle)
                           .whenComplete((outcome, error) -> started.complete(outcome)));
               return started;
             });

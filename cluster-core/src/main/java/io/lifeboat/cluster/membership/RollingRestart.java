@@ -5,7 +5,6 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
@@ -42,14 +41,14 @@ public final class RollingRestart {
     }
     Deque<NodeId> order = new ArrayDeque<>();
     context.runningNodes().stream()
-        .sorted(Comparator.comparing(slot -> slot.report().role() == Role.LEADER))
-        .forEach(slot -> order.add(slot.node));
+        .sorted(Comparator.comparing(handle -> handle.report().role() == Role.LEADER))
+        .forEach(handle -> order.add(handle.node()));
     if (order.size() < context.members().size()) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALL_MUST_RUN);
     }
-    for (NodeHandle slot : context.runningNodes()) {
-      if (slot.busyWith != null) {
-        return Outcomes.unavailable(slot);
+    for (NodeHandle handle : context.runningNodes()) {
+      if (handle.isBusy()) {
+        return Outcomes.unavailable(handle);
       }
     }
     if (isPartitioned()) {
@@ -123,8 +122,8 @@ public final class RollingRestart {
         isPartitioned()
             ? Explanation.LINKS_CUT.of()
             : others.stream()
-                .filter(other -> other.status != NodeStatus.RUNNING)
-                .map(other -> other.unavailableReason().of(other.node))
+                .filter(other -> !other.isRunning())
+                .map(other -> other.unavailableReason().of(other.node()))
                 .findFirst()
                 .orElse(null);
     boolean caughtUp = others.stream().allMatch(other -> other.report().commitIndex() >= index);
@@ -144,7 +143,7 @@ public final class RollingRestart {
 
   private long highestCommitIndex() {
     return context.runningNodes().stream()
-        .mapToLong(slot -> slot.report().commitIndex())
+        .mapToLong(handle -> handle.report().commitIndex())
         .max()
         .orElse(0);
   }

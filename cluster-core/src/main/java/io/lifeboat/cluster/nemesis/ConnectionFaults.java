@@ -9,13 +9,11 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.text.Phrase;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,16 +42,16 @@ public final class ConnectionFaults {
     this.links = links;
   }
 
-  public CompletableFuture<Outcome> refuse(CommandId id, NodeHandle slot, long durationMs) {
-    if (slot.status != NodeStatus.RUNNING) {
-      return Outcomes.unavailable(slot);
+  public CompletableFuture<Outcome> refuse(CommandId id, NodeHandle handle, long durationMs) {
+    if (!handle.isRunning()) {
+      return Outcomes.unavailable(handle);
     }
-    if (lost.containsKey(slot.node)) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, slot.node);
+    if (lost.containsKey(handle.node())) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, handle.node());
     }
-    Refusal refusal = new Refusal(slot.node);
+    Refusal refusal = new Refusal(handle.node());
     ActiveFault fault =
-        faults.register(FaultKind.CONNECTIONS, List.of(slot.node), id, durationMs, refusal);
+        faults.register(FaultKind.CONNECTIONS, List.of(handle.node()), id, durationMs, refusal);
     // A link that another fault has broken cannot be connected again while this one lasts.
     Set<Link> broken = allLost();
     broken.retainAll(refusal.linksTo(context.network.endpoints()));
@@ -85,9 +83,11 @@ public final class ConnectionFaults {
     }
 
     @Override
-    public void onNodeOpened(ActiveFault fault, NodeHandle slot, @Nullable CommandId cause) {
+    public void onNodeOpened(ActiveFault fault, NodeHandle handle, @Nullable CommandId cause) {
       lose(
-          fault, linksTo(slot.node.equals(node) ? context.network.endpoints() : Set.of(slot.node)));
+          fault,
+          linksTo(
+              handle.node().equals(node) ? context.network.endpoints() : Set.of(handle.node())));
     }
 
     /** The links are also cut, so that everything that asks for the topology sees them as down. */
@@ -128,12 +128,7 @@ public final class ConnectionFaults {
     private boolean isNewRefusal(LinkCount link) {
       return link.refused() > 0
           && unreported.contains(new Link(link.from(), link.to()))
-          && context.find(link.to()).filter(slot -> slot.life != null).isPresent();
-    }
-
-    @Override
-    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      return null; // the first refusal verifies it
+          && context.find(link.to()).filter(handle -> handle.process() != null).isPresent();
     }
   }
 }

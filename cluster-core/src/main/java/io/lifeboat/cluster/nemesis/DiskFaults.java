@@ -8,7 +8,6 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
@@ -28,41 +27,44 @@ public record DiskFaults(
     DamagedReplicas copies) {
 
   public CompletableFuture<Outcome> wipe(
-      CommandId id, NodeHandle slot, NemesisCommand.WipeDisk command) {
-    if (slot.status == NodeStatus.REMOVED || slot.status == NodeStatus.STARTING) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.NO_FILES_TO_DAMAGE, slot.node);
+      CommandId id, NodeHandle handle, NemesisCommand.WipeDisk command) {
+    if (handle.isRemoved() || handle.isStarting()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.NO_FILES_TO_DAMAGE, handle.node());
     }
-    if (!faults.faultsOn(slot.node, FaultKind.WIPED_DISK).isEmpty()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, slot.node);
+    if (faults.isActive(handle.node(), FaultKind.WIPED_DISK)) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, handle.node());
     }
-    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.topology())) {
+    if (!command.evenIfLast() && !copies.canDamage(handle.node(), context.topology())) {
       return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_FILES);
     }
-    copies.markFilesDamaged(slot.node);
+    copies.markFilesDamaged(handle.node());
     ActiveFault fault =
-        faults.register(FaultKind.WIPED_DISK, List.of(slot.node), id, 0, new Wipe(this, slot));
-    if (slot.life != null) {
-      kills.endProcess(id, slot);
+        faults.register(
+            FaultKind.WIPED_DISK, List.of(handle.node()), id, 0, new Wipe(this, handle));
+    if (handle.process() != null) {
+      kills.endProcess(id, handle);
     }
     faults.markRunning(fault);
     // The deletion waits for the old process to close its files, and the next start for both.
-    slot.filesFree = slot.filesFree.handleAsync((free, error) -> deleteFiles(slot));
-    return slot.filesFree.handleAsync(
-        (deleted, error) -> {
-          if (error != null) {
-            faults.markFailed(fault.id(), Outcomes.reasonOf(error), id);
-            return new Outcome.Info(Outcomes.reasonOf(error));
-          }
-          Phrase evidence = Explanation.DISK_WIPED.of(slot.node);
-          faults.markVerified(fault.id(), evidence);
-          return new Outcome.Ok(evidence);
-        },
-        context::run);
+    handle.holdFilesUntil(handle.filesFree().handleAsync((free, error) -> deleteFiles(handle)));
+    return handle
+        .filesFree()
+        .handleAsync(
+            (deleted, error) -> {
+              if (error != null) {
+                faults.markFailed(fault.id(), Outcomes.reasonOf(error), id);
+                return new Outcome.Info(Outcomes.reasonOf(error));
+              }
+              Phrase evidence = Explanation.DISK_WIPED.of(handle.node());
+              faults.markVerified(fault.id(), evidence);
+              return new Outcome.Ok(evidence);
+            },
+            context::run);
   }
 
-  private @Nullable Void deleteFiles(NodeHandle slot) {
+  private @Nullable Void deleteFiles(NodeHandle handle) {
     try {
-      context.data.delete(slot.node);
+      context.data.delete(handle.node());
       return null;
     } catch (IOException e) {
       throw new CompletionException(e);
@@ -73,7 +75,7 @@ public record DiskFaults(
   private record Wipe(DiskFaults owner, NodeHandle wiped) implements FaultLifecycle.Injection {
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      if (wiped.status != NodeStatus.KILLED) {
+      if (wiped.status() != NodeStatus.KILLED) {
         return CompletableFuture.completedFuture(null);
       }
       return owner
@@ -81,40 +83,34 @@ public record DiskFaults(
           .start(wiped, cause)
           .exceptionallyCompose(
               error ->
-                  wiped.status == NodeStatus.QUARANTINED
+                  wiped.isQuarantined()
                       ? CompletableFuture.completedFuture(null)
                       : CompletableFuture.failedFuture(error));
     }
 
     @Override
-    public void onNodeOpened(ActiveFault fault, NodeHandle slot, @Nullable CommandId cause) {
-      if (slot.equals(wiped)) {
+    public void onNodeOpened(ActiveFault fault, NodeHandle handle, @Nullable CommandId cause) {
+      if (handle.equals(wiped)) {
         owner.faults.markCompleted(fault.id(), null, cause);
       }
-    }
-
-    @Override
-    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      return null; // the deletion verifies it
     }
   }
 
   public CompletableFuture<Outcome> slowDown(
-      CommandId id, NodeHandle slot, NemesisCommand.SlowDisk command) {
+      CommandId id, NodeHandle handle, NemesisCommand.SlowDisk command) {
     if (command.delayMs() < 1 || command.delayMs() > NemesisCommand.SlowDisk.LONGEST_DELAY_MS) {
       return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.DISK_DELAY_RANGE);
     }
-    if (slot.status != NodeStatus.RUNNING) {
-      return Outcomes.unavailable(slot);
+    if (!handle.isRunning()) {
+      return Outcomes.unavailable(handle);
     }
-    if (!faults.faultsOn(slot.node, FaultKind.SLOW_DISK).isEmpty()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, slot.node);
+    if (faults.isActive(handle.node(), FaultKind.SLOW_DISK)) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, handle.node());
     }
-    Delay delay = new Delay(this, slot, command.delayMs());
+    Delay delay = new Delay(this, handle, command.delayMs());
     ActiveFault fault =
-        faults.register(FaultKind.SLOW_DISK, List.of(slot.node), id, command.durationMs(), delay);
-    faults.markRunning(fault);
-    delay.onNodeOpened(fault, slot, id);
+        faults.begin(FaultKind.SLOW_DISK, handle.node(), id, command.durationMs(), delay);
+    delay.onNodeOpened(fault, handle, id);
     return Outcomes.ok();
   }
 
@@ -122,30 +118,26 @@ public record DiskFaults(
   private record Delay(DiskFaults owner, NodeHandle slowed, int delayMs)
       implements FaultLifecycle.Injection {
     @Override
-    public void onNodeOpened(ActiveFault fault, NodeHandle slot, @Nullable CommandId cause) {
-      NodeProcess life = slot.life;
-      if (slot.equals(slowed) && life != null) {
-        life.delayDiskWrites(delayMs)
+    public void onNodeOpened(ActiveFault fault, NodeHandle handle, @Nullable CommandId cause) {
+      NodeProcess process = handle.process();
+      if (handle.equals(slowed) && process != null) {
+        process
+            .delayDiskWrites(delayMs)
             .thenAcceptAsync(
                 ms ->
                     owner.faults.markVerified(
-                        fault.id(), Explanation.DISK_WRITE_TOOK.of(slot.node, ms)),
+                        fault.id(), Explanation.DISK_WRITE_TOOK.of(handle.node(), ms)),
                 owner.context::run);
       }
     }
 
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      NodeProcess life = slowed.life;
-      if (life != null) {
-        var _ = life.delayDiskWrites(0); // a frozen process answers only when it continues
+      NodeProcess process = slowed.process();
+      if (process != null) {
+        var _ = process.delayDiskWrites(0); // a frozen process answers only when it continues
       }
       return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      return null; // the node's first delayed write verifies it
     }
   }
 }

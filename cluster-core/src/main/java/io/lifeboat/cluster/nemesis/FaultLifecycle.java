@@ -37,20 +37,25 @@ public final class FaultLifecycle {
   /** The effect of a fault, and how it is reverted. */
   interface Injection {
 
+    /** For a fault that leaves nothing to revert, or damage that only a repair removes. */
+    Injection IRREVERSIBLE = (fault, cause) -> CompletableFuture.completedFuture(null);
+
     /** Reverts the fault exactly. The stage may complete later. */
     CompletableFuture<?> revert(ActiveFault fault, CommandId cause);
 
     /**
-     * The English text that proves the effect, or null while there is no proof. Called a few times
-     * a second until the fault is verified.
+     * What proves the effect, or null while there is no proof. Called a few times a second until
+     * the fault is verified. A fault whose proof is an event calls {@link #markVerified} instead.
      *
      * @param counted the messages on all links in the last complete period, which started after the
      *     fault
      */
-    @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted);
+    default @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
+      return null;
+    }
 
     /** Any node has a new process, which is not on the network yet. */
-    default void onNodeOpened(ActiveFault fault, NodeHandle slot, @Nullable CommandId cause) {}
+    default void onNodeOpened(ActiveFault fault, NodeHandle handle, @Nullable CommandId cause) {}
 
     /** Receives the same counts as {@link #evidence}, for as long as the fault is active. */
     default void onTraffic(ActiveFault fault, List<LinkCount> counted) {}
@@ -76,6 +81,14 @@ public final class FaultLifecycle {
       context.schedule(
           durationMs, () -> ledger.find(fault.id()).ifPresent(found -> revert(found, id)));
     }
+    return fault;
+  }
+
+  /** Adds a fault on one node to the ledger, and marks it as running at once. */
+  ActiveFault begin(
+      FaultKind kind, NodeId target, CommandId id, long durationMs, Injection injection) {
+    ActiveFault fault = register(kind, List.of(target), id, durationMs, injection);
+    markRunning(fault);
     return fault;
   }
 
@@ -140,17 +153,21 @@ public final class FaultLifecycle {
   }
 
   /** Lets the active faults act on the new process of a node, before it joins. */
-  public void onNodeOpened(NodeHandle slot, @Nullable CommandId cause) {
+  public void onNodeOpened(NodeHandle handle, @Nullable CommandId cause) {
     for (ActiveFault fault : ledger.all()) {
       Injection injection = injections.get(fault.id());
       if (injection != null && isRunning(fault.id())) {
-        injection.onNodeOpened(fault, slot, cause);
+        injection.onNodeOpened(fault, handle, cause);
       }
     }
   }
 
   public List<ActiveFault> faultsOn(NodeId node, FaultKind kind) {
     return ledger.faultsOn(node, kind);
+  }
+
+  boolean isActive(NodeId node, FaultKind kind) {
+    return !faultsOn(node, kind).isEmpty();
   }
 
   List<ActiveFault> faultsOfKind(FaultKind kind) {

@@ -7,8 +7,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.journal.Damage;
 import io.lifeboat.cluster.model.FaultKind;
-import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.network.MessageCounters.LinkCount;
+import io.lifeboat.cluster.nemesis.FaultLifecycle.Injection;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
@@ -16,7 +15,6 @@ import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -27,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * record. The record is always a committed one, so that the damage matters.
  */
 public final class FileFaults {
-  private static final int MOST_BITS = 64;
+  private static final int MAX_BITS = 64;
 
   private final ClusterContext context;
   private final FaultLifecycle faults;
@@ -42,24 +40,22 @@ public final class FileFaults {
   }
 
   public CompletableFuture<Outcome> damage(
-      CommandId id, NodeHandle slot, NemesisCommand.DamageFiles command) {
-    if (command.index() < 0 || command.bits() > MOST_BITS || command.bits() < 0) {
+      CommandId id, NodeHandle handle, NemesisCommand.DamageFiles command) {
+    if (command.index() < 0 || command.bits() > MAX_BITS || command.bits() < 0) {
       return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.DAMAGE_RANGE);
     }
-    if (slot.status == NodeStatus.REMOVED || slot.status == NodeStatus.STARTING) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.NO_FILES_TO_DAMAGE, slot.node);
+    if (handle.isRemoved() || handle.isStarting()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.NO_FILES_TO_DAMAGE, handle.node());
     }
-    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.topology())) {
+    if (!command.evenIfLast() && !copies.canDamage(handle.node(), context.topology())) {
       return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_FILES);
     }
-    boolean soundBefore = !copies.areFilesDamaged(slot.node);
-    copies.markFilesDamaged(slot.node);
-    ActiveFault fault =
-        faults.register(FaultKind.FILES, List.of(slot.node), id, 0, new IrreversibleInjection());
-    faults.markRunning(fault);
+    boolean soundBefore = !copies.areFilesDamaged(handle.node());
+    copies.markFilesDamaged(handle.node());
+    ActiveFault fault = faults.begin(FaultKind.FILES, handle.node(), id, 0, Injection.IRREVERSIBLE);
     long committed = highestCommitIndex();
     long seed = random.nextLong();
-    Path directory = context.data.of(slot.node);
+    Path directory = context.data.of(handle.node());
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     CompletableFuture.supplyAsync(() -> applyDamage(directory, command, committed, seed))
         .whenComplete(
@@ -68,7 +64,7 @@ public final class FileFaults {
                     () -> {
                       if (error != null && soundBefore) {
                         copies.markFilesIntact(
-                            slot.node); // or it would count against the next damage
+                            handle.node()); // or it would count against the next damage
                       }
                       result.complete(report(id, fault, damage, error));
                     }));
@@ -78,7 +74,7 @@ public final class FileFaults {
   /** The highest index that is known to be committed; 0 when no node runs. */
   private long highestCommitIndex() {
     return context.nodeHandles().stream()
-        .mapToLong(slot -> slot.report().commitIndex())
+        .mapToLong(handle -> handle.report().commitIndex())
         .max()
         .orElse(0);
   }
@@ -117,19 +113,6 @@ public final class FileFaults {
       return damage;
     } catch (IOException e) {
       throw new CompletionException(e);
-    }
-  }
-
-  /** Damaged bytes cannot be reverted, only repaired. */
-  private static final class IrreversibleInjection implements FaultLifecycle.Injection {
-    @Override
-    public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      return null;
     }
   }
 }

@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.network.MessageCounters;
+import io.lifeboat.cluster.nemesis.FaultLifecycle.Injection;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Injects certificate, key and clock faults, and ends those that a renewal fixes. Runs on the
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record IdentityFaults(
     ClusterContext context, FaultLifecycle faults, SecurityPolicy security) {
   public CompletableFuture<Outcome> inject(CommandId id, NemesisCommand.CauseHazard command) {
-    NodeId node = context.nodeHandle(command.node()).node;
+    NodeId node = context.nodeHandle(command.node()).node();
     Hazard hazard = command.hazard();
     long seconds = command.seconds();
     if (hazard.needsSecurity() && !security.isEnabled()) {
@@ -37,7 +36,7 @@ public record IdentityFaults(
     if (seconds < hazard.leastSeconds() || seconds > Hazard.MOST_SECONDS) {
       return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.SECONDS_OUT_OF_RANGE);
     }
-    if (!faults.faultsOn(node, hazard.fault()).isEmpty()) {
+    if (faults.isActive(node, hazard.fault())) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, node);
     }
     try {
@@ -98,15 +97,14 @@ public record IdentityFaults(
 
   private CompletableFuture<Outcome> connectAsStranger(CommandId id, NodeId node)
       throws IOException {
-    if (context.nodeHandle(node).status != NodeStatus.RUNNING) {
+    if (context.nodeHandle(node).status() != NodeStatus.RUNNING) {
       return Outcomes.unavailable(context.nodeHandle(node));
     }
     CompletableFuture<Boolean> answer =
         TcpEndpoints.probeAsStranger(
             context.network, node, security.isEnabled() ? security.strangerCredentials() : null);
     ActiveFault fault =
-        faults.register(
-            FaultKind.STRANGER, List.of(node), id, 0, new LeadershipFaults.IrreversibleInjection());
+        faults.register(FaultKind.STRANGER, List.of(node), id, 0, Injection.IRREVERSIBLE);
     faults.markRunning(fault);
     return answer.handleAsync(
         (letIn, error) -> {
@@ -151,11 +149,6 @@ public record IdentityFaults(
       } catch (IOException e) {
         return CompletableFuture.failedFuture(e);
       }
-    }
-
-    @Override
-    public @Nullable Phrase evidence(ActiveFault fault, List<MessageCounters.LinkCount> counted) {
-      return null; // it is verified at once
     }
   }
 }

@@ -10,8 +10,8 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.nemesis.FaultLifecycle.Injection;
 import io.lifeboat.cluster.network.LinkFaultRule;
-import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
@@ -41,16 +41,16 @@ public final class LeadershipFaults {
     this.links = links;
   }
 
-  public CompletableFuture<Outcome> stepDown(CommandId id, NodeHandle slot) {
+  public CompletableFuture<Outcome> stepDown(CommandId id, NodeHandle handle) {
     return injectOneShot(
-        id, FaultKind.STEP_DOWN, slot, NodeProcess::stepDown, Explanation.STEPPED_DOWN);
+        id, FaultKind.STEP_DOWN, handle, NodeProcess::stepDown, Explanation.STEPPED_DOWN);
   }
 
-  public CompletableFuture<Outcome> forceElection(CommandId id, NodeHandle slot) {
+  public CompletableFuture<Outcome> forceElection(CommandId id, NodeHandle handle) {
     return injectOneShot(
         id,
         FaultKind.FORCE_ELECTION,
-        slot,
+        handle,
         NodeProcess::startElection,
         Explanation.BECAME_CANDIDATE);
   }
@@ -59,24 +59,22 @@ public final class LeadershipFaults {
   private CompletableFuture<Outcome> injectOneShot(
       CommandId id,
       FaultKind kind,
-      NodeHandle slot,
+      NodeHandle handle,
       Function<NodeProcess, CompletableFuture<Void>> act,
       Explanation evidence) {
-    NodeProcess life = slot.life;
-    if (life == null) {
-      return Outcomes.unavailable(slot);
+    NodeProcess process = handle.process();
+    if (process == null) {
+      return Outcomes.unavailable(handle);
     }
-    ActiveFault fault =
-        faults.register(kind, List.of(slot.node), id, 0, new IrreversibleInjection());
-    faults.markRunning(fault);
+    ActiveFault fault = faults.begin(kind, handle.node(), id, 0, Injection.IRREVERSIBLE);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
-    act.apply(life)
+    act.apply(process)
         .whenComplete(
             (done, error) ->
                 context.run(
                     () -> {
                       if (error == null) {
-                        faults.markVerified(fault.id(), evidence.of(slot.node));
+                        faults.markVerified(fault.id(), evidence.of(handle.node()));
                         faults.markCompleted(fault.id(), null, id);
                       } else {
                         faults.markFailed(fault.id(), Outcomes.reasonOf(error), id);
@@ -86,32 +84,19 @@ public final class LeadershipFaults {
     return result;
   }
 
-  /** This fault cannot be reverted. */
-  static final class IrreversibleInjection implements FaultLifecycle.Injection {
-    @Override
-    public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      return null; // the node's response verifies it
-    }
-  }
-
   // Split vote
 
   public CompletableFuture<Outcome> splitVote(CommandId id, long durationMs) {
     List<NodeId> voters = context.members();
     Optional<NodeHandle> leader = context.leader();
-    NodeProcess life = leader.map(slot -> slot.life).orElse(null);
+    NodeProcess process = leader.map(NodeHandle::process).orElse(null);
     if (voters.size() < LEAST_VOTERS) {
       return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.SPLIT_VOTE_NEEDS_THREE);
     }
-    if (life == null) {
+    if (process == null) {
       return Outcomes.fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_SPLIT);
     }
-    List<List<NodeId>> groups = LinkShapes.splitVoteGroups(voters, leader.get().node);
+    List<List<NodeId>> groups = LinkShapes.splitVoteGroups(voters, leader.get().node());
     List<NodeHandle> candidates =
         groups.subList(1, groups.size()).stream()
             .flatMap(group -> firstEligibleCandidate(group).stream())
@@ -122,7 +107,8 @@ public final class LeadershipFaults {
     ActiveFault fault =
         links.cutVotes(id, linksBetweenGroups(groups), voters, durationMs, this::splitVoteEvidence);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
-    life.stepDown()
+    process
+        .stepDown()
         .whenComplete(
             (done, error) ->
                 context.run(
@@ -138,17 +124,17 @@ public final class LeadershipFaults {
     return result;
   }
 
-  private static void startElection(NodeHandle slot) {
-    NodeProcess life = slot.life;
-    if (life != null) {
-      life.startElection(); // the node's role shows whether it became a candidate
+  private static void startElection(NodeHandle handle) {
+    NodeProcess process = handle.process();
+    if (process != null) {
+      process.startElection(); // the node's role shows whether it became a candidate
     }
   }
 
   private Optional<NodeHandle> firstEligibleCandidate(List<NodeId> group) {
     return group.stream()
         .flatMap(node -> context.find(node).stream())
-        .filter(slot -> slot.life != null && canStartElection(slot.report().role()))
+        .filter(handle -> handle.process() != null && canStartElection(handle.report().role()))
         .findFirst();
   }
 
@@ -172,11 +158,11 @@ public final class LeadershipFaults {
   private @Nullable Phrase splitVoteEvidence(LinkFaultRule.Impact deeds) {
     Map<Long, List<NodeId>> byTerm =
         context.runningNodes().stream()
-            .filter(slot -> slot.report().role() == Role.CANDIDATE)
+            .filter(handle -> handle.report().role() == Role.CANDIDATE)
             .collect(
                 Collectors.groupingBy(
-                    slot -> slot.report().term(),
-                    Collectors.mapping(slot -> slot.node, Collectors.toList())));
+                    handle -> handle.report().term(),
+                    Collectors.mapping(NodeHandle::node, Collectors.toList())));
     return byTerm.entrySet().stream()
         .filter(term -> term.getValue().size() > 1 && deeds.lost() > 0)
         .findFirst()
@@ -198,7 +184,7 @@ public final class LeadershipFaults {
     }
     ActiveFault fault =
         faults.register(
-            FaultKind.FLAP_LEADER, context.members(), id, durationMs, new IrreversibleInjection());
+            FaultKind.FLAP_LEADER, context.members(), id, durationMs, Injection.IRREVERSIBLE);
     faults.markRunning(fault);
     flap(fault, periodMs, 0);
     return Outcomes.ok();
@@ -211,7 +197,7 @@ public final class LeadershipFaults {
     if (times >= 2) {
       faults.markVerified(fault.id(), Explanation.LEADERS_STEPPED_DOWN.of(times));
     }
-    Optional<NodeProcess> leader = context.leader().map(slot -> slot.life);
+    Optional<NodeProcess> leader = context.leader().map(NodeHandle::process);
     if (leader.isEmpty()) {
       context.schedule(periodMs, () -> flap(fault, periodMs, times));
       return;

@@ -52,7 +52,7 @@ public final class LinkFaults {
 
   public CompletableFuture<Outcome> isolate(CommandId id, NodeId node, long durationMs) {
     context.nodeHandle(node);
-    if (!faults.faultsOn(node, FaultKind.ISOLATE).isEmpty()) {
+    if (faults.isActive(node, FaultKind.ISOLATE)) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_ISOLATED, node);
     }
     Set<NodeId> others = new HashSet<>(context.network.endpoints());
@@ -371,11 +371,6 @@ public final class LinkFaults {
       context.network.removeInterceptor(fault.id());
       return CompletableFuture.completedFuture(null);
     }
-
-    @Override
-    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      return null; // the fault reports itself when it has caught its message
-    }
   }
 
   public CompletableFuture<Outcome> applyMessageAction(
@@ -459,11 +454,6 @@ public final class LinkFaults {
                     context.publish(new Fact.MessageActedOn(seen, MessageAction.RELEASE), cause));
       }
       return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      return null; // verified at once
     }
   }
 

@@ -31,11 +31,11 @@ public final class NewMemberFault {
     waiting = null;
   }
 
-  public void onVoterAdded(NodeHandle slot) {
+  public void onVoterAdded(NodeHandle handle) {
     Request request = waiting;
     waiting = null;
     if (request != null) {
-      var _ = processes.kill(request.id, slot, request.durationMs);
+      var _ = processes.kill(request.id, handle, request.durationMs);
     }
   }
 }

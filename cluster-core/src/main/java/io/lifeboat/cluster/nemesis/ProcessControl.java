@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 public interface ProcessControl {
 
   /** Starts the node; completes when it has joined the cluster. */
-  CompletableFuture<Void> start(NodeHandle slot, @Nullable CommandId cause);
+  CompletableFuture<Void> start(NodeHandle handle, @Nullable CommandId cause);
 
   /** Ends the node's process at once and sets this status. */
-  void terminate(NodeHandle slot, NodeStatus status);
+  void terminate(NodeHandle handle, NodeStatus status);
 
   /** Stops a node gracefully, and starts it again after a pause. */
-  CompletableFuture<Outcome> restart(CommandId id, NodeHandle slot, long pauseMs);
+  CompletableFuture<Outcome> restart(CommandId id, NodeHandle handle, long pauseMs);
 }

@@ -32,50 +32,49 @@ public final class ProcessFaults {
     this.processes = processes;
   }
 
-  public CompletableFuture<Outcome> kill(CommandId id, NodeHandle slot, long durationMs) {
-    if (slot.life == null && slot.status != NodeStatus.STARTING) {
-      return Outcomes.unavailable(slot);
+  public CompletableFuture<Outcome> kill(CommandId id, NodeHandle handle, long durationMs) {
+    if (!handle.isUpOrStarting()) {
+      return Outcomes.unavailable(handle);
     }
-    Optional<Phrase> whyNot =
-        Optional.ofNullable(slot.life).flatMap(life -> life.refusalReason(FaultKind.KILL));
-    if (whyNot.isPresent()) {
-      return reject(whyNot.get());
+    Optional<Phrase> refusal =
+        Optional.ofNullable(handle.process())
+            .flatMap(process -> process.refusalReason(FaultKind.KILL));
+    if (refusal.isPresent()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, refusal.get());
     }
     ActiveFault fault =
-        faults.register(FaultKind.KILL, List.of(slot.node), id, durationMs, new Kill(slot));
-    endProcess(id, slot);
+        faults.register(FaultKind.KILL, List.of(handle.node()), id, durationMs, new Kill(handle));
+    endProcess(id, handle);
     faults.markRunning(fault);
     return Outcomes.ok();
   }
 
-  void endProcess(CommandId id, NodeHandle slot) {
+  void endProcess(CommandId id, NodeHandle handle) {
     faults
-        .faultsOn(slot.node, FaultKind.FREEZE)
+        .faultsOn(handle.node(), FaultKind.FREEZE)
         .forEach(freeze -> faults.markCompleted(freeze.id(), Explanation.NODE_WAS_KILLED.of(), id));
-    processes.terminate(slot, NodeStatus.KILLED);
-    context.publish(new Fact.NodeKilled(slot.node), id);
-  }
-
-  private static CompletableFuture<Outcome> reject(Phrase why) {
-    return CompletableFuture.completedFuture(new Outcome.Fail(FailReason.WRONG_STATE, why));
+    processes.terminate(handle, NodeStatus.KILLED);
+    context.publish(new Fact.NodeKilled(handle.node()), id);
   }
 
   private final class Kill implements FaultLifecycle.Injection {
-    private final NodeHandle slot;
+    private final NodeHandle handle;
 
-    Kill(NodeHandle slot) {
-      this.slot = slot;
+    Kill(NodeHandle handle) {
+      this.handle = handle;
     }
 
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      return slot.status == NodeStatus.KILLED ? processes.start(slot, cause) : slot.started;
+      return handle.status() == NodeStatus.KILLED
+          ? processes.start(handle, cause)
+          : handle.started();
     }
 
     @Override
     public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
       return lostMessagesEvidence(
-          counted, slot.node, LinkCount::refused, Explanation.MESSAGES_REFUSED);
+          counted, handle.node(), LinkCount::refused, Explanation.MESSAGES_REFUSED);
     }
   }
 
@@ -89,40 +88,39 @@ public final class ProcessFaults {
     return null;
   }
 
-  public CompletableFuture<Outcome> freeze(CommandId id, NodeHandle slot, long durationMs) {
-    NodeProcess life = slot.life;
-    if (life == null
-        || slot.status != NodeStatus.RUNNING
-        || slot.busyWith == Explanation.STOPPING) {
-      return Outcomes.unavailable(slot);
+  public CompletableFuture<Outcome> freeze(CommandId id, NodeHandle handle, long durationMs) {
+    NodeProcess process = handle.process();
+    if (process == null || !handle.isRunning() || handle.busyWith() == Explanation.STOPPING) {
+      return Outcomes.unavailable(handle);
     }
-    Optional<Phrase> whyNot = life.refusalReason(FaultKind.FREEZE);
-    if (whyNot.isPresent()) {
-      return reject(whyNot.get());
+    Optional<Phrase> refusal = process.refusalReason(FaultKind.FREEZE);
+    if (refusal.isPresent()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, refusal.get());
     }
     ActiveFault fault =
-        faults.register(FaultKind.FREEZE, List.of(slot.node), id, durationMs, new Freeze(slot));
-    life.freeze();
-    slot.status = NodeStatus.FROZEN;
-    context.publish(new Fact.NodeFrozen(slot.node), id);
+        faults.register(
+            FaultKind.FREEZE, List.of(handle.node()), id, durationMs, new Freeze(handle));
+    process.freeze();
+    handle.setFrozen(true);
+    context.publish(new Fact.NodeFrozen(handle.node()), id);
     faults.markRunning(fault);
     return Outcomes.ok();
   }
 
   private final class Freeze implements FaultLifecycle.Injection {
-    private final NodeHandle slot;
+    private final NodeHandle handle;
 
-    Freeze(NodeHandle slot) {
-      this.slot = slot;
+    Freeze(NodeHandle handle) {
+      this.handle = handle;
     }
 
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      NodeProcess life = slot.life;
-      if (life != null && slot.status == NodeStatus.FROZEN) {
-        life.unfreeze();
-        slot.status = NodeStatus.RUNNING;
-        context.publish(new Fact.NodeUnfrozen(slot.node), cause);
+      NodeProcess process = handle.process();
+      if (process != null && handle.status() == NodeStatus.FROZEN) {
+        process.unfreeze();
+        handle.setFrozen(false);
+        context.publish(new Fact.NodeUnfrozen(handle.node()), cause);
         context.retryUnreachableMembers();
       }
       return CompletableFuture.completedFuture(null);
@@ -131,7 +129,7 @@ public final class ProcessFaults {
     @Override
     public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
       return lostMessagesEvidence(
-          counted, slot.node, LinkCount::unanswered, Explanation.MESSAGES_UNANSWERED);
+          counted, handle.node(), LinkCount::unanswered, Explanation.MESSAGES_UNANSWERED);
     }
   }
 }

@@ -6,15 +6,10 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.engine.ExternalCluster.Situation;
 import io.lifeboat.cluster.model.FaultKind;
-import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.text.Phrase;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a member of an external engine a small quota, and fills it. A quota is a flag, so injecting
@@ -27,26 +22,21 @@ public record QuotaFaults(
     ExternalCluster cluster) {
   private static final long RETRY_MS = 200;
 
-  public CompletableFuture<Outcome> inject(CommandId id, NodeHandle slot, long durationMs) {
-    if (slot.status != NodeStatus.RUNNING || slot.busyWith != null) {
-      return Outcomes.unavailable(slot);
+  public CompletableFuture<Outcome> inject(CommandId id, NodeHandle handle, long durationMs) {
+    if (!handle.isRunning() || handle.isBusy()) {
+      return Outcomes.unavailable(handle);
     }
     if (!faults.faultsOfKind(FaultKind.QUOTA).isEmpty()) {
       return Outcomes.fail(FailReason.WRONG_STATE, cluster.explain(Situation.QUOTA_ACTIVE));
     }
     CompletableFuture<Outcome> injected = new CompletableFuture<>();
     ActiveFault fault =
-        faults.register(
-            FaultKind.QUOTA,
-            List.of(slot.node),
-            id,
-            durationMs,
-            new SmallQuota(this, slot, injected));
-    faults.markRunning(fault);
-    cluster.setSmallQuota(slot.node, true);
+        faults.begin(
+            FaultKind.QUOTA, handle.node(), id, durationMs, new SmallQuota(this, handle, injected));
+    cluster.setSmallQuota(handle.node(), true);
     processes
-        .restart(id, slot, 0)
-        .thenCompose(restarted -> cluster.fillStore(slot.node))
+        .restart(id, handle, 0)
+        .thenCompose(restarted -> cluster.fillStore(handle.node()))
         .whenCompleteAsync(
             (filled, error) -> {
               if (error == null) {
@@ -60,14 +50,15 @@ public record QuotaFaults(
   }
 
   /** Reverting waits for the injection, because that would raise the alarm again. */
-  private record SmallQuota(QuotaFaults owner, NodeHandle slot, CompletableFuture<Outcome> injected)
+  private record SmallQuota(
+      QuotaFaults owner, NodeHandle handle, CompletableFuture<Outcome> injected)
       implements FaultLifecycle.Injection {
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
       CompletableFuture<Void> reverted = new CompletableFuture<>();
       injected.thenRunAsync(
           () -> {
-            owner.cluster.setSmallQuota(slot.node, false);
+            owner.cluster.setSmallQuota(handle.node(), false);
             restoreQuota(cause, reverted);
           },
           owner.context::run);
@@ -76,10 +67,10 @@ public record QuotaFaults(
 
     /** A member that is frozen, starting or busy cannot be restarted yet, so this tries again. */
     private void restoreQuota(CommandId cause, CompletableFuture<Void> reverted) {
-      if (owner.cluster.runsWithSmallQuota(slot.node)) {
+      if (owner.cluster.runsWithSmallQuota(handle.node())) {
         owner
             .processes
-            .restart(cause, slot, 0)
+            .restart(cause, handle, 0)
             .whenComplete(
                 (outcome, error) ->
                     owner.context.schedule(
@@ -89,11 +80,6 @@ public record QuotaFaults(
         owner.cluster.disarmSpaceAlarm();
         reverted.complete(null);
       }
-    }
-
-    @Override
-    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      return null; // the refused write verifies it
     }
   }
 }

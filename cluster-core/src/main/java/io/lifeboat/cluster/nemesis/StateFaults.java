@@ -11,6 +11,7 @@ import io.lifeboat.cluster.keyvalue.Excerpt;
 import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.nemesis.FaultLifecycle.Injection;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
@@ -50,25 +51,25 @@ public final class StateFaults {
    */
   public CompletableFuture<Outcome> change(
       CommandId id,
-      NodeHandle slot,
+      NodeHandle handle,
       NemesisCommand.ChangeState command,
       Function<String, CompletableFuture<Outcome>> write) {
     String initial = command.initial();
-    NodeProcess life = slot.life;
+    NodeProcess process = handle.process();
     if (initial == null
-        || life == null
-        || (!command.evenIfLast() && !copies.canDamage(slot.node, context.topology()))) {
-      return change(id, slot, command);
+        || process == null
+        || (!command.evenIfLast() && !copies.canDamage(handle.node(), context.topology()))) {
+      return change(id, handle, command);
     }
     // A second flip would undo the first.
-    if (life.probe().isCorrupted() || copies.isStateDamaged(slot.node)) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, slot.node);
+    if (process.probe().isCorrupted() || copies.isStateDamaged(handle.node())) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, handle.node());
     }
     ReplicaView newest =
         context.replicas().stream()
             .map(Replica::probe)
             .max(Comparator.comparingLong(ReplicaView::lastIndex))
-            .orElseGet(life::probe);
+            .orElseGet(process::probe);
     return newest
         .excerpt(new Excerpt.Query(Long.MAX_VALUE, List.of(command.key()), List.of()))
         .thenComposeAsync(
@@ -77,16 +78,16 @@ public final class StateFaults {
                     ? write
                         .apply(initial)
                         .thenComposeAsync(
-                            written -> changeWritten(id, slot, life, command, written),
+                            written -> changeWritten(id, handle, process, command, written),
                             context::run)
-                    : change(id, slot, command),
+                    : change(id, handle, command),
             context::run);
   }
 
   private CompletableFuture<Outcome> changeWritten(
       CommandId id,
-      NodeHandle slot,
-      NodeProcess life,
+      NodeHandle handle,
+      NodeProcess process,
       NemesisCommand.ChangeState command,
       Outcome written) {
     ReadAnswer entry = ReadAnswer.of(written);
@@ -95,41 +96,35 @@ public final class StateFaults {
     }
     context.effects.recordChange(id, Explanation.DID_WRITE_KEY);
     return context
-        .waitUntil(() -> life.probe().lastIndex() >= entry.index(), ARRIVAL_MS)
-        .thenCompose(applied -> change(id, slot, command));
+        .waitUntil(() -> process.probe().lastIndex() >= entry.index(), ARRIVAL_MS)
+        .thenCompose(applied -> change(id, handle, command));
   }
 
   private CompletableFuture<Outcome> change(
-      CommandId id, NodeHandle slot, NemesisCommand.ChangeState command) {
-    NodeProcess life = slot.life;
-    if (life == null) {
-      return Outcomes.unavailable(slot);
+      CommandId id, NodeHandle handle, NemesisCommand.ChangeState command) {
+    NodeProcess process = handle.process();
+    if (process == null) {
+      return Outcomes.unavailable(handle);
     }
-    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.topology())) {
-      return rejectAsUnsafe(slot);
+    if (!command.evenIfLast() && !copies.canDamage(handle.node(), context.topology())) {
+      return rejectAsUnsafe(handle);
     }
-    ActiveFault fault =
-        faults.register(
-            FaultKind.STATE,
-            List.of(slot.node),
-            id,
-            0,
-            new LeadershipFaults.IrreversibleInjection());
-    faults.markRunning(fault);
-    boolean soundBefore = !copies.isStateDamaged(slot.node);
-    copies.markStateDamaged(slot.node);
+    ActiveFault fault = faults.begin(FaultKind.STATE, handle.node(), id, 0, Injection.IRREVERSIBLE);
+    boolean soundBefore = !copies.isStateDamaged(handle.node());
+    copies.markStateDamaged(handle.node());
 
     CompletableFuture<Outcome> result = new CompletableFuture<>();
-    life.corruptValue(command.key(), random.nextLong())
+    process
+        .corruptValue(command.key(), random.nextLong())
         .whenComplete(
             (changed, error) ->
                 context.run(
                     () -> {
                       StateCorruptor.Change change = error == null ? changed.orElse(null) : null;
                       if (soundBefore && change == null && isCertain(error)) {
-                        copies.markStateIntact(slot.node);
+                        copies.markStateIntact(handle.node());
                       }
-                      result.complete(complete(faults, id, slot, fault, change, error));
+                      result.complete(complete(faults, id, handle, fault, change, error));
                     }));
     return result;
   }
@@ -137,7 +132,7 @@ public final class StateFaults {
   static Outcome complete(
       FaultLifecycle faults,
       CommandId id,
-      NodeHandle slot,
+      NodeHandle handle,
       ActiveFault fault,
       StateCorruptor.@Nullable Change change,
       @Nullable Throwable error) {
@@ -146,13 +141,13 @@ public final class StateFaults {
       return Outcomes.ofError(error);
     }
     if (change == null) {
-      Phrase why = Explanation.NO_SUCH_KEY.of(slot.node);
+      Phrase why = Explanation.NO_SUCH_KEY.of(handle.node());
       faults.markFailed(fault.id(), why, id);
       return new Outcome.Fail(FailReason.BAD_ARGUMENT, why);
     }
     Phrase evidence =
         Explanation.VALUE_CHANGED.of(
-            slot.node, quoteValue(change.after()), change.key(), quoteValue(change.before()));
+            handle.node(), quoteValue(change.after()), change.key(), quoteValue(change.before()));
     faults.markVerified(fault.id(), evidence);
     faults.markCompleted(fault.id(), null, id);
     return new Outcome.Ok(evidence);
@@ -163,35 +158,35 @@ public final class StateFaults {
   }
 
   public CompletableFuture<Outcome> corruptNextWrite(
-      CommandId id, NodeHandle slot, NemesisCommand.ApplyWrongly command) {
-    NodeProcess life = slot.life;
-    if (life == null) {
-      return Outcomes.unavailable(slot);
+      CommandId id, NodeHandle handle, NemesisCommand.ApplyWrongly command) {
+    NodeProcess process = handle.process();
+    if (process == null) {
+      return Outcomes.unavailable(handle);
     }
-    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.topology())) {
-      return rejectAsUnsafe(slot);
+    if (!command.evenIfLast() && !copies.canDamage(handle.node(), context.topology())) {
+      return rejectAsUnsafe(handle);
     }
-    if (!faults.faultsOn(slot.node, FaultKind.WRONG_APPLY).isEmpty()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.WRONG_WRITE_PENDING, slot.node);
+    if (faults.isActive(handle.node(), FaultKind.WRONG_APPLY)) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.WRONG_WRITE_PENDING, handle.node());
     }
-    CorruptWriteInjection injection = new CorruptWriteInjection(slot, life);
-    copies.markWrongWritePending(slot.node);
+    CorruptWriteInjection injection = new CorruptWriteInjection(handle, process);
+    copies.markWrongWritePending(handle.node());
     ActiveFault fault =
-        faults.register(FaultKind.WRONG_APPLY, List.of(slot.node), id, 0, injection);
-    life.corruptNextPut(
-        command.key(), change -> context.run(() -> onWriteCorrupted(id, slot, fault, change)));
+        faults.register(FaultKind.WRONG_APPLY, List.of(handle.node()), id, 0, injection);
+    process.corruptNextPut(
+        command.key(), change -> context.run(() -> onWriteCorrupted(id, handle, fault, change)));
     faults.markRunning(fault);
     return Outcomes.ok();
   }
 
   private void onWriteCorrupted(
-      CommandId id, NodeHandle slot, ActiveFault fault, StateCorruptor.Change change) {
-    copies.markStateDamaged(slot.node);
-    copies.clearWrongWritePending(slot.node);
+      CommandId id, NodeHandle handle, ActiveFault fault, StateCorruptor.Change change) {
+    copies.markStateDamaged(handle.node());
+    copies.clearWrongWritePending(handle.node());
     faults.markVerified(
         fault.id(),
         Explanation.APPLIED_WRONGLY.of(
-            slot.node,
+            handle.node(),
             change.index(),
             quoteValue(change.after()),
             change.key(),
@@ -201,12 +196,12 @@ public final class StateFaults {
 
   /** A software bug that takes effect with the next write. */
   private final class CorruptWriteInjection implements FaultLifecycle.Injection {
-    private final NodeHandle slot;
-    private final NodeProcess life;
+    private final NodeHandle handle;
+    private final NodeProcess process;
 
-    CorruptWriteInjection(NodeHandle slot, NodeProcess life) {
-      this.slot = slot;
-      this.life = life;
+    CorruptWriteInjection(NodeHandle handle, NodeProcess process) {
+      this.handle = handle;
+      this.process = process;
     }
 
     @Override
@@ -216,8 +211,8 @@ public final class StateFaults {
     }
 
     private void cancel() {
-      copies.clearWrongWritePending(slot.node);
-      var _ = life.cancelPutCorruption(); // if it is too late, the replica reports the write
+      copies.clearWrongWritePending(handle.node());
+      var _ = process.cancelPutCorruption(); // if it is too late, the replica reports the write
     }
 
     /**
@@ -225,19 +220,19 @@ public final class StateFaults {
      */
     @Override
     public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      if (!life.equals(slot.life)) {
+      if (!process.equals(handle.process())) {
         cancel();
         context.run(
             () ->
                 faults.markFailed(
-                    fault.id(), Explanation.ENDED_BEFORE_WRITE.of(slot.node), fault.cause()));
+                    fault.id(), Explanation.ENDED_BEFORE_WRITE.of(handle.node()), fault.cause()));
       }
       return null;
     }
   }
 
-  private static CompletableFuture<Outcome> rejectAsUnsafe(NodeHandle slot) {
-    return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_REPLICAS, slot.node);
+  private static CompletableFuture<Outcome> rejectAsUnsafe(NodeHandle handle) {
+    return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_REPLICAS, handle.node());
   }
 
   private static String quoteValue(String value) {

@@ -11,7 +11,6 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.fact.ObservedFactSink;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
@@ -55,7 +54,7 @@ public final class ClusterContext {
   private volatile Predicate<NodeId> isDamaged = node -> false;
   private volatile boolean ready;
   private volatile long highestTerm;
-  private final ConcurrentSkipListMap<NodeId, NodeHandle> slots = new ConcurrentSkipListMap<>();
+  private final ConcurrentSkipListMap<NodeId, NodeHandle> handles = new ConcurrentSkipListMap<>();
 
   public ClusterContext(
       ClusterConfig config,
@@ -84,15 +83,15 @@ public final class ClusterContext {
 
   /** Adds a node. */
   public NodeHandle addNode(NodeId node) {
-    return slots.computeIfAbsent(node, NodeHandle::new);
+    return handles.computeIfAbsent(node, NodeHandle::new);
   }
 
   public Collection<NodeHandle> nodeHandles() {
-    return slots.values();
+    return handles.values();
   }
 
   public Optional<NodeHandle> find(NodeId node) {
-    return Optional.ofNullable(slots.get(node));
+    return Optional.ofNullable(handles.get(node));
   }
 
   public NodeHandle nodeHandle(NodeId node) {
@@ -101,15 +100,15 @@ public final class ClusterContext {
 
   /** The members of the cluster, running or not. */
   public List<NodeId> members() {
-    return slots.values().stream()
-        .filter(slot -> slot.status != NodeStatus.REMOVED)
-        .map(slot -> slot.node)
+    return handles.values().stream()
+        .filter(handle -> !handle.isRemoved())
+        .map(NodeHandle::node)
         .toList();
   }
 
   public List<NodeHandle> runningNodes() {
-    return slots.values().stream()
-        .filter(slot -> slot.status == NodeStatus.RUNNING && slot.life != null)
+    return handles.values().stream()
+        .filter(handle -> handle.isRunning() && handle.process() != null)
         .toList();
   }
 
@@ -131,10 +130,10 @@ public final class ClusterContext {
   /** The states of the running nodes. */
   public List<Replica> replicas() {
     List<Replica> replicas = new ArrayList<>();
-    for (NodeHandle slot : runningNodes()) {
-      NodeProcess life = slot.life;
-      if (life != null) {
-        replicas.add(new Replica(slot.node, life.probe()));
+    for (NodeHandle handle : runningNodes()) {
+      NodeProcess process = handle.process();
+      if (process != null) {
+        replicas.add(new Replica(handle.node(), process.probe()));
       }
     }
     return replicas;
@@ -182,19 +181,19 @@ public final class ClusterContext {
     CurrentLeader now = leading;
     return now == null
         ? Optional.empty()
-        : runningNodes().stream().filter(slot -> slot.node.equals(now.node())).findFirst();
+        : runningNodes().stream().filter(handle -> handle.node().equals(now.node())).findFirst();
   }
 
   private record CurrentLeader(NodeId node, long term) {}
 
   /** Makes the engine immediately retry members that it could not reach before. */
   public void retryUnreachableMembers() {
-    for (NodeHandle slot : slots.values()) {
-      NodeProcess life = slot.life;
-      if (life != null) {
-        slots.keySet().stream()
-            .filter(other -> !other.equals(slot.node))
-            .forEach(life::reconnectMember);
+    for (NodeHandle handle : handles.values()) {
+      NodeProcess process = handle.process();
+      if (process != null) {
+        handles.keySet().stream()
+            .filter(other -> !other.equals(handle.node()))
+            .forEach(process::reconnectMember);
       }
     }
   }

@@ -16,11 +16,11 @@ public interface NodeFactory {
    *
    * @param whenDead called with the reason when the process ends without a command; on any thread
    */
-  NodeProcess open(NodeHandle slot, @Nullable CommandId cause, Consumer<Phrase> whenDead)
+  NodeProcess open(NodeHandle handle, @Nullable CommandId cause, Consumer<Phrase> whenDead)
       throws IOException;
 
   /** Ends a process that stops gracefully. The future completes when its files are released. */
-  CompletableFuture<Void> close(NodeId node, NodeProcess life);
+  CompletableFuture<Void> close(NodeId node, NodeProcess process);
 
   /** Whether the node has a log from an earlier run. */
   boolean hasLog(NodeId node) throws IOException;

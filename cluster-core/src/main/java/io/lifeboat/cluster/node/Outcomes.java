@@ -26,12 +26,21 @@ public final class Outcomes {
 
   public static CompletableFuture<Outcome> fail(
       FailReason reason, Explanation explanation, Object... arguments) {
-    return CompletableFuture.completedFuture(new Outcome.Fail(reason, explanation.of(arguments)));
+    return fail(reason, explanation.of(arguments));
+  }
+
+  public static CompletableFuture<Outcome> fail(FailReason reason, Phrase explanation) {
+    return CompletableFuture.completedFuture(new Outcome.Fail(reason, explanation));
+  }
+
+  /** Refuses a command because of the operation in progress on the node. */
+  public static CompletableFuture<Outcome> busy(NodeHandle handle) {
+    return fail(FailReason.WRONG_STATE, Objects.requireNonNull(handle.busyWith()), handle.node());
   }
 
   /** Refuses a command that needs a running node, with the state that the node is in. */
-  public static CompletableFuture<Outcome> unavailable(NodeHandle slot) {
-    return fail(FailReason.WRONG_STATE, slot.unavailableReason(), slot.node);
+  public static CompletableFuture<Outcome> unavailable(NodeHandle handle) {
+    return fail(FailReason.WRONG_STATE, handle.unavailableReason(), handle.node());
   }
 
   /** Completes a future with the outcome of a command. */

@@ -116,7 +116,7 @@ public final class SecurityPolicy {
                 ? null
                 : new TlsProtection(
                     endpoint, credentials, context.network::endpointAt, this::onConnectionRefused));
-      } else if (context.nodeHandle(endpoint).life instanceof ExternalNodeProcess process) {
+      } else if (context.nodeHandle(endpoint).process() instanceof ExternalNodeProcess process) {
         process.setCredentials(credentials);
       }
     }

@@ -2,7 +2,6 @@ package io.lifeboat.cluster.node;
 
 import io.lifeboat.cluster.engine.ObservedNodeProcess;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.NodeStatus;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -41,38 +40,41 @@ public final class SilentProcessMonitor {
     checkedMicros = now;
     watches
         .keySet()
-        .removeIf(life -> context.nodeHandles().stream().noneMatch(s -> life.equals(s.life)));
-    for (NodeHandle slot : context.nodeHandles()) {
-      if (slot.life instanceof ObservedNodeProcess life) {
+        .removeIf(
+            process -> context.nodeHandles().stream().noneMatch(s -> process.equals(s.process())));
+    for (NodeHandle handle : context.nodeHandles()) {
+      if (handle.process() instanceof ObservedNodeProcess process) {
         check(
-            slot, life.sentMessageCount(), watches.computeIfAbsent(life, _ -> new ProcessState()));
+            handle,
+            process.sentMessageCount(),
+            watches.computeIfAbsent(process, _ -> new ProcessState()));
       }
     }
   }
 
-  private void check(NodeHandle slot, OptionalLong messages, ProcessState watch) {
+  private void check(NodeHandle handle, OptionalLong messages, ProcessState watch) {
     boolean heard = messages.isPresent() && messages.getAsLong() != watch.messages;
     watch.messages = messages.orElse(watch.messages);
-    boolean counts = !heard && messages.isPresent() && slot.status == NodeStatus.RUNNING;
+    boolean counts = !heard && messages.isPresent() && handle.isRunning();
     watch.silentChecks = counts ? watch.silentChecks + 1 : 0;
     if (heard && watch.reported) {
       watch.reported = false;
-      slot.status = NodeStatus.RUNNING;
-      context.publish(new Fact.NodeAnswering(slot.node, true), null);
+      handle.setFrozen(false);
+      context.publish(new Fact.NodeAnswering(handle.node(), true), null);
       context.retryUnreachableMembers();
     } else if (watch.silentChecks == SILENT_CHECKS) {
       watch.reported = true;
-      slot.status = NodeStatus.FROZEN;
-      context.publish(new Fact.NodeAnswering(slot.node, false), null);
+      handle.setFrozen(true);
+      context.publish(new Fact.NodeAnswering(handle.node(), false), null);
     }
   }
 
   /** Continues the silent processes. A later check shows whether that has helped. */
   public void resumeAll() {
     watches.forEach(
-        (life, watch) -> {
+        (process, watch) -> {
           if (watch.reported) {
-            life.unfreeze();
+            process.unfreeze();
           }
         });
   }

@@ -6,7 +6,6 @@ import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.quorum.Topology;
 import java.util.Comparator;
@@ -51,12 +50,12 @@ final class TopologyMonitor {
           hasFixedMembers ? promotable.contains(node) : isLearner(member, configuration);
       voters = hasFixedMembers || !learns ? voters.plus(node) : voters;
       learners = learns ? learners.plus(node) : learners;
-      if (member.leaving || member.status == NodeStatus.QUARANTINED || isDamaged.test(node)) {
+      if (member.isLeaving() || member.isQuarantined() || isDamaged.test(node)) {
         suspects = suspects.plus(node);
       }
     }
     NodeSet running =
-        NodeSet.copyOf(context.runningNodes().stream().map(each -> each.node).toList());
+        NodeSet.copyOf(context.runningNodes().stream().map(each -> each.node()).toList());
     return new Topology(voters, learners, running, context.network.matrix().cutLinks(), suspects);
   }
 
@@ -64,7 +63,7 @@ final class TopologyMonitor {
   private List<Member> currentConfiguration(ClusterContext context) {
     return context
         .leader()
-        .map(leader -> configurations.get(leader.node))
+        .map(leader -> configurations.get(leader.node()))
         .or(
             () ->
                 configurations.values().stream()
@@ -76,9 +75,9 @@ final class TopologyMonitor {
   /** A node may end before it learns of its promotion, so the configuration takes precedence. */
   private static boolean isLearner(NodeHandle member, List<Member> configuration) {
     return configuration.stream()
-        .filter(listed -> listed.node().equals(member.node))
+        .filter(listed -> listed.node().equals(member.node()))
         .findFirst()
         .map(listed -> listed.type() != MemberType.VOTER)
-        .orElse(member.learning);
+        .orElse(member.isLearner());
   }
 }

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** A child process that communicates in lines of text. */
 public final class ChildProcess {
   private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
-  private static final int MOST_ERROR_CHARS = 300;
+  private static final int MAX_ERROR_CHARS = 300;
   private final Process process;
   private final LineChannel input;
   private final CompletableFuture<Exit> exit = new CompletableFuture<>();
@@ -90,7 +90,7 @@ public final class ChildProcess {
   private void logErrorLine(String name, String line) {
     LOG.info("{}: {}", name, line);
     if (!line.isBlank() && !line.startsWith("\t")) {
-      lastError = line.substring(0, Math.min(line.length(), MOST_ERROR_CHARS)).strip();
+      lastError = line.substring(0, Math.min(line.length(), MAX_ERROR_CHARS)).strip();
     }
   }
 

@@ -31,19 +31,19 @@ public record ExternalNodeFactory(
     Predicate<SwitchName> isOn)
     implements NodeFactory {
   @Override
-  public NodeProcess open(NodeHandle slot, @Nullable CommandId cause, Consumer<Phrase> whenDead)
+  public NodeProcess open(NodeHandle handle, @Nullable CommandId cause, Consumer<Phrase> whenDead)
       throws IOException {
-    if (slot.added && slot.learning) {
-      cluster.addLearner(slot.node);
+    if (handle.wasAdded() && handle.isLearner()) {
+      cluster.addLearner(handle.node());
     }
     return cluster.open(
         new NodeSetup(
-            slot.node,
+            handle.node(),
             context.config,
             context.network,
             context.tcp,
-            context.data.of(slot.node),
-            slot.tookPart,
+            context.data.of(handle.node()),
+            handle.tookPart(),
             context.facts,
             leaders,
             isOn,
@@ -51,8 +51,8 @@ public record ExternalNodeFactory(
   }
 
   @Override
-  public CompletableFuture<Void> close(NodeId node, NodeProcess life) {
-    return cluster.stop(life);
+  public CompletableFuture<Void> close(NodeId node, NodeProcess process) {
+    return cluster.stop(process);
   }
 
   @Override

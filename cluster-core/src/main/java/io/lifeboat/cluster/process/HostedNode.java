@@ -15,6 +15,7 @@ import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.keyvalue.ChangedEntry;
 import io.lifeboat.cluster.keyvalue.Excerpt;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.network.ClusterNetwork;
@@ -49,10 +50,10 @@ final class HostedNode implements LeaderListener {
   private final ClusterNetwork network;
   private final RemoteFaults faults;
   private final NodeFactory factory;
-  private final NodeHandle slot;
-  private final LocalNodeProcess life;
+  private final NodeHandle handle;
+  private final LocalNodeProcess process;
   private final ReplicaReporter replica;
-  private final CurrentProcess process = new CurrentProcess();
+  private final CurrentProcess currentProcess = new CurrentProcess();
   private volatile Set<SwitchName> switchesOn = Set.of(SwitchName.values());
   private volatile boolean isProtected;
 
@@ -79,20 +80,20 @@ final class HostedNode implements LeaderListener {
                 context,
                 new ScanFindings(context, new DamagedReplicas()),
                 scan -> open.scanFirst()));
-    slot = context.addNode(self);
-    slot.tookPart = open.tookPart();
-    slot.wipeAtStart(open.wipe());
-    life =
+    handle = context.addNode(self);
+    handle.restoreMembership(false, open.tookPart());
+    handle.wipeAtStart(open.wipe());
+    process =
         (LocalNodeProcess)
             factory.open(
-                slot,
+                handle,
                 open.cause(),
                 reason -> {
                   console.send(new FromNode.Broken(reason));
                   console.exit(1);
                 });
-    slot.life = life;
-    replica = new ReplicaReporter(life.probe(), console);
+    handle.attach(process);
+    replica = new ReplicaReporter(process.probe(), console);
     var _ = new RecordChecksumWriter(context);
     console.send(new FromNode.Opened(tcp.port(self)));
   }
@@ -105,30 +106,30 @@ final class HostedNode implements LeaderListener {
       case ToNode.Protect(Credentials credentials) -> setCredentials(credentials);
       case ToNode.Switches(Set<SwitchName> on) -> switchesOn = on;
       case ToNode.Join join -> {
-        life.join(join.members(), join.cause());
+        process.join(join.members(), join.cause());
         startReports();
       }
-      case ToNode.MemberIsBack(NodeId member) -> life.reconnectMember(member);
+      case ToNode.MemberIsBack(NodeId member) -> process.reconnectMember(member);
       case ToNode.Decided(long number, boolean passes) -> faults.applyDecision(number, passes);
       case ToNode.Watch(String key) -> replica.watch(key);
       case ToNode.Expect(long mark) -> replica.expectMark(mark);
-      case ToNode.Forget(long mark) -> life.probe().forgetMark(mark);
-      case ToNode.Correct(long error) -> life.probe().correctDigest(error);
-      case ToNode.EntryChanged(ChangedEntry change) -> life.probe().reportCorruption(change);
+      case ToNode.Forget(long mark) -> process.probe().forgetMark(mark);
+      case ToNode.Correct(long error) -> process.probe().correctDigest(error);
+      case ToNode.EntryChanged(ChangedEntry change) -> process.probe().reportCorruption(change);
       case ToNode.ApplyWrongly wrongly ->
-          life.corruptNextPut(
+          process.corruptNextPut(
               wrongly.key(), change -> console.send(new FromNode.AppliedWrongly(change)));
       case ToNode.Freeze(boolean frozen) -> {
         if (frozen) {
-          life.freeze();
+          process.freeze();
         } else {
-          life.unfreeze();
+          process.unfreeze();
         }
       }
-      case ToNode.LeakMemory _ -> process.leakMemory(thread);
+      case ToNode.LeakMemory _ -> currentProcess.leakMemory(thread);
       case ToNode.Stop _ -> {
-        slot.life = null;
-        factory.close(self, life).whenComplete((closed, error) -> console.exit(0));
+        handle.terminate(NodeStatus.STOPPED);
+        factory.close(self, process).whenComplete((closed, error) -> console.exit(0));
       }
       case ToNode.Ask(long id, NodeRequest request) ->
           CompletableFuture.completedFuture(request)
@@ -146,13 +147,13 @@ final class HostedNode implements LeaderListener {
   private CompletableFuture<?> handleRequest(NodeRequest request) {
     return switch (request) {
       case NodeRequest.Ping _ -> CompletableFuture.completedFuture(null);
-      case NodeRequest.TakeExcerpt(Excerpt.Query query) -> life.probe().excerpt(query);
-      case NodeRequest.TakeOver _ -> life.acquireLeadership().thenRun(() -> {});
-      case NodeRequest.StepDown _ -> life.stepDown();
-      case NodeRequest.StartElection _ -> life.startElection();
-      case NodeRequest.ChangeSilently(String key, long seed) -> life.corruptValue(key, seed);
-      case NodeRequest.ApplyRightly _ -> life.cancelPutCorruption();
-      case NodeRequest.DelayDiskWrites(int delayMs) -> life.delayDiskWrites(delayMs);
+      case NodeRequest.TakeExcerpt(Excerpt.Query query) -> process.probe().excerpt(query);
+      case NodeRequest.TakeOver _ -> process.acquireLeadership().thenRun(() -> {});
+      case NodeRequest.StepDown _ -> process.stepDown();
+      case NodeRequest.StartElection _ -> process.startElection();
+      case NodeRequest.ChangeSilently(String key, long seed) -> process.corruptValue(key, seed);
+      case NodeRequest.ApplyRightly _ -> process.cancelPutCorruption();
+      case NodeRequest.DelayDiskWrites(int delayMs) -> process.delayDiskWrites(delayMs);
       case NodeRequest.LimitFiles _ -> CurrentProcess.failFileWrites();
       case NodeRequest.JoinAsLearner join -> {
         startReports();
@@ -167,18 +168,18 @@ final class HostedNode implements LeaderListener {
       case NodeRequest.Compact _ -> journal().compact();
       case NodeRequest.Says _ -> journal().acknowledgedVote();
       case NodeRequest.WithholdState(boolean withheld) ->
-          ((StateCopyingNodeProcess) life).withholdState(withheld);
+          ((StateCopyingNodeProcess) process).withholdState(withheld);
       case NodeRequest.CopyState(NodeId donor) ->
-          ((StateCopyingNodeProcess) life).copyStateOf(donor);
+          ((StateCopyingNodeProcess) process).copyStateOf(donor);
     };
   }
 
   private ReconfigurableNodeProcess membership() {
-    return (ReconfigurableNodeProcess) life;
+    return (ReconfigurableNodeProcess) process;
   }
 
   private JournaledNodeProcess journal() {
-    return (JournaledNodeProcess) life;
+    return (JournaledNodeProcess) process;
   }
 
   private void setCredentials(@Nullable Credentials credentials) {
@@ -196,7 +197,7 @@ final class HostedNode implements LeaderListener {
 
   private void scrub() {
     if (switchesOn.contains(SwitchName.SCRUBBING)) {
-      life.probe().scrub();
+      process.probe().scrub();
     }
   }
 
@@ -204,14 +205,14 @@ final class HostedNode implements LeaderListener {
     thread.scheduleWithFixedDelay(this::scrub, SCRUB_MS, SCRUB_MS, TimeUnit.MILLISECONDS);
     thread.scheduleWithFixedDelay(this::report, STATUS_MS, STATUS_MS, TimeUnit.MILLISECONDS);
     thread.scheduleWithFixedDelay(
-        () -> console.offer(self.value(), process.measure(self)),
+        () -> console.offer(self.value(), currentProcess.measure(self)),
         FIGURES_MS,
         FIGURES_MS,
         TimeUnit.MILLISECONDS);
   }
 
   private void report() {
-    life.sample();
+    process.sample();
     replica.sendChangedValues();
     if (isProtected) {
       tcp.connectAll(network);
@@ -219,12 +220,13 @@ final class HostedNode implements LeaderListener {
     List<NodeId> endpoints = List.copyOf(network.endpoints());
     console.send(
         new FromNode.Status(
-            life.lastReport(),
-            life.hasKnownLeader(),
-            life.probe().lastWrite(),
-            life.probe().stagedRestore(),
+            process.lastReport(),
+            process.hasKnownLeader(),
+            process.probe().lastWrite(),
+            process.probe().stagedRestore(),
             replica.newDigests(),
-            life.suspicions(endpoints.stream().filter(each -> !each.isClient()).sorted().toList()),
+            process.suspicions(
+                endpoints.stream().filter(each -> !each.isClient()).sorted().toList()),
             network.counters().drain(endpoints)));
   }
 

@@ -55,17 +55,17 @@ public record LocalNodeFactory(
   }
 
   @Override
-  public NodeProcess open(NodeHandle slot, @Nullable CommandId cause, Consumer<Phrase> whenDead)
+  public NodeProcess open(NodeHandle handle, @Nullable CommandId cause, Consumer<Phrase> whenDead)
       throws IOException {
-    check.beforeStart(slot, cause);
+    check.beforeStart(handle, cause);
     return engine.open(
         new NodeSetup(
-            slot.node,
+            handle.node(),
             context.config,
             context.network,
             context.tcp,
-            context.data.of(slot.node),
-            slot.tookPart,
+            context.data.of(handle.node()),
+            handle.tookPart(),
             context.facts,
             leaders,
             isOn,
@@ -73,8 +73,8 @@ public record LocalNodeFactory(
   }
 
   @Override
-  public CompletableFuture<Void> close(NodeId node, NodeProcess life) {
-    return engine.stop(life, context.data.of(node));
+  public CompletableFuture<Void> close(NodeId node, NodeProcess process) {
+    return engine.stop(process, context.data.of(node));
   }
 
   @Override

@@ -79,11 +79,11 @@ public final class ProcessNodeFactory implements NodeFactory {
   }
 
   @Override
-  public NodeProcess open(NodeHandle slot, @Nullable CommandId cause, Consumer<Phrase> whenDead)
+  public NodeProcess open(NodeHandle handle, @Nullable CommandId cause, Consumer<Phrase> whenDead)
       throws IOException {
-    Optional<Host> host = context.config.hosting().of(slot.node);
+    Optional<Host> host = context.config.hosting().of(handle.node());
     if (host.isEmpty()) {
-      check.beforeStart(slot, cause);
+      check.beforeStart(handle, cause);
     }
     Machine machine = machine(host);
     if (machine instanceof RemoteMachine other) {
@@ -94,58 +94,62 @@ public final class ProcessNodeFactory implements NodeFactory {
                 there ->
                     new Binding(
                         there.address(),
-                        there.basePort() + slot.node.number(),
+                        there.basePort() + handle.node().number(),
                         Binding.LOOPBACK.secret()))
             .orElse(Binding.LOOPBACK);
     if (host.isPresent()) {
-      return open(slot, cause, whenDead, machine, binding);
+      return open(handle, cause, whenDead, machine, binding);
     }
     starts.acquireUninterruptibly();
     try {
-      return open(slot, cause, whenDead, machine, binding);
+      return open(handle, cause, whenDead, machine, binding);
     } finally {
       starts.release();
     }
   }
 
   private NodeProcess open(
-      NodeHandle slot,
+      NodeHandle handle,
       @Nullable CommandId cause,
       Consumer<Phrase> whenDead,
       Machine machine,
       Binding binding)
       throws IOException {
-    WipeRequest wipe = slot.takeWipe();
+    WipeRequest wipe = handle.takeWipe();
     // An agent deletes its files when its connection ends.
-    slot.filesLost =
-        slot.tookPart && wipe == null && !machine.equals(filesAt.getOrDefault(slot.node, machine));
-    if (slot.filesLost) {
+    handle.setFilesLost(
+        handle.tookPart()
+            && wipe == null
+            && !machine.equals(filesAt.getOrDefault(handle.node(), machine)));
+    if (handle.areFilesLost()) {
       throw new StartCheck.DamagedFilesException(Explanation.HOST_KEPT_NOTHING.of());
     }
-    filesAt.put(slot.node, machine);
-    NodeChannel line = new NodeChannel(slot.node, machine, context, leaders, refusals);
-    RemoteNodeProcess life = RemoteNodeProcess.of(context.engine, line, machine);
+    filesAt.put(handle.node(), machine);
+    NodeChannel line = new NodeChannel(handle.node(), machine, context, leaders, refusals);
+    RemoteNodeProcess process = RemoteNodeProcess.of(context.engine, line, machine);
     // Without its own scan, such a node would drop damage that happens while its process starts.
     boolean scansItself =
         machine instanceof RemoteMachine || context.engine.files().isDamageDiscarded();
     line.send(
         new ToNode.Open(
-            slot.node,
+            handle.node(),
             NodeSettings.of(context.config),
             machine.root(),
             binding,
             binding.resolvedHost(),
             originNanos + machine.clockOffsetNanos(),
             scansItself && isOn.test(SwitchName.SCAN_BEFORE_START),
-            slot.tookPart,
+            handle.tookPart(),
             wipe,
             cause,
             networkMap()));
     try {
       context.network.updateAddress(
-          slot.node, binding.host(), line.opened.orTimeout(OPEN_SECONDS, TimeUnit.SECONDS).join());
+          handle.node(),
+          binding.host(),
+          line.opened.orTimeout(OPEN_SECONDS, TimeUnit.SECONDS).join());
     } catch (CompletionException e) {
-      life.discard();
+      process.discard();
       throw e.getCause() instanceof IOException refusal
           ? refusal
           : new ExplainedIOException(Explanation.NO_ANSWER_IN_SECONDS.of(OPEN_SECONDS), e);
@@ -156,7 +160,7 @@ public final class ProcessNodeFactory implements NodeFactory {
           lines.remove(line);
           whenDead.accept(reason);
         });
-    return life;
+    return process;
   }
 
   private synchronized Machine machine(Optional<Host> host) throws IOException {
@@ -213,8 +217,8 @@ public final class ProcessNodeFactory implements NodeFactory {
   }
 
   @Override
-  public CompletableFuture<Void> close(NodeId node, NodeProcess life) {
-    return ((RemoteNodeProcess) life).stop();
+  public CompletableFuture<Void> close(NodeId node, NodeProcess process) {
+    return ((RemoteNodeProcess) process).stop();
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.lifeboat.cluster.filescan.ScanFindings;
 import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.SwitchName;
@@ -92,17 +91,17 @@ public final class AutoRepair {
    * it is repaired even if automatic repairs are off. If no scan finds the damage, it is rebuilt.
    */
   public void onRecordWithheld(NodeId node) {
-    NodeHandle slot = context.nodeHandle(node);
-    long generation = slot.generation;
+    NodeHandle handle = context.nodeHandle(node);
+    long generation = handle.generation();
     CompletableFuture<?> scanned =
         context.config.hosting().placement() == Placement.HOSTS
             ? CompletableFuture.completedFuture(null)
-            : scrubbing.scan(slot, ScanOccasion.ON_DEMAND, null);
+            : scrubbing.scan(handle, ScanOccasion.ON_DEMAND, null);
     scanned.whenComplete(
         (result, error) ->
             context.run(
                 () -> {
-                  if (slot.generation == generation && !repairs.isKnownDamaged(node)) {
+                  if (handle.generation() == generation && !repairs.isKnownDamaged(node)) {
                     repairs.markSuspect(node, context.facts.nowMicros());
                   }
                   evenWithoutSwitch.add(node);
@@ -134,54 +133,54 @@ public final class AutoRepair {
     boolean isUnguarded =
         context.engine.has(Engine.Capability.JOURNAL) && !isOn.test(SwitchName.RECORD_GUARD);
     if (isUnguarded
-        || !arbiter.outvoted().contains(leader.node)
-        || leader.node.equals(repairs.underWay())) {
+        || !arbiter.outvoted().contains(leader.node())
+        || leader.node().equals(repairs.underWay())) {
       return false;
     }
     Topology now = preconditions.replicating();
-    return now.sourcesFor(leader.node).stream().anyMatch(now::canReachQuorum);
+    return now.sourcesFor(leader.node()).stream().anyMatch(now::canReachQuorum);
   }
 
   /** Starts the next repair, if there is one and it is allowed. */
   void startNext() {
     context.nodeHandles().stream()
-        .filter(slot -> slot.filesLost)
-        .forEach(slot -> evenWithoutSwitch.add(slot.node));
+        .filter(NodeHandle::areFilesLost)
+        .forEach(handle -> evenWithoutSwitch.add(handle.node()));
     evenWithoutSwitch.removeIf(node -> context.find(node).filter(this::needsRepair).isEmpty());
     // The others are asked even during a repair, so that they report what they wait for.
     context.nodeHandles().stream()
-        .filter(slot -> !slot.node.equals(repairs.underWay()) && mayStart(slot))
+        .filter(handle -> !handle.node().equals(repairs.underWay()) && mayStart(handle))
         .findFirst()
         .filter(next -> !isRepairInProgress())
         .ifPresent(this::startAutomatically);
   }
 
-  private boolean isDue(NodeHandle slot) {
-    return needsRepair(slot)
-        && (isOn.test(SwitchName.AUTO_REPAIR) || evenWithoutSwitch.contains(slot.node));
+  private boolean isDue(NodeHandle handle) {
+    return needsRepair(handle)
+        && (isOn.test(SwitchName.AUTO_REPAIR) || evenWithoutSwitch.contains(handle.node()));
   }
 
-  private boolean needsRepair(NodeHandle slot) {
-    boolean up = slot.status == NodeStatus.RUNNING && slot.life != null;
-    return slot.status == NodeStatus.QUARANTINED || (up && repairs.isKnownDamaged(slot.node));
+  private boolean needsRepair(NodeHandle handle) {
+    boolean up = handle.isRunning() && handle.process() != null;
+    return handle.isQuarantined() || (up && repairs.isKnownDamaged(handle.node()));
   }
 
-  private boolean mayStart(NodeHandle slot) {
-    Backoff pause = pauses.get(slot.node);
-    return isDue(slot)
-        && slot.busyWith == null
-        && preconditions.mayStart(slot.node)
+  private boolean mayStart(NodeHandle handle) {
+    Backoff pause = pauses.get(handle.node());
+    return isDue(handle)
+        && !handle.isBusy()
+        && preconditions.mayStart(handle.node())
         && (pause == null || context.facts.nowMicros() >= pause.untilMicros)
-        && !(membership.isChanging() && needsRebuild(slot));
+        && !(membership.isChanging() && needsRebuild(handle));
   }
 
   /** Whether it is known in advance that copies of single records cannot repair the node. */
-  private boolean needsRebuild(NodeHandle slot) {
+  private boolean needsRebuild(NodeHandle handle) {
     return !supportsRecordRepair()
         || scans
-            .damage(slot.node)
+            .damage(handle.node())
             .map(damage -> RecordRepairer.findUnrepairableDamage(damage.scan()).isPresent())
-            .orElse(slot.status != NodeStatus.QUARANTINED);
+            .orElse(!handle.isQuarantined());
   }
 
   private boolean supportsRecordRepair() {
@@ -189,31 +188,31 @@ public final class AutoRepair {
         && context.engine.has(Engine.Capability.JOURNAL);
   }
 
-  private CompletableFuture<Outcome> repair(CommandId id, NodeHandle slot) {
-    if (supportsRecordRepair() && slot.status == NodeStatus.QUARANTINED) {
-      return repairRecordsOrRebuild(id, slot);
+  private CompletableFuture<Outcome> repair(CommandId id, NodeHandle handle) {
+    if (supportsRecordRepair() && handle.isQuarantined()) {
+      return repairRecordsOrRebuild(id, handle);
     }
-    if (!supportsRecordRepair() || scans.damage(slot.node).isEmpty()) {
-      return repairs.startRebuild(id, slot);
+    if (!supportsRecordRepair() || scans.damage(handle.node()).isEmpty()) {
+      return repairs.startRebuild(id, handle);
     }
     return processes
-        .stop(id, slot)
+        .stop(id, handle)
         .thenCompose(
             stopped ->
                 stopped instanceof Outcome.Ok
-                    ? repairs.runOnConductor(() -> quarantineAndRepair(id, slot))
+                    ? repairs.runOnConductor(() -> quarantineAndRepair(id, handle))
                     : CompletableFuture.completedFuture(stopped));
   }
 
   /** The cluster may change while its states are compared, so the conditions are checked again. */
-  private void startAutomatically(NodeHandle slot) {
+  private void startAutomatically(NodeHandle handle) {
     repairing = true;
     states
         .settle()
         .thenCompose(
             settled ->
-                repairs.underWay() == null && mayStart(slot)
-                    ? repair(new CommandId("repair-" + ++automatic), slot)
+                repairs.underWay() == null && mayStart(handle)
+                    ? repair(new CommandId("repair-" + ++automatic), handle)
                     : Outcomes.ok())
         .whenComplete(
             (outcome, error) ->
@@ -221,7 +220,7 @@ public final class AutoRepair {
                     () -> {
                       repairing = false;
                       if (!(outcome instanceof Outcome.Ok)) {
-                        backOff(slot.node);
+                        backOff(handle.node());
                       }
                     }));
   }
@@ -229,30 +228,30 @@ public final class AutoRepair {
   /**
    * Quarantines a node that ran with damaged files, and repairs it. It stays stopped until then.
    */
-  private CompletableFuture<Outcome> quarantineAndRepair(CommandId id, NodeHandle slot) {
+  private CompletableFuture<Outcome> quarantineAndRepair(CommandId id, NodeHandle handle) {
     Phrase reason =
         scans
-            .damage(slot.node)
+            .damage(handle.node())
             .map(damage -> ScanFindings.refusalReason(damage.scan()))
             .orElseGet(Explanation.FILES_DAMAGED::of);
-    slot.status = NodeStatus.QUARANTINED;
-    context.publish(new Fact.NodeQuarantined(slot.node, reason), id);
-    return repairRecordsOrRebuild(id, slot);
+    handle.quarantine();
+    context.publish(new Fact.NodeQuarantined(handle.node(), reason), id);
+    return repairRecordsOrRebuild(id, handle);
   }
 
-  private CompletableFuture<Outcome> repairRecordsOrRebuild(CommandId id, NodeHandle slot) {
-    if (needsRebuild(slot)) {
-      return repairs.startRebuild(id, slot);
+  private CompletableFuture<Outcome> repairRecordsOrRebuild(CommandId id, NodeHandle handle) {
+    if (needsRebuild(handle)) {
+      return repairs.startRebuild(id, handle);
     }
     return repairs
-        .repairRecords(id, slot)
+        .repairRecords(id, handle)
         .thenCompose(
             outcome ->
                 repairs.runOnConductor(
                     () ->
                         outcome instanceof Outcome.Ok
-                            ? processes.startManually(id, slot)
-                            : repairs.startRebuild(id, slot)));
+                            ? processes.startManually(id, handle)
+                            : repairs.startRebuild(id, handle)));
   }
 
   private void backOff(NodeId node) {

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
@@ -140,7 +141,7 @@ public final class BackupService {
   /** Leaves {@link #busy} alone: a command that comes meanwhile waits for the thread. */
   private void cleanUpRestore() {
     Optional<Long> staged =
-        context.leader().map(slot -> slot.life).map(life -> life.probe().stagedRestore());
+        context.leader().map(NodeHandle::process).map(process -> process.probe().stagedRestore());
     boolean due = staged.isPresent() && (staged.get() != 0 || restoration.isCommitInDoubt());
     if (due && !busy.get() && cleaning.compareAndSet(false, true)) {
       thread.execute(
@@ -156,8 +157,8 @@ public final class BackupService {
 
   private long lastWrite() {
     return context.runningNodes().stream()
-        .map(slot -> slot.life)
-        .mapToLong(life -> life == null ? 0 : life.probe().lastWrite())
+        .map(NodeHandle::process)
+        .mapToLong(process -> process == null ? 0 : process.probe().lastWrite())
         .max()
         .orElse(0);
   }

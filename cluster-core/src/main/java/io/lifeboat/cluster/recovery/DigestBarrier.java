@@ -74,10 +74,10 @@ public final class DigestBarrier {
   CompletableFuture<MarkResult> mark() {
     long id = lastId.incrementAndGet();
     Map<NodeId, ReplicaView> probes = new TreeMap<>();
-    for (NodeHandle slot : context.runningNodes()) {
-      var life = slot.life;
-      if (life != null) {
-        probes.put(slot.node, life.probe());
+    for (NodeHandle handle : context.runningNodes()) {
+      var process = handle.process();
+      if (process != null) {
+        probes.put(handle.node(), process.probe());
       }
     }
     Map<NodeId, CompletableFuture<MarkedState>> copies = new TreeMap<>();

@@ -6,7 +6,6 @@ import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
@@ -131,8 +130,8 @@ public final class DiskSpaceMonitor {
     @Override
     public List<NodeId> running() {
       return context.runningNodes().stream()
-          .sorted(Comparator.comparing(slot -> slot.report().role() != Role.LEADER))
-          .map(slot -> slot.node)
+          .sorted(Comparator.comparing(handle -> handle.report().role() != Role.LEADER))
+          .map(NodeHandle::node)
           .toList();
     }
 
@@ -162,14 +161,14 @@ public final class DiskSpaceMonitor {
         autoRepair.onFullDiskDamage(node);
         return Outcomes.ok();
       }
-      NodeHandle slot = context.nodeHandle(node);
+      NodeHandle handle = context.nodeHandle(node);
       return processes
-          .restart(id, slot, 0)
+          .restart(id, handle, 0)
           .whenComplete(
               (outcome, error) ->
                   context.run(
                       () -> {
-                        if (slot.status == NodeStatus.QUARANTINED) {
+                        if (handle.isQuarantined()) {
                           autoRepair.onFullDiskDamage(node);
                         }
                       }));

@@ -44,7 +44,7 @@ public final class MemoryDamageHandler {
   private final Map<NodeId, KnownDamage> known = new HashMap<>();
   private CompletableFuture<?> handingOver = CompletableFuture.completedFuture(null);
 
-  private record KnownDamage(NodeProcess life, Set<String> keys) {}
+  private record KnownDamage(NodeProcess process, Set<String> keys) {}
 
   public MemoryDamageHandler(
       ClusterContext context,
@@ -58,25 +58,26 @@ public final class MemoryDamageHandler {
     this.repairs = repairs;
     this.autoRepair = autoRepair;
     processes.onOpened(
-        (slot, life) ->
-            life.probe()
-                .onCorruption(change -> context.run(() -> onDamageFound(slot, life, change))));
+        (handle, process) ->
+            process
+                .probe()
+                .onCorruption(change -> context.run(() -> onDamageFound(handle, process, change))));
   }
 
-  private void onDamageFound(NodeHandle slot, NodeProcess life, ChangedEntry change) {
-    if (!life.equals(slot.life)) {
+  private void onDamageFound(NodeHandle handle, NodeProcess process, ChangedEntry change) {
+    if (!process.equals(handle.process())) {
       return;
     }
-    KnownDamage before = known.get(slot.node);
+    KnownDamage before = known.get(handle.node());
     KnownDamage now =
-        before == null || !life.equals(before.life)
-            ? new KnownDamage(life, new HashSet<>())
+        before == null || !process.equals(before.process)
+            ? new KnownDamage(process, new HashSet<>())
             : before;
-    known.put(slot.node, now);
+    known.put(handle.node(), now);
     if (now.keys.size() >= KEYS_TOLD || !now.keys.add(change.key())) {
       return;
     }
-    copies.markStateDamaged(slot.node);
+    copies.markStateDamaged(handle.node());
     Finding finding =
         new Finding(
             FilePart.STATE,
@@ -89,10 +90,10 @@ public final class MemoryDamageHandler {
             "%08x".formatted(change.computed()),
             0);
     context.facts.offer(
-        slot.node.value(),
-        new Fact.DamageFound(slot.node, ScanOccasion.READ, List.of(finding), now.keys.size()));
-    transferLeadership(slot, life);
-    repairs.markSuspect(slot.node, context.facts.nowMicros());
+        handle.node().value(),
+        new Fact.DamageFound(handle.node(), ScanOccasion.READ, List.of(finding), now.keys.size()));
+    transferLeadership(handle, process);
+    repairs.markSuspect(handle.node(), context.facts.nowMicros());
     autoRepair.startNext();
   }
 
@@ -103,10 +104,10 @@ public final class MemoryDamageHandler {
         .entrySet()
         .removeIf(
             each -> {
-              NodeHandle slot = context.find(each.getKey()).orElse(null);
-              NodeProcess life = each.getValue().life;
-              if (slot != null && life.equals(slot.life)) {
-                transferLeadership(slot, life);
+              NodeHandle handle = context.find(each.getKey()).orElse(null);
+              NodeProcess process = each.getValue().process;
+              if (handle != null && process.equals(handle.process())) {
+                transferLeadership(handle, process);
                 return false;
               }
               repairs.onNodeRestarted(each.getKey());
@@ -118,31 +119,31 @@ public final class MemoryDamageHandler {
    * An outvoted leader serves wrong values. Unlike a corrupted one, it stays if the transfer fails.
    */
   private void replaceWrongLeader(NodeHandle leader) {
-    NodeProcess life = leader.life;
-    if (life != null && handingOver.isDone()) {
-      handingOver = processes.transferLeadership(null, leader, life);
+    NodeProcess process = leader.process();
+    if (process != null && handingOver.isDone()) {
+      handingOver = processes.transferLeadership(null, leader, process);
     }
   }
 
-  private void transferLeadership(NodeHandle slot, NodeProcess life) {
-    if (!handingOver.isDone() || life.lastReport().role() != Role.LEADER) {
+  private void transferLeadership(NodeHandle handle, NodeProcess process) {
+    if (!handingOver.isDone() || process.lastReport().role() != Role.LEADER) {
       return;
     }
     handingOver =
         processes
-            .transferLeadership(null, slot, life)
+            .transferLeadership(null, handle, process)
             .handle(
                 (over, error) -> {
                   if (error != null) {
-                    LOG.debug("{} could not hand over; it steps down", slot.node, error);
-                    return life.stepDown();
+                    LOG.debug("{} could not hand over; it steps down", handle.node(), error);
+                    return process.stepDown();
                   }
                   return CompletableFuture.<Void>completedFuture(null);
                 })
             .thenCompose(ended -> ended)
             .exceptionally(
                 notLeading -> {
-                  LOG.debug("{} does not lead, or is tried again", slot.node, notLeading);
+                  LOG.debug("{} does not lead, or is tried again", handle.node(), notLeading);
                   return null;
                 });
   }

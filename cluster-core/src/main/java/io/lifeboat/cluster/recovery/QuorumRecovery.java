@@ -81,13 +81,12 @@ public record QuorumRecovery(
         survivor,
         members ->
             survivor
-                .filesFree
-                .handleAsync((free, closeError) -> findObstacle(survivor.node), FILE_THREAD)
+                .filesFree()
+                .handleAsync((free, closeError) -> findObstacle(survivor.node()), FILE_THREAD)
                 .thenComposeAsync(
                     obstacle ->
                         obstacle.isPresent()
-                            ? CompletableFuture.completedFuture(
-                                new Outcome.Fail(FailReason.UNSAFE, obstacle.get()))
+                            ? Outcomes.fail(FailReason.UNSAFE, obstacle.get())
                             : ifAllowed(survivor, current -> stopAndRecover(id, survivor, current)),
                     context::run));
   }
@@ -95,23 +94,23 @@ public record QuorumRecovery(
   private CompletableFuture<Outcome> ifAllowed(
       NodeHandle survivor, Function<List<NodeHandle>, CompletableFuture<Outcome>> withMembers) {
     List<NodeHandle> members = context.members().stream().map(context::nodeHandle).toList();
-    if (survivor.status == NodeStatus.REMOVED) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.WAS_REMOVED, survivor.node);
+    if (survivor.isRemoved()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.WAS_REMOVED, survivor.node());
     }
     if (context.topology().hasQuorum()) {
       return Outcomes.fail(FailReason.UNSAFE, Explanation.QUORUM_EXISTS);
     }
-    if (survivor.status == NodeStatus.QUARANTINED) {
-      return Outcomes.fail(FailReason.UNSAFE, Explanation.SURVIVOR_DAMAGED, survivor.node);
+    if (survivor.isQuarantined()) {
+      return Outcomes.fail(FailReason.UNSAFE, Explanation.SURVIVOR_DAMAGED, survivor.node());
     }
     if (membership.isChanging()) {
       return membership.rejectAsBusy();
     }
     for (NodeHandle member : members) {
-      if (member.busyWith != null) {
-        return Outcomes.fail(FailReason.WRONG_STATE, member.busyWith, member.node);
+      if (member.isBusy()) {
+        return Outcomes.busy(member);
       }
-      if (member.status == NodeStatus.STARTING) {
+      if (member.isStarting()) {
         return Outcomes.unavailable(member);
       }
     }
@@ -123,23 +122,23 @@ public record QuorumRecovery(
       CommandId id, NodeHandle survivor, List<NodeHandle> members) {
     CompletableFuture<Void> decided = new CompletableFuture<>();
     processes.holdStartsUntil(decided);
-    List<NodeHandle> running = members.stream().filter(member -> member.life != null).toList();
+    List<NodeHandle> running = members.stream().filter(member -> member.process() != null).toList();
     members.forEach(member -> stop(id, member));
     sessions.abandonSessions();
-    CompletableFuture<Void> scannedFiles = survivor.filesFree;
+    CompletableFuture<Void> scannedFiles = survivor.filesFree();
     return CompletableFuture.allOf(
-            members.stream().map(member -> member.filesFree).toArray(CompletableFuture[]::new))
-        .handleAsync((free, closeError) -> prepare(survivor.node), FILE_THREAD)
+            members.stream().map(NodeHandle::filesFree).toArray(CompletableFuture[]::new))
+        .handleAsync((free, closeError) -> prepare(survivor.node()), FILE_THREAD)
         .handleAsync(
             (prepared, error) -> {
-              members.forEach(member -> member.busyWith = null);
+              members.forEach(NodeHandle::endOperation);
               decided.complete(null);
               try {
                 if (error != null) {
                   return giveUp(id, running, error);
                 }
-                if (survivor.filesFree != scannedFiles) { // its disk was wiped meanwhile
-                  throw new ExplainedIOException(Explanation.SURVIVOR_EMPTY.of(survivor.node));
+                if (survivor.filesFree() != scannedFiles) { // its disk was wiped meanwhile
+                  throw new ExplainedIOException(Explanation.SURVIVOR_EMPTY.of(survivor.node()));
                 }
                 prepared.recovery.commit(context.data);
               } catch (IOException e) {
@@ -153,13 +152,13 @@ public record QuorumRecovery(
 
   /** Ends the process even if it is frozen or cut off, so that it can never act again. */
   private void stop(CommandId id, NodeHandle member) {
-    if (member.life != null) {
-      endFaults(id, member.node);
+    if (member.process() != null) {
+      endFaults(id, member.node());
       processes.terminate(member, NodeStatus.KILLED);
-      context.publish(new Fact.NodeKilled(member.node), id);
-      context.effects.recordChange(id, Explanation.DID_STOP, member.node);
+      context.publish(new Fact.NodeKilled(member.node()), id);
+      context.effects.recordChange(id, Explanation.DID_STOP, member.node());
     }
-    member.busyWith = Explanation.RECOVERING_QUORUM;
+    member.beginOperation(Explanation.RECOVERING_QUORUM);
   }
 
   private void endFaults(CommandId id, NodeId node) {
@@ -235,28 +234,26 @@ public record QuorumRecovery(
       CommandId id, NodeHandle survivor, Prepared prepared) {
     PendingRecovery recovery = prepared.recovery;
     List<NodeId> retired =
-        context.members().stream().filter(node -> !node.equals(survivor.node)).toList();
+        context.members().stream().filter(node -> !node.equals(survivor.node())).toList();
     context.members().forEach(node -> endFaults(id, node));
     long valid = prepared.validIndex;
     List<String> undone = context.committedLog().restoresAfter(valid);
     long lost = writes.onQuorumRecovered(valid, undone.size(), prepared.uncommitted);
     context.publish(
         new Fact.QuorumRecovered(
-            survivor.node, recovery.lastIndex(), retired, lost, recovery.folder(), undone),
+            survivor.node(), recovery.lastIndex(), retired, lost, recovery.folder(), undone),
         id);
     retired.forEach(node -> processes.retire(context.nodeHandle(node), id));
     try {
       complete(recovery, context.data, context.engine.files());
     } catch (IOException e) {
-      survivor.busyWith = Explanation.RECOVERING_QUORUM;
+      survivor.beginOperation(Explanation.RECOVERING_QUORUM);
       return CompletableFuture.completedFuture(
           new Outcome.Info(Explanation.RECOVERY_UNFINISHED.of(Outcomes.reasonOf(e))));
     }
     onStateReplaced.run();
-    survivor.added = false;
-    survivor.learning = false;
-    survivor.leaving = false;
-    Phrase done = Explanation.QUORUM_RECOVERED.of(survivor.node, lost, recovery.folder());
+    survivor.becomeSoleMember();
+    Phrase done = Explanation.QUORUM_RECOVERED.of(survivor.node(), lost, recovery.folder());
     long limitMs = SERVE_LIMIT_MS + 2L * context.config.electionTimeoutMs();
     return processes
         .start(survivor, id)
@@ -276,9 +273,9 @@ public record QuorumRecovery(
   private CompletableFuture<Boolean> awaitService(
       NodeHandle survivor, long lastIndex, long limitMs) {
     BooleanSupplier applies =
-        () -> survivor.life != null && survivor.report().appliedIndex() > lastIndex;
+        () -> survivor.process() != null && survivor.report().appliedIndex() > lastIndex;
     return context
-        .waitUntil(() -> survivor.life == null || applies.getAsBoolean(), limitMs)
+        .waitUntil(() -> survivor.process() == null || applies.getAsBoolean(), limitMs)
         .thenCompose(
             over ->
                 applies.getAsBoolean()
@@ -287,7 +284,7 @@ public record QuorumRecovery(
   }
 
   private CompletableFuture<Boolean> answersRead(NodeHandle survivor) {
-    return !context.topology().isLinked(NodeId.CLIENT, survivor.node)
+    return !context.topology().isLinked(NodeId.CLIENT, survivor.node())
         ? CompletableFuture.completedFuture(true)
         : sessions
             .submit(new Operation.Get("recovered"), SERVE_LIMIT_MS)

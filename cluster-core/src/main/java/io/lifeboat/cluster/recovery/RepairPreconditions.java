@@ -8,7 +8,6 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.quorum.Topology;
@@ -82,14 +81,14 @@ final class RepairPreconditions {
       return Optional.empty();
     }
     Topology left = context.topology().withoutRunning(node);
-    return (leader.node.equals(node) ? left.workingGroup(null) : Set.of(leader.node))
+    return (leader.node().equals(node) ? left.workingGroup(null) : Set.of(leader.node()))
         .stream()
             .flatMap(next -> process.refusalToAddAgain(node, left.reachableFrom(next)).stream())
             .findFirst();
   }
 
   private boolean isQuarantined(NodeId node) {
-    return context.nodeHandle(node).status == NodeStatus.QUARANTINED;
+    return context.nodeHandle(node).isQuarantined();
   }
 
   /** Whether an automatic repair may start. A lasting obstacle is reported once. */
@@ -114,7 +113,7 @@ final class RepairPreconditions {
   }
 
   private Optional<Phrase> riskToService(NodeId node) {
-    NodeId leader = context.leader().map(each -> each.node).orElse(null);
+    NodeId leader = context.leader().map(each -> each.node()).orElse(null);
     Topology left = replicating().withoutRunning(node);
     if (left.voters().stream().filter(voter -> !isQuarantined(voter)).count() < left.quorum()) {
       return Optional.of(Explanation.REPAIR_NEEDS_RECOVERY.of());
@@ -153,17 +152,17 @@ final class RepairPreconditions {
   Topology replicating() {
     Topology topology = context.topology().withCutLinks(context.network.unreliableLinks());
     for (NodeHandle member : context.runningNodes()) {
-      if (member.leaving
-          || member.busyWith == Explanation.STOPPING
+      if (member.isLeaving()
+          || member.busyWith() == Explanation.STOPPING
           || member.report().commitIndex() < commitIndices.getFirst()) {
-        topology = topology.withoutRunning(member.node);
+        topology = topology.withoutRunning(member.node());
       }
     }
     List<LinkSuspicion> heard =
         context
             .leader()
-            .map(leader -> leader.life)
-            .map(life -> life.suspicions(context.members()))
+            .map(NodeHandle::process)
+            .map(process -> process.suspicions(context.members()))
             .orElse(List.of());
     for (LinkSuspicion link : heard) {
       if (link.silentMs() >= context.config.electionTimeoutMs()) {

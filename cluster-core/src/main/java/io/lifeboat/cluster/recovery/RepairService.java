@@ -87,13 +87,13 @@ public final class RepairService {
   }
 
   private void publishPhase(
-      NodeHandle slot,
+      NodeHandle handle,
       RepairKind kind,
       RepairPhase phase,
       Phrase detail,
       CommandId id,
       @Nullable Long found) {
-    context.publish(new Fact.RepairChanged(slot.node, kind, phase, detail, found), id);
+    context.publish(new Fact.RepairChanged(handle.node(), kind, phase, detail, found), id);
   }
 
   /** When the node's damage was found; null when no damage is known. */
@@ -105,7 +105,7 @@ public final class RepairService {
   /** Runs one repair from its first fact to its last. No other repair runs meanwhile. */
   private CompletableFuture<Outcome> trackRepair(
       CommandId id,
-      NodeHandle slot,
+      NodeHandle handle,
       RepairKind kind,
       CompletableFuture<Outcome> repair,
       @Nullable Long found) {
@@ -123,7 +123,7 @@ public final class RepairService {
                     var _ = states.settle();
                   }
                   publishPhase(
-                      slot,
+                      handle,
                       kind,
                       done ? RepairPhase.COMPLETED : RepairPhase.FAILED,
                       end.explanation(),
@@ -137,11 +137,11 @@ public final class RepairService {
   // Rebuild
 
   /** Rebuilds a node at an operator's request. */
-  public CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle slot) {
+  public CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle handle) {
     return awaitLeader(context.config.electionTimeoutMs())
         .thenCompose(led -> states.settle())
-        .thenCompose(settled -> removals.scanOthers(slot.node))
-        .thenCompose(scanned -> startRebuild(id, slot, injected.isStateDamaged(slot.node)));
+        .thenCompose(settled -> removals.scanOthers(handle.node()))
+        .thenCompose(scanned -> startRebuild(id, handle, injected.isStateDamaged(handle.node())));
   }
 
   /** A transfer of leadership leaves the cluster without a leader for a few milliseconds. */
@@ -150,66 +150,68 @@ public final class RepairService {
         () -> context.leader().isPresent() || !context.topology().hasQuorum(), limitMs);
   }
 
-  CompletableFuture<Outcome> startRebuild(CommandId id, NodeHandle slot) {
-    return startRebuild(id, slot, false);
+  CompletableFuture<Outcome> startRebuild(CommandId id, NodeHandle handle) {
+    return startRebuild(id, handle, false);
   }
 
   /**
    * @param undoesFault whether the node's state was damaged on purpose, which ends a dispute
    */
   private CompletableFuture<Outcome> startRebuild(
-      CommandId id, NodeHandle slot, boolean undoesFault) {
+      CommandId id, NodeHandle handle, boolean undoesFault) {
     if (underWay != null) {
       return rejectAsBusy();
     }
-    if (slot.status == NodeStatus.REMOVED) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.REMOVED_SO_ADD, slot.node);
+    if (handle.isRemoved()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.REMOVED_SO_ADD, handle.node());
     }
-    boolean endsDispute = undoesFault && arbiter.disputed().contains(slot.node);
+    boolean endsDispute = undoesFault && arbiter.disputed().contains(handle.node());
     Optional<Phrase> risk =
-        endsDispute ? preconditions.riskToLastCopy(slot.node) : preconditions.riskToData(slot.node);
+        endsDispute
+            ? preconditions.riskToLastCopy(handle.node())
+            : preconditions.riskToData(handle.node());
     if (risk.isPresent()) {
-      return CompletableFuture.completedFuture(new Outcome.Fail(FailReason.UNSAFE, risk.get()));
+      return Outcomes.fail(FailReason.UNSAFE, risk.get());
     }
     boolean copiesState = context.engine.has(Engine.Capability.STATE_COPY);
     StateCopyRebuild copy = new StateCopyRebuild(context, processes, this::forgetDamage);
     CompletableFuture<Outcome> refused =
-        copiesState ? copy.validate(slot) : membership.validateRemove(slot.node);
+        copiesState ? copy.validate(handle) : membership.validateRemove(handle.node());
     if (refused != null) {
       return refused;
     }
-    Outcome stillNeeded = removals.refusal(slot.node);
+    Outcome stillNeeded = removals.refusal(handle.node());
     if (stillNeeded != null) {
       return CompletableFuture.completedFuture(stillNeeded);
     }
-    Optional<Phrase> obstacle = preconditions.obstacleToRejoining(slot.node);
+    Optional<Phrase> obstacle = preconditions.obstacleToRejoining(handle.node());
     if (obstacle.isPresent()) {
-      return CompletableFuture.completedFuture(new Outcome.Fail(FailReason.UNSAFE, obstacle.get()));
+      return Outcomes.fail(FailReason.UNSAFE, obstacle.get());
     }
     if (endsDispute) {
       // No other wrong replica may become the source of the repair.
       arbiter.disputed().stream().filter(injected::isStateDamaged).forEach(arbiter::decideAgainst);
       states.tick();
     }
-    Long found = foundMicros(slot.node);
-    underWay = slot.node;
+    Long found = foundMicros(handle.node());
+    underWay = handle.node();
     Phrase why =
         scans
-            .damage(slot.node)
+            .damage(handle.node())
             .map(damage -> ScanFindings.refusalReason(damage.scan()))
             .orElse(Phrase.EMPTY);
-    publishPhase(slot, RepairKind.REBUILD, RepairPhase.STARTED, why, id, found);
+    publishPhase(handle, RepairKind.REBUILD, RepairPhase.STARTED, why, id, found);
     CompletableFuture<Outcome> rebuilt =
         copiesState
-            ? copy.rebuild(id, slot)
+            ? copy.rebuild(id, handle)
             : membership
-                .remove(id, slot.node, () -> joinAsNewMember(id, slot, found, true))
+                .remove(id, handle.node(), () -> joinAsNewMember(id, handle, found, true))
                 .thenCompose(
                     removed ->
                         removed instanceof Outcome.Ok
-                            ? joinAsNewMember(id, slot, found, false)
+                            ? joinAsNewMember(id, handle, found, false)
                             : CompletableFuture.completedFuture(removed));
-    return trackRepair(id, slot, RepairKind.REBUILD, rebuilt, found);
+    return trackRepair(id, handle, RepairKind.REBUILD, rebuilt, found);
   }
 
   private void forgetDamage(NodeId node) {
@@ -224,20 +226,19 @@ public final class RepairService {
    * @param isLate whether the rebuild has already been reported as failed
    */
   private CompletableFuture<Outcome> joinAsNewMember(
-      CommandId id, NodeHandle slot, @Nullable Long found, boolean isLate) {
-    boolean cameLater = slot.added;
+      CommandId id, NodeHandle handle, @Nullable Long found, boolean isLate) {
+    boolean wasAdded = handle.wasAdded();
     return runOnConductor(
         () -> {
-          forgetDamage(slot.node);
+          forgetDamage(handle.node());
           RejoinTask rejoining =
               new RejoinTask(
-                  slot.node,
-                  () -> slot.status == NodeStatus.REMOVED,
-                  () -> slot.status == NodeStatus.RUNNING && !slot.learning,
-                  () -> membership.add(id, slot.node),
+                  handle.node(),
+                  () -> handle.isRemoved(),
+                  () -> handle.isRunning() && !handle.isLearner(),
+                  () -> membership.add(id, handle.node()),
                   context::schedule);
-          // It has the committed configuration on disk and starts with it as before.
-          rejoining.whenJoined().thenRun(() -> slot.added = cameLater);
+          rejoining.whenJoined().thenRun(() -> handle.completeRejoin(wasAdded));
           return rejoining
               .start()
               .whenComplete(
@@ -249,7 +250,7 @@ public final class RepairService {
                           .thenRun(
                               () ->
                                   publishPhase(
-                                      slot,
+                                      handle,
                                       RepairKind.REBUILD,
                                       RepairPhase.COMPLETED,
                                       joined,
@@ -262,66 +263,63 @@ public final class RepairService {
 
   // Records
 
-  public CompletableFuture<Outcome> repairRecords(CommandId id, NodeHandle slot) {
+  public CompletableFuture<Outcome> repairRecords(CommandId id, NodeHandle handle) {
     if (underWay != null) {
       return rejectAsBusy();
     }
     boolean ended =
-        slot.status == NodeStatus.QUARANTINED
-            || slot.status == NodeStatus.STOPPED
-            || slot.status == NodeStatus.KILLED;
-    if (!ended || slot.life != null || slot.busyWith != null || !slot.filesFree.isDone()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.MUST_BE_STOPPED, slot.node);
+        handle.isQuarantined()
+            || handle.status() == NodeStatus.STOPPED
+            || handle.status() == NodeStatus.KILLED;
+    if (!ended || handle.process() != null || handle.isBusy() || !handle.filesFree().isDone()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.MUST_BE_STOPPED, handle.node());
     }
-    Long found = foundMicros(slot.node);
-    underWay = slot.node;
-    publishPhase(slot, RepairKind.RECORDS, RepairPhase.STARTED, Phrase.EMPTY, id, found);
-    return trackRepair(id, slot, RepairKind.RECORDS, writeRecords(id, slot), found);
+    Long found = foundMicros(handle.node());
+    underWay = handle.node();
+    publishPhase(handle, RepairKind.RECORDS, RepairPhase.STARTED, Phrase.EMPTY, id, found);
+    return trackRepair(id, handle, RepairKind.RECORDS, writeRecords(id, handle), found);
   }
 
-  private CompletableFuture<Outcome> writeRecords(CommandId id, NodeHandle slot) {
+  private CompletableFuture<Outcome> writeRecords(CommandId id, NodeHandle handle) {
     List<RecordRepairer.Peer> peers =
         context.runningNodes().stream()
-            .filter(other -> other != slot && scans.damage(other.node).isEmpty())
+            .filter(other -> other != handle && scans.damage(other.node()).isEmpty())
             .map(
                 other ->
                     new RecordRepairer.Peer(
-                        context.data.of(other.node), other.report().commitIndex()))
+                        context.data.of(other.node()), other.report().commitIndex()))
             .toList();
     int members = context.members().size();
     return scrubbing
-        .scan(slot, ScanOccasion.ON_DEMAND, id)
+        .scan(handle, ScanOccasion.ON_DEMAND, id)
         .thenCompose(
             scan ->
                 scan.verdict() == ScanVerdict.DAMAGED
-                    ? scrubbing.runOnScanThread(() -> repairFromPeers(slot, scan, peers, members))
+                    ? scrubbing.runOnScanThread(() -> repairFromPeers(handle, scan, peers, members))
                     : CompletableFuture.completedFuture(
                         new RecordRepairer.Result(0, null, Explanation.NO_DAMAGE.of())))
         .thenCompose(
             written -> {
               Phrase refused = written.refused();
               if (refused != null) {
-                return CompletableFuture.completedFuture(
-                    (Outcome)
-                        new Outcome.Fail(
-                            FailReason.UNSAFE, Explanation.REBUILD_INSTEAD.of(refused)));
+                return Outcomes.fail(FailReason.UNSAFE, Explanation.REBUILD_INSTEAD.of(refused));
               }
-              context.effects.recordChange(id, Explanation.DID_WRITE_RECORDS, slot.node);
-              return runOnConductor(() -> scrubbing.scan(slot, ScanOccasion.ON_DEMAND, id))
-                  .thenApply(scan -> liftQuarantine(id, slot, scan, written));
+              context.effects.recordChange(id, Explanation.DID_WRITE_RECORDS, handle.node());
+              return runOnConductor(() -> scrubbing.scan(handle, ScanOccasion.ON_DEMAND, id))
+                  .thenApply(scan -> liftQuarantine(id, handle, scan, written));
             });
   }
 
   private RecordRepairer.Result repairFromPeers(
-      NodeHandle slot, ScanResult scan, List<RecordRepairer.Peer> peers, int members)
+      NodeHandle handle, ScanResult scan, List<RecordRepairer.Peer> peers, int members)
       throws IOException {
 
     return RecordRepairer.repair(
-        context.data.of(slot.node),
+        context.data.of(handle.node()),
         scan,
         peers,
         members,
-        () -> ReplacedFiles.copy(context.data, slot.node));
+        () -> ReplacedFiles.copy(context.data, handle.node()));
   }
 
   <T> CompletableFuture<T> runOnConductor(Supplier<CompletableFuture<T>> task) {
@@ -341,14 +339,14 @@ public final class RepairService {
   }
 
   private Outcome liftQuarantine(
-      CommandId id, NodeHandle slot, ScanResult scan, RecordRepairer.Result written) {
+      CommandId id, NodeHandle handle, ScanResult scan, RecordRepairer.Result written) {
     if (scan.verdict() == ScanVerdict.DAMAGED) {
       return new Outcome.Fail(
           FailReason.ENGINE, Explanation.STILL_DAMAGED.of(ScanFindings.refusalReason(scan)));
     }
-    if (slot.status == NodeStatus.QUARANTINED) {
-      slot.status = NodeStatus.STOPPED;
-      context.publish(new Fact.NodeStopped(slot.node), id);
+    if (handle.isQuarantined()) {
+      handle.liftQuarantine();
+      context.publish(new Fact.NodeStopped(handle.node()), id);
     }
     return new Outcome.Ok(
         written.repaired() == 0

@@ -80,12 +80,12 @@ public final class StateCopyGuard {
   /** Call this a few times a second. It informs the nodes that copy their state by themselves. */
   public void tick() {
     for (NodeHandle member : context.runningNodes()) {
-      if (member.life instanceof StateCopyingNodeProcess life) {
-        boolean inDoubt = arbiter.isInDoubt(member.node);
+      if (member.process() instanceof StateCopyingNodeProcess process) {
+        boolean inDoubt = arbiter.isInDoubt(member.node());
         NodeProcess informed =
-            inDoubt ? withholding.put(member.node, life) : withholding.remove(member.node);
-        if (inDoubt != life.equals(informed)) {
-          var _ = life.withholdState(inDoubt);
+            inDoubt ? withholding.put(member.node(), process) : withholding.remove(member.node());
+        if (inDoubt != process.equals(informed)) {
+          var _ = process.withholdState(inDoubt);
         }
       }
     }
@@ -93,16 +93,16 @@ public final class StateCopyGuard {
 
   /** Compacts a node's log. Fails with an {@link InDoubtException} if its state must not last. */
   public CompletableFuture<Compaction> compact(
-      NodeId node, JournaledNodeProcess life, Compaction.Extent extent) {
+      NodeId node, JournaledNodeProcess process, Compaction.Extent extent) {
     compactions.values().removeIf(CompletableFuture::isDone);
     CompletableFuture<Compaction> done =
         compactions
-            .getOrDefault(life, CompletableFuture.completedFuture(null))
+            .getOrDefault(process, CompletableFuture.completedFuture(null))
             .exceptionally(earlier -> null)
-            .thenCompose(free -> life.prepareCompaction(extent))
+            .thenCompose(free -> process.prepareCompaction(extent))
             .thenComposeAsync(index -> requireUndisputed(node, index), context::run)
-            .thenCompose(checked -> life.compact());
-    compactions.put(life, done);
+            .thenCompose(checked -> process.compact());
+    compactions.put(process, done);
     return done.copy();
   }
 
@@ -168,8 +168,9 @@ public final class StateCopyGuard {
   }
 
   private boolean isContradicted(NodeId node) {
-    NodeProcess life = context.nodeHandle(node).life;
-    return life != null && witnesses().anyMatch(other -> life.probe().contradicts(other.probe()));
+    NodeProcess process = context.nodeHandle(node).process();
+    return process != null
+        && witnesses().anyMatch(other -> process.probe().contradicts(other.probe()));
   }
 
   private CompletableFuture<Void> awaitDigests(NodeId node, long index) {

@@ -37,136 +37,140 @@ record StateCopyRebuild(
   private static final long VOTE_LIMIT_MS = 20_000;
 
   /** The refusal that a rebuild of this node gets now, or null. */
-  @Nullable CompletableFuture<Outcome> validate(NodeHandle slot) {
-    if (slot.busyWith != null) {
-      return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, slot.node);
+  @Nullable CompletableFuture<Outcome> validate(NodeHandle handle) {
+    if (handle.isBusy()) {
+      return Outcomes.busy(handle);
     }
-    if (slot.status == NodeStatus.FROZEN || slot.status == NodeStatus.STARTING) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.PAXOS_NOT_READY, slot.node);
+    if (handle.status() == NodeStatus.FROZEN || handle.isStarting()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.PAXOS_NOT_READY, handle.node());
     }
     Topology now = context.topology();
-    if (!now.running().contains(slot.node)) {
-      return validateWipe(slot, now);
+    if (!now.running().contains(handle.node())) {
+      return validateWipe(handle, now);
     }
-    return now.sourcesFor(slot.node).isEmpty()
-        ? Outcomes.fail(FailReason.UNSAFE, Explanation.REPAIR_NEEDS_SOURCE, slot.node)
+    return now.sourcesFor(handle.node()).isEmpty()
+        ? Outcomes.fail(FailReason.UNSAFE, Explanation.REPAIR_NEEDS_SOURCE, handle.node())
         : null;
   }
 
   /** Call this only if {@link #validate} has no objection. */
-  CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle slot) {
+  CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle handle) {
     CompletableFuture<Outcome> rebuilt =
-        slot.life instanceof StateCopyingNodeProcess host
-                && context.topology().running().contains(slot.node)
-            ? copyState(id, slot, host)
-            : wipe(id, slot);
-    slot.leaving = true;
+        handle.process() instanceof StateCopyingNodeProcess host
+                && context.topology().running().contains(handle.node())
+            ? copyState(id, handle, host)
+            : wipe(id, handle);
+    handle.setLeaving(true);
     return rebuilt
         .exceptionally(Outcomes::ofError)
-        .whenCompleteAsync((outcome, error) -> slot.leaving = false, context::run);
+        .whenCompleteAsync((outcome, error) -> handle.setLeaving(false), context::run);
   }
 
-  private Stream<NodeHandle> otherNodes(NodeHandle slot) {
-    return context.nodeHandles().stream().filter(other -> other != slot);
+  private Stream<NodeHandle> otherNodes(NodeHandle handle) {
+    return context.nodeHandles().stream().filter(other -> other != handle);
   }
 
-  private static boolean isActiveVoter(NodeHandle slot) {
-    Role role = slot.report().role();
-    return slot.status == NodeStatus.RUNNING && role != Role.PROMOTABLE && role != Role.INACTIVE;
+  private static boolean isActiveVoter(NodeHandle handle) {
+    Role role = handle.report().role();
+    return handle.isRunning() && role != Role.PROMOTABLE && role != Role.INACTIVE;
   }
 
   // With its promises
 
   private CompletableFuture<Outcome> copyState(
-      CommandId id, NodeHandle slot, StateCopyingNodeProcess host) {
+      CommandId id, NodeHandle handle, StateCopyingNodeProcess host) {
     NodeId donor =
         Collections.max(
-            context.topology().sourcesFor(slot.node),
+            context.topology().sourcesFor(handle.node()),
             Comparator.comparingLong(other -> context.nodeHandle(other).report().appliedIndex()));
-    return CompletableFuture.runAsync(() -> ReplacedFiles.copy(context.data, slot.node))
+    return CompletableFuture.runAsync(() -> ReplacedFiles.copy(context.data, handle.node()))
         .thenCompose(kept -> host.copyStateOf(donor))
-        .thenRun(() -> context.effects.recordChange(id, Explanation.DID_REPLACE_FILE, slot.node))
-        .thenComposeAsync(copied -> processes.restart(id, slot, 0), context::run)
+        .thenRun(
+            () -> context.effects.recordChange(id, Explanation.DID_REPLACE_FILE, handle.node()))
+        .thenComposeAsync(copied -> processes.restart(id, handle, 0), context::run)
         .thenComposeAsync(
-            started -> awaitVote(slot, started, Explanation.STATE_COPIED.of(donor)), context::run);
+            started -> awaitVote(handle, started, Explanation.STATE_COPIED.of(donor)),
+            context::run);
   }
 
   // Without its promises
 
-  private CompletableFuture<Outcome> wipe(CommandId id, NodeHandle slot) {
+  private CompletableFuture<Outcome> wipe(CommandId id, NodeHandle handle) {
 
     CompletableFuture<Outcome> ended =
-        slot.life == null
-            ? slot.filesFree.handle((free, error) -> Outcome.Ok.PLAIN)
-            : processes.stop(id, slot);
+        handle.process() == null
+            ? handle.filesFree().handle((free, error) -> Outcome.Ok.PLAIN)
+            : processes.stop(id, handle);
     return ended.thenComposeAsync(
         outcome ->
             outcome instanceof Outcome.Ok
-                ? startWiped(id, slot)
+                ? startWiped(id, handle)
                 : CompletableFuture.completedFuture(outcome),
         context::run);
   }
 
   /** The files are deleted only if the node can rejoin as things stand. */
-  private @Nullable CompletableFuture<Outcome> validateWipe(NodeHandle slot, Topology now) {
+  private @Nullable CompletableFuture<Outcome> validateWipe(NodeHandle handle, Topology now) {
     int needed = Quorum.blockingSize(now.voters().size());
     if (now.running().size() < needed) {
       return Outcomes.fail(
           FailReason.UNSAFE, Explanation.PAXOS_TOO_FEW_VOTERS, needed, now.running().size());
     }
     List<NodeId> silent =
-        otherNodes(slot)
+        otherNodes(handle)
             .filter(other -> !hasNoProcess(other))
             .filter(
-                other -> other.status == NodeStatus.FROZEN || !now.isLinked(slot.node, other.node))
-            .map(other -> other.node)
+                other ->
+                    other.status() == NodeStatus.FROZEN
+                        || !now.isLinked(handle.node(), other.node()))
+            .map(NodeHandle::node)
             .toList();
     return silent.isEmpty()
         ? null
-        : Outcomes.fail(FailReason.UNSAFE, Explanation.PAXOS_MEMBERS_SILENT, slot.node, silent);
+        : Outcomes.fail(FailReason.UNSAFE, Explanation.PAXOS_MEMBERS_SILENT, handle.node(), silent);
   }
 
-  private static boolean hasNoProcess(NodeHandle slot) {
-    return slot.life == null && slot.status != NodeStatus.STARTING && slot.filesFree.isDone();
+  private static boolean hasNoProcess(NodeHandle handle) {
+    return !handle.isUpOrStarting() && handle.filesFree().isDone();
   }
 
-  private CompletableFuture<Outcome> startWiped(CommandId id, NodeHandle slot) {
-    if (!hasNoProcess(slot)) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FILES_IN_USE, slot.node);
+  private CompletableFuture<Outcome> startWiped(CommandId id, NodeHandle handle) {
+    if (!hasNoProcess(handle)) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FILES_IN_USE, handle.node());
     }
-    slot.wipeAtStart(
+    handle.wipeAtStart(
         new NodeHandle.WipeRequest(
-            otherNodes(slot)
+            otherNodes(handle)
                 .filter(StateCopyRebuild::hasNoProcess)
-                .map(other -> other.node)
+                .map(NodeHandle::node)
                 .toList()));
     return processes
-        .startManually(id, slot)
+        .startManually(id, handle)
         .whenComplete(
             (started, error) -> {
               // This also withdraws the order if the start has failed before the wipe.
-              if (slot.takeWipe() == null) {
-                context.effects.recordChange(id, Explanation.DID_REPLACE_FILE, slot.node);
+              if (handle.takeWipe() == null) {
+                context.effects.recordChange(id, Explanation.DID_REPLACE_FILE, handle.node());
               }
             })
         .thenComposeAsync(
-            started -> awaitVote(slot, started, Explanation.PAXOS_REJOINED.of()), context::run);
+            started -> awaitVote(handle, started, Explanation.PAXOS_REJOINED.of()), context::run);
   }
 
   // Until it votes
 
-  private CompletableFuture<Outcome> awaitVote(NodeHandle slot, Outcome started, Phrase detail) {
+  private CompletableFuture<Outcome> awaitVote(NodeHandle handle, Outcome started, Phrase detail) {
     if (!(started instanceof Outcome.Ok)) {
       return CompletableFuture.completedFuture(started);
     }
-    whenReplaced.accept(slot.node);
+    whenReplaced.accept(handle.node());
     // The node goes on by itself when the command has stopped waiting, also after a restart.
     return context
-        .waitUntil(() -> isActiveVoter(slot) || slot.life == null, VOTE_LIMIT_MS)
+        .waitUntil(() -> isActiveVoter(handle) || handle.process() == null, VOTE_LIMIT_MS)
         .thenApply(
             over ->
-                isActiveVoter(slot)
+                isActiveVoter(handle)
                     ? new Outcome.Ok(detail)
-                    : new Outcome.Info(Explanation.PAXOS_NOT_VOTING_YET.of(slot.node)));
+                    : new Outcome.Info(Explanation.PAXOS_NOT_VOTING_YET.of(handle.node())));
   }
 }

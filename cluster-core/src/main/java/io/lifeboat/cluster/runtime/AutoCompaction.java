@@ -4,7 +4,6 @@ import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.engine.JournaledNodeProcess;
 import io.lifeboat.cluster.filescan.BackgroundScanner;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.recovery.StateCopyGuard;
@@ -49,54 +48,57 @@ final class AutoCompaction {
   /** Asks the node that has applied the most since it was asked, so that nodes take turns. */
   void tick() {
     context.runningNodes().stream()
-        .filter(slot -> countNewEntries(slot) >= ASK_EVERY_ENTRIES)
+        .filter(handle -> countNewEntries(handle) >= ASK_EVERY_ENTRIES)
         .max(Comparator.comparingLong(this::countNewEntries))
         .ifPresent(this::requestCompaction);
   }
 
-  private long countNewEntries(NodeHandle slot) {
-    if (slot.journal() == null || slot.status != NodeStatus.RUNNING || slot.busyWith != null) {
+  private long countNewEntries(NodeHandle handle) {
+    if (handle.journal() == null || !handle.isRunning() || handle.isBusy()) {
       return 0;
     }
-    long applied = slot.report().appliedIndex();
-    CompactionRequest last = asked.get(slot.node);
-    if (last == null || last.generation != slot.generation) {
+    long applied = handle.report().appliedIndex();
+    CompactionRequest last = asked.get(handle.node());
+    if (last == null || last.generation != handle.generation()) {
       return applied;
     }
     return last.done.isDone() ? applied - last.appliedIndex : 0;
   }
 
-  private void requestCompaction(NodeHandle slot) {
-    JournaledNodeProcess life = slot.journal();
-    if (life == null) {
+  private void requestCompaction(NodeHandle handle) {
+    JournaledNodeProcess process = handle.journal();
+    if (process == null) {
       return;
     }
     CompletableFuture<?> done =
-        life.compactionNeed()
-            .thenComposeAsync(need -> mayCompact(slot, need), context::run)
+        process
+            .compactionNeed()
+            .thenComposeAsync(need -> mayCompact(handle, need), context::run)
             .thenComposeAsync(
                 may ->
                     may
-                        ? states.compact(slot.node, life, Compaction.Extent.ALL_BUT_NEWEST)
+                        ? states.compact(handle.node(), process, Compaction.Extent.ALL_BUT_NEWEST)
                         : CompletableFuture.completedFuture(null),
                 context::run)
             .exceptionally(
                 error -> {
-                  LOG.debug("{} was not compacted; it is asked again later", slot.node, error);
+                  LOG.debug("{} was not compacted; it is asked again later", handle.node(), error);
                   return null;
                 });
     asked.put(
-        slot.node, new CompactionRequest(slot.generation, slot.report().appliedIndex(), done));
+        handle.node(),
+        new CompactionRequest(handle.generation(), handle.report().appliedIndex(), done));
   }
 
-  private CompletableFuture<Boolean> mayCompact(NodeHandle slot, Compaction.Need need) {
+  private CompletableFuture<Boolean> mayCompact(NodeHandle handle, Compaction.Need need) {
     if (need == Compaction.Need.NONE
-        || states.staysInDoubt(slot.node)
-        || (need == Compaction.Need.DUE && isKnownDamaged.test(slot.node))) {
+        || states.staysInDoubt(handle.node())
+        || (need == Compaction.Need.DUE && isKnownDamaged.test(handle.node()))) {
       return CompletableFuture.completedFuture(false);
     }
     return scans
-        .scanIfEnabled(slot)
-        .thenApply(scanned -> need == Compaction.Need.OVERDUE || !isKnownDamaged.test(slot.node));
+        .scanIfEnabled(handle)
+        .thenApply(
+            scanned -> need == Compaction.Need.OVERDUE || !isKnownDamaged.test(handle.node()));
   }
 }

@@ -51,7 +51,7 @@ final class ClientRequests {
   CompletableFuture<Outcome> readLocally(NodeId node, String key) {
     values.onUsedByHand(key);
     return sessions
-        .localRead(context.nodeHandle(node).node, new Operation.Get(key), LOCAL_READ_TIMEOUT_MS)
+        .localRead(context.nodeHandle(node).node(), new Operation.Get(key), LOCAL_READ_TIMEOUT_MS)
         .thenApply(Outcomes::of);
   }
 

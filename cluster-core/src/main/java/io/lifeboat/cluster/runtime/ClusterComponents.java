@@ -51,7 +51,6 @@ import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
-import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.SecurityPolicy;
 import io.lifeboat.cluster.node.SilentProcessMonitor;
 import io.lifeboat.cluster.process.ExternalNodeFactory;
@@ -300,9 +299,7 @@ final class ClusterComponents {
             new SwitchCommands(context, switchesOn, degradation, security),
             new SilentProcessMonitor(context),
             external);
-    // Nodes of the initial configuration start as voters; added ones join again as learners.
-    members.forEach(node -> context.addNode(node).added = !config.nodes().contains(node));
-    recordPreviousMembers();
+    addMembers(members);
     switchesOn.addAll(NotOffered.switchesOf(config.engine(), config.tolerance()));
     if (config.strategies().contains(Strategy.BACKUP) && program == null) {
       switchesOn.add(SwitchName.SCHEDULED_BACKUP);
@@ -344,14 +341,15 @@ final class ClusterComponents {
     return repairs.isKnownDamaged(node);
   }
 
-  /** If one member has a log, the others must have had one too. */
-  private void recordPreviousMembers() throws IOException {
+  private void addMembers(List<NodeId> members) throws IOException {
+    // If one member has a log, the others must have had one too.
     boolean ranBefore = false;
-    for (NodeHandle slot : context.nodeHandles()) {
-      ranBefore |= nodes.hasLog(slot.node);
+    for (NodeId node : members) {
+      ranBefore |= nodes.hasLog(node);
     }
-    for (NodeHandle slot : context.nodeHandles()) {
-      slot.tookPart = ranBefore;
+    // Nodes of the initial configuration start as voters; added ones join again as learners.
+    for (NodeId node : members) {
+      context.addNode(node).restoreMembership(!context.config.nodes().contains(node), ranBefore);
     }
   }
 }

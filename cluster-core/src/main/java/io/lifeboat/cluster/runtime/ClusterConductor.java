@@ -84,10 +84,10 @@ final class ClusterConductor implements AutoCloseable {
           CompletableFuture<?>[] starting =
               parts.context.nodeHandles().stream()
                   .map(
-                      slot ->
+                      handle ->
                           parts
                               .processes
-                              .start(slot, null)
+                              .start(handle, null)
                               .exceptionally(NodeProcesses::ignoreIfSuperseded))
                   .toArray(CompletableFuture[]::new);
           threads.scheduleEvery(LEVELS_MS, parts.idleMode.throttled(parts.sampler::sampleLevels));
@@ -202,10 +202,10 @@ final class ClusterConductor implements AutoCloseable {
           parts
               .context
               .nodeHandles()
-              .forEach(slot -> parts.processes.terminate(slot, NodeStatus.STOPPED, kept));
+              .forEach(handle -> parts.processes.terminate(handle, NodeStatus.STOPPED, kept));
           CompletableFuture.allOf(
                   parts.context.nodeHandles().stream()
-                      .map(slot -> slot.filesFree)
+                      .map(NodeHandle::filesFree)
                       .toArray(CompletableFuture[]::new))
               .whenComplete((done, error) -> ended.complete(null));
         });

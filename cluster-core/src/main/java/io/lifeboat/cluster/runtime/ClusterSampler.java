@@ -8,7 +8,6 @@ import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.nemesis.FaultLifecycle;
 import io.lifeboat.cluster.nemesis.LinkFaults;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
@@ -57,10 +56,10 @@ final class ClusterSampler {
   }
 
   private void forEachRunning(Consumer<NodeProcess> action) {
-    for (NodeHandle slot : context.nodeHandles()) {
-      NodeProcess life = slot.life;
-      if (life != null && slot.status == NodeStatus.RUNNING) {
-        action.accept(life);
+    for (NodeHandle handle : context.nodeHandles()) {
+      NodeProcess process = handle.process();
+      if (process != null && handle.isRunning()) {
+        action.accept(process);
       }
     }
   }
@@ -92,10 +91,10 @@ final class ClusterSampler {
 
   void sampleDigests() {
     Map<NodeId, ReplicaView> probes = new HashMap<>();
-    for (NodeHandle slot : context.nodeHandles()) {
-      NodeProcess life = slot.life;
-      if (life != null && slot.status == NodeStatus.RUNNING) {
-        probes.put(slot.node, life.probe());
+    for (NodeHandle handle : context.nodeHandles()) {
+      NodeProcess process = handle.process();
+      if (process != null && handle.isRunning()) {
+        probes.put(handle.node(), process.probe());
       }
     }
     digests.sample(probes).forEach(digest -> context.facts.offer(digest.node().value(), digest));
@@ -104,10 +103,10 @@ final class ClusterSampler {
   void sampleSuspicions() {
     List<NodeId> members = context.members();
     List<LinkSuspicion> links = new ArrayList<>();
-    for (NodeHandle slot : context.runningNodes()) {
-      NodeProcess life = slot.life;
-      if (life != null) {
-        links.addAll(life.suspicions(members));
+    for (NodeHandle handle : context.runningNodes()) {
+      NodeProcess process = handle.process();
+      if (process != null) {
+        links.addAll(process.suspicions(members));
       }
     }
     if (!links.isEmpty()) {

@@ -147,11 +147,11 @@ record CommandHandlers(
           processFaults.freeze(id, context.nodeHandle(c.node()), c.durationMs());
       case NemesisCommand.UnfreezeNode(NodeId node) ->
           faults.revertAll(
-              id, context.nodeHandle(node).node, FaultKind.FREEZE, Explanation.NOT_FROZEN);
+              id, context.nodeHandle(node).node(), FaultKind.FREEZE, Explanation.NOT_FROZEN);
       case NemesisCommand.IsolateNode c -> links.isolate(id, c.node(), c.durationMs());
       case NemesisCommand.RejoinNode(NodeId node) ->
           faults.revertAll(
-              id, context.nodeHandle(node).node, FaultKind.ISOLATE, Explanation.NOT_ISOLATED);
+              id, context.nodeHandle(node).node(), FaultKind.ISOLATE, Explanation.NOT_ISOLATED);
       case NemesisCommand.PartitionNodes c -> links.partition(id, c);
       case NemesisCommand.BridgeNodes c -> links.bridge(id, c.bridge(), c.durationMs());
       case NemesisCommand.MajoritiesRing c -> links.majoritiesRing(id, c.durationMs());

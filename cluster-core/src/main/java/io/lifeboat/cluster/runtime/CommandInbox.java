@@ -80,8 +80,7 @@ final class CommandInbox {
       gateway.reportTally();
       return handlers.handle(id, command);
     } catch (NoSuchNodeException e) {
-      return CompletableFuture.completedFuture(
-          new Outcome.Fail(FailReason.NO_SUCH_NODE, Outcomes.reasonOf(e)));
+      return Outcomes.fail(FailReason.NO_SUCH_NODE, Outcomes.reasonOf(e));
     } catch (RuntimeException | LinkageError | AssertionError e) {
       LOG.error("The command {} {} failed", id, command, e);
       return CompletableFuture.completedFuture(

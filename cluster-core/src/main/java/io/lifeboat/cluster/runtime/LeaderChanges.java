@@ -84,7 +84,7 @@ final class LeaderChanges implements LeaderListener {
         () -> {
           CompletableFuture<?>[] starts =
               context.nodeHandles().stream()
-                  .map(slot -> slot.started)
+                  .map(handle -> handle.started())
                   .toArray(CompletableFuture[]::new);
           var _ =
               CompletableFuture.allOf(starts)

@@ -2,14 +2,12 @@ package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.engine.JournaledNodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.filescan.BackgroundScanner;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
@@ -38,11 +36,12 @@ final class LogCommands {
   }
 
   CompletableFuture<Outcome> inspect(CommandId id, OperatorCommand.InspectLog command) {
-    JournaledNodeProcess life = context.nodeHandle(command.node()).journal();
-    if (life == null) {
+    JournaledNodeProcess process = context.nodeHandle(command.node()).journal();
+    if (process == null) {
       return Outcomes.unavailable(context.nodeHandle(command.node()));
     }
-    return life.readLog(command.fromIndex(), command.count())
+    return process
+        .readLog(command.fromIndex(), command.count())
         .handle(
             (entries, error) -> {
               if (error != null) {
@@ -54,41 +53,41 @@ final class LogCommands {
             });
   }
 
-  CompletableFuture<Outcome> compact(CommandId id, NodeHandle slot) {
-    JournaledNodeProcess life = slot.journal();
-    if (life == null || slot.status != NodeStatus.RUNNING) {
-      return Outcomes.unavailable(slot);
+  CompletableFuture<Outcome> compact(CommandId id, NodeHandle handle) {
+    JournaledNodeProcess process = handle.journal();
+    if (process == null || !handle.isRunning()) {
+      return Outcomes.unavailable(handle);
     }
-    if (slot.busyWith != null) {
-      return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, slot.node);
+    if (handle.isBusy()) {
+      return Outcomes.busy(handle);
     }
-    slot.busyWith = Explanation.COMPACTING;
-    long generation = slot.generation;
+    handle.beginOperation(Explanation.COMPACTING);
+    long generation = handle.generation();
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     states
-        .compact(slot.node, life, Compaction.Extent.ALL)
+        .compact(handle.node(), process, Compaction.Extent.ALL)
         .orTimeout(COMPACT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
         .whenComplete(
             (compaction, error) ->
                 context.run(
                     () -> {
-                      if (slot.generation != generation) {
+                      if (handle.generation() != generation) {
                         result.complete(
-                            new Outcome.Info(Explanation.ENDED_WHILE_COMPACTING.of(slot.node)));
+                            new Outcome.Info(Explanation.ENDED_WHILE_COMPACTING.of(handle.node())));
                         return;
                       }
-                      slot.busyWith = null;
+                      handle.endOperation();
                       result.complete(
                           error == null
-                              ? verifyCompaction(id, slot, compaction)
+                              ? verifyCompaction(id, handle, compaction)
                               : CompactionVerifier.outcomeWithoutResponse(
                                   error, COMPACT_TIMEOUT_MS));
                     }));
     return result;
   }
 
-  private Outcome verifyCompaction(CommandId id, NodeHandle slot, Compaction compaction) {
-    scrubbing.scanNext(slot.node); // the checksum of the new snapshot is not stored yet
-    return judge.verify(id, slot.node, compaction);
+  private Outcome verifyCompaction(CommandId id, NodeHandle handle, Compaction compaction) {
+    scrubbing.scanNext(handle.node()); // the checksum of the new snapshot is not stored yet
+    return judge.verify(id, handle.node(), compaction);
   }
 }

@@ -54,8 +54,7 @@ final class SwitchCommands {
         try {
           security.setEnabled(level.isSecure());
         } catch (IOException e) {
-          yield CompletableFuture.completedFuture(
-              new Outcome.Fail(FailReason.UNSAFE, Outcomes.reasonOf(e)));
+          yield Outcomes.fail(FailReason.UNSAFE, Outcomes.reasonOf(e));
         }
         try {
           context.data.storeTolerance(level);

@@ -50,8 +50,8 @@ public final class HealthGauge {
     List<NodeHandle> running = context.runningNodes();
     Topology topology = context.topology();
     NodeHandle leader =
-        context.leader().filter(slot -> topology.canReachQuorum(slot.node)).orElse(null);
-    int margin = topology.margin(leader == null ? null : leader.node);
+        context.leader().filter(handle -> topology.canReachQuorum(handle.node())).orElse(null);
+    int margin = topology.margin(leader == null ? null : leader.node());
     boolean leaderKnown = leader != null;
     if (leaderKnown) {
       confirmedMicros = now;
@@ -90,9 +90,9 @@ public final class HealthGauge {
     }
   }
 
-  private boolean isCorrupted(NodeHandle slot) {
-    NodeProcess life = slot.life;
-    return isDamaged.test(slot.node) || (life != null && life.probe().isCorrupted());
+  private boolean isCorrupted(NodeHandle handle) {
+    NodeProcess process = handle.process();
+    return isDamaged.test(handle.node()) || (process != null && process.probe().isCorrupted());
   }
 
   private static long commitLag(NodeHandle leader) {
@@ -102,8 +102,8 @@ public final class HealthGauge {
 
   private static long applyLag(List<NodeHandle> running) {
     long most = 0;
-    for (NodeHandle slot : running) {
-      NodeReport report = slot.report();
+    for (NodeHandle handle : running) {
+      NodeReport report = handle.report();
       most = Math.max(most, report.commitIndex() - report.appliedIndex());
     }
     return most;

@@ -81,11 +81,12 @@ public final class AtomixEngine implements EmbeddedEngine {
 
   /** Stores the checksums of the files after Atomix has closed them. */
   @Override
-  public CompletableFuture<Void> stop(NodeProcess life, Path directory) {
-    return life.discard()
+  public CompletableFuture<Void> stop(NodeProcess process, Path directory) {
+    return process
+        .discard()
         .handleAsync(
             (ended, error) -> {
-              storeChecksums(directory, ((AtomixNode) life).lastKnownState());
+              storeChecksums(directory, ((AtomixNode) process).lastKnownState());
               return null;
             });
   }

@@ -56,7 +56,7 @@ final class AtomixFiles implements EngineFiles {
 
   private static ScanResult scanOnce(RunningNode running) throws IOException {
     Path directory = running.directory();
-    long committed = running.life().lastReport().commitIndex();
+    long committed = running.process().lastReport().commitIndex();
     ChecksumWriter.EngineState known = new ChecksumWriter.EngineState(committed, null, null);
     ScanOptions options = ScanOptions.running(committed).withProgress(running.progress().get());
     ScanResult scan =
@@ -75,16 +75,16 @@ final class AtomixFiles implements EngineFiles {
    * repeatedly differs from what the engine reported before and after it was read.
    */
   private static Optional<Finding> termFinding(RunningNode running) throws IOException {
-    JournaledNodeProcess life = (JournaledNodeProcess) running.life();
+    JournaledNodeProcess process = (JournaledNodeProcess) running.process();
     Optional<Finding> found = Optional.empty();
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      Optional<AcknowledgedState.State> before = acknowledgedVote(life);
+      Optional<AcknowledgedState.State> before = acknowledgedVote(process);
       if (before.isEmpty()) {
         return Optional.empty();
       }
       found = NodeScanner.termFinding(running.directory(), before.get());
       if (found.isEmpty()
-          || !before.get().hasSameTermAndVote(acknowledgedVote(life).orElse(before.get()))) {
+          || !before.get().hasSameTermAndVote(acknowledgedVote(process).orElse(before.get()))) {
         return Optional.empty();
       }
       running.pause().accept(RETRY_MS);
@@ -93,9 +93,9 @@ final class AtomixFiles implements EngineFiles {
   }
 
   /** Empty when the engine does not respond. */
-  private static Optional<AcknowledgedState.State> acknowledgedVote(JournaledNodeProcess life) {
+  private static Optional<AcknowledgedState.State> acknowledgedVote(JournaledNodeProcess process) {
     try {
-      return Optional.of(life.acknowledgedVote().join());
+      return Optional.of(process.acknowledgedVote().join());
     } catch (CompletionException e) {
       LOG.debug("A node did not report its term", e);
       return Optional.empty();

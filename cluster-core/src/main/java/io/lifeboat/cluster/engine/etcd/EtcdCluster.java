@@ -336,8 +336,8 @@ final class EtcdCluster implements ExternalCluster {
   }
 
   @Override
-  public CompletableFuture<Void> stop(NodeProcess life) {
-    return ((EtcdMember) life).stop();
+  public CompletableFuture<Void> stop(NodeProcess process) {
+    return ((EtcdMember) process).stop();
   }
 
   @Override
