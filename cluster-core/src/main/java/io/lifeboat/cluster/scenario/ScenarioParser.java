@@ -21,7 +21,7 @@ import java.util.Objects;
 
 /**
  * Reads scenario files strictly. A mistake is reported with file, line, column and what was
- * expected. The format is documented in docs/scenarios.md.
+ * expected. The format is documented in docs/reference/scenarios.md.
  */
 public final class ScenarioParser {
   /** An hour. */

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** The numbers that drills have in the course in docs/teaching.md. */
+/** The numbers that drills have in the course in docs/teaching/course.md. */
 public final class CourseNumbers {
   private static final int LETTERS = 26;
 

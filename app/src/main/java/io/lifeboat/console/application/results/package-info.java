@@ -1,4 +1,6 @@
-/** The results of many recorded drills as one table. It is documented in docs/reports.md. */
+/**
+ * The results of many recorded drills as one table. It is documented in docs/reference/reports.md.
+ */
 @NullMarked
 package io.lifeboat.console.application.results;
 

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The built-in drills. */
 public final class BuiltInDrills {
-  /** Their names, in the order of the course in docs/teaching.md. */
+  /** Their names, in the order of the course in docs/teaching/course.md. */
   public static final List<String> NAMES =
       List.of(
           "the-leader-dies",

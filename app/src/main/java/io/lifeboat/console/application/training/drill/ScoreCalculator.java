@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the score of a drill. The rules are documented in docs/drills.md. */
+/** Computes the score of a drill. The rules are documented in docs/teaching/drills.md. */
 public final class ScoreCalculator {
   private static final double MICROS_PER_SECOND = 1e6;
 

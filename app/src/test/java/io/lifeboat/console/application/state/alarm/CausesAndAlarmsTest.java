@@ -194,7 +194,7 @@ class CausesAndAlarmsTest {
 
   @Test
   void documentedCauseTableMatchesTestCases() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "alarms.md"));
+    String page = Files.readString(Path.of("..", "docs", "reference", "alarms.md"));
     String table = page.substring(page.indexOf("## One alarm for each cause"));
     List<String> rows =
         Pattern.compile("(?m)^\\| ([A-Z][^|]*) \\| ([^|]*) \\|")

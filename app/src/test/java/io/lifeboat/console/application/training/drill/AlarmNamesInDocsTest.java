@@ -24,7 +24,7 @@ class AlarmNamesInDocsTest {
 
   @Test
   void documentedAlarmsMatchCatalogue() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "drills.md"));
+    String page = Files.readString(Path.of("..", "docs", "teaching", "drills.md"));
     List<String> catalogue = Arrays.stream(AlarmKind.values()).map(AlarmKind::id).toList();
 
     assertThat(names(page)).isEqualTo(catalogue);

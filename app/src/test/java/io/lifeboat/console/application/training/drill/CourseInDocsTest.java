@@ -26,7 +26,7 @@ class CourseInDocsTest {
 
   @BeforeAll
   static void readPage() throws IOException {
-    page = Files.readString(Path.of("..", "docs", "teaching.md"));
+    page = Files.readString(Path.of("..", "docs", "teaching", "course.md"));
   }
 
   @Test

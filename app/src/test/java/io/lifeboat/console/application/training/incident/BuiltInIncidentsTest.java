@@ -59,7 +59,8 @@ class BuiltInIncidentsTest {
                 .mapToLong(part -> part.lastStepMs() + part.restMs())
                 .sum())
         .isBetween(119_000L, 120_000L);
-    assertThat(Files.readString(Path.of("../docs/incidents.md"))).contains("`" + name + "`");
+    assertThat(Files.readString(Path.of("../docs/teaching/incidents.md")))
+        .contains("`" + name + "`");
   }
 
   @Test
