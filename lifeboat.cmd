@@ -60,7 +60,7 @@ call mvnw.cmd -B verify %REST%
 exit /b %ERRORLEVEL%
 
 :classes
-call mvnw.cmd -B verify -Dsurefire.failIfNoSpecifiedTests=false -Dtest=%REST:~1%
+call mvnw.cmd -B verify -Dtest=%REST:~1%
 exit /b %ERRORLEVEL%
 
 :format

@@ -40,6 +40,7 @@
     <!-- What makes a run of tests shorter, and is not how the console runs: short-lived JVMs gain nothing from a second compiler tier. -->
     <jvm.flags.quick>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms512m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${jvm.flags.pages}</jvm.flags.quick>
     <jvm.flags.pages></jvm.flags.pages>
+    <jvm.flags.headless></jvm.flags.headless>
     <!--
       What the console needs on top when it is started: a bounded heap for up to nine nodes, smaller objects, and less inlining. With the default
       limits, the second compiler tier takes one of two cores for the first seconds of a command.
@@ -70,6 +71,9 @@
     <!-- Tags that a plain build leaves out. Run them with -Dtests.exclude= (all), or with -Dtests.only=slow -Dtests.exclude= as well. -->
     <tests.exclude>slow,bench</tests.exclude>
     <tests.only></tests.only>
+    <!-- Surefire runs the unit tests in the phase "test", and Failsafe those with these tags in "verify". -->
+    <tests.integration>integration,architecture,slow,bench</tests.integration>
+    <tests.unit.exclude>${tests.integration}</tests.unit.exclude>
     <!-- How many JVMs share the test classes of a module: most of them wait, for elections and for windows. -->
     <tests.forks>2</tests.forks>
 
@@ -95,6 +99,7 @@
     <atlantafx.version>2.1.0</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
     <richtextfx.version>0.11.7</richtextfx.version>
+    <surefire.version>3.5.4</surefire.version>
     <junit.version>6.1.3</junit.version>
     <testfx.version>4.0.18</testfx.version>
     <assertj.version>3.27.7</assertj.version>
@@ -445,7 +450,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>${surefire.version}</version>
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -453,9 +458,29 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <forkCount>${tests.forks}</forkCount>
             <reuseForks>true</reuseForks>
-            <argLine>${jvm.flags} ${jvm.flags.test} ${jvm.flags.quick}</argLine>
+            <argLine>${jvm.flags} ${jvm.flags.test} ${jvm.flags.quick} ${jvm.flags.headless}</argLine>
             <groups>${tests.only}</groups>
+            <excludedGroups>${tests.unit.exclude}</excludedGroups>
+            <systemPropertyVariables>
+              <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
+            </systemPropertyVariables>
+          </configuration>
+        </plugin>
+        <plugin>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${surefire.version}</version>
+          <configuration>
+            <includes>
+              <include>**/*Test.java</include>
+            </includes>
+            <groups>${tests.integration}</groups>
             <excludedGroups>${tests.exclude}</excludedGroups>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <useModulePath>false</useModulePath>
+            <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <forkCount>${tests.forks}</forkCount>
+            <argLine>${jvm.flags} ${jvm.flags.test} ${jvm.flags.quick} ${jvm.flags.headless}</argLine>
             <systemPropertyVariables>
               <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
             </systemPropertyVariables>
@@ -484,6 +509,17 @@
         <configuration>
           <skip>true</skip>
         </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -709,7 +745,32 @@
       <properties>
         <tests.forks>1</tests.forks>
         <jvm.flags.quick></jvm.flags.quick>
+        <tests.unit.exclude>${tests.exclude}</tests.unit.exclude>
+        <skipITs>true</skipITs>
       </properties>
+    </profile>
+
+    <!-- -Dtest=NAME runs that class, whether it is a unit test or not. -->
+    <profile>
+      <id>picked-by-name</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.unit.exclude>${tests.exclude}</tests.unit.exclude>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
+
+    <!-- ./mvnw -Prun [-Drun.arguments="run leader-loss"]: builds, and starts the console. -->
+    <profile>
+      <id>run</id>
+      <build>
+        <defaultGoal>process-classes</defaultGoal>
+      </build>
     </profile>
 
     <!-- Who shares classes among JVMs loads them in Maven's own JVM first, which may be older than they are. -->

@@ -12,6 +12,7 @@
   <description>The console: command line, application logic without JavaFX, JavaFX views.</description>
 
   <properties>
+    <run.arguments></run.arguments>
     <message.keys>target/generated-sources/messages</message.keys>
     <!-- Wide: the headless screen of the tests, larger than JavaFX's own (com.sun.glass in the test sources). -->
     <jvm.flags.headless>-Dglass.platform=Wide -Dheadless.geometry=1920x1200 -Dprism.order=sw -Djava.awt.headless=true -Djava.util.logging.config.file=src/test/resources/logging.properties</jvm.flags.headless>
@@ -123,17 +124,11 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>${jvm.flags} ${jvm.flags.test} ${jvm.flags.quick} ${jvm.flags.headless}</argLine>
-        </configuration>
-      </plugin>
-      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <configuration>
           <skip>false</skip>
-          <commandlineArgs>${jvm.flags} ${jvm.flags.console} -classpath %classpath ${app.main}</commandlineArgs>
+          <commandlineArgs>${jvm.flags} ${jvm.flags.console} -classpath %classpath ${app.main} ${run.arguments}</commandlineArgs>
         </configuration>
         <executions>
           <execution>
@@ -199,6 +194,27 @@ commit=${commit}
   </build>
 
   <profiles>
+    <profile>
+      <id>run</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>run</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!--
       For the script "lifeboat", which names a new folder for each build: what it starts the console from. Jars, because a
       start cache takes no folders of classes; a folder for each build, because a console that runs has them open.

@@ -21,8 +21,6 @@
     <packaging.test.skip>false</packaging.test.skip>
     <image.skip>false</image.skip>
     <image.smoke.skip>${image.skip}</image.smoke.skip>
-    <!-- macOS accepts no version that starts with 0. -->
-    <installer.version>${revision}</installer.version>
     <deb.skip>true</deb.skip>
     <deb.message>No .deb: it needs fakeroot and dpkg-deb (apt-get install fakeroot dpkg). The image is in ${image.directory}.</deb.message>
   </properties>
@@ -155,7 +153,7 @@
         <configuration>
           <name>lifeboat</name>
           <skip>${image.skip}</skip>
-          <appVersion>${installer.version}</appVersion>
+          <appVersion>${revision}</appVersion>
           <vendor>The Lifeboat authors</vendor>
           <description>Console on a real Raft cluster, to break it and see it recover</description>
           <copyright>Copyright 2026 The Lifeboat authors</copyright>

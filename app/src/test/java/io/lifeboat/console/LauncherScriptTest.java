@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The script "lifeboat" with a JDK and a Maven that only say how they were called. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
+@Tag("integration")
 class LauncherScriptTest {
   private static final String BUILD = "build-1";
 
@@ -305,7 +307,6 @@ class LauncherScriptTest {
     assertThat(ended.text()).contains("all gates and tests: about", "maven -B verify -B");
 
     assertThat(run(Map.of(), "test", "StepOrderTest", "-o").text())
-        .contains(
-            "maven -B verify -Dtest=StepOrderTest -Dsurefire.failIfNoSpecifiedTests=false -o");
+        .contains("maven -B verify -Dtest=StepOrderTest -o");
   }
 }

@@ -3,8 +3,8 @@ package io.lifeboat.console.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import io.lifeboat.console.architecture.canary.application.KnowsAView;
 import io.lifeboat.console.architecture.canary.application.KnowsTheEngine;
@@ -36,7 +36,7 @@ final class ConsoleArchitectureTest {
   private static final String CONSOLE = "io.lifeboat.console";
   private static final String CLUSTER = "io.lifeboat.cluster";
   private static final JavaClasses CLASSES =
-      House.bare(() -> new ClassFileImporter().importPath(House.mainClasses()));
+      House.MAIN.that(JavaClass.Predicates.resideInAPackage(CONSOLE + ".."));
 
   @TestFactory
   Stream<DynamicTest> noJavaFxOutsideUi() {

@@ -2,6 +2,7 @@ package io.lifeboat.console.architecture;
 
 import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -13,6 +14,16 @@ import java.util.stream.Stream;
 /** Where the classes and sources of the modules lie, seen from this test class. */
 final class House {
   private static final List<String> MODULES = List.of("cluster-core", "app");
+
+  /** The main classes of both modules, imported once for all rules. */
+  static final JavaClasses MAIN =
+      bare(
+          () ->
+              new ClassFileImporter()
+                  .importPaths(
+                      allClasses().stream()
+                          .filter(each -> each.endsWith(mainClasses().getFileName()))
+                          .toList()));
 
   private House() {}
 

@@ -84,16 +84,12 @@ final class HouseRulesTest {
   @TestFactory
   Stream<DynamicTest> mappersOnlyFromJsonMappers() {
     ArchRule rule = HouseRules.mappersOnlyFromJsonMappers();
-    Path[] main =
-        House.allClasses().stream()
-            .filter(each -> each.endsWith(House.mainClasses().getFileName()))
-            .toArray(Path[]::new);
     return Stream.of(
         dynamicTest(
             "holds",
             () -> {
-              assertThat(main).hasSize(2);
-              rule.check(House.bare(() -> new ClassFileImporter().importPaths(main)));
+              assertThat(House.MAIN.contain("io.lifeboat.cluster.Cluster")).isTrue();
+              rule.check(House.MAIN);
             }),
         dynamicTest(
             "finds its canary",

@@ -25,10 +25,12 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(OpenFileRules.class)
+@Tag("integration")
 class SessionManagerTest {
   private static final WorkloadSettings HEAVY =
       WorkloadSettings.DEFAULT.withOperationsPerSecond(120);

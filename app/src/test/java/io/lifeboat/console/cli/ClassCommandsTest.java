@@ -9,10 +9,12 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for classes that are not open. */
+@Tag("integration")
 class ClassCommandsTest {
   @TempDir Path folder;
 

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The shipped scenarios hold on a real cluster, and the console says nothing false about them. */
 @Timeout(3_600)
 @ExtendWith(OpenFileRules.class)
+@Tag("integration")
 class EveryScenarioPlayedTest {
   private static final int TOGETHER = 3;
   private static final long FIRST_DRAWN_SEED = 3_000;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Runs everything that deletes or replaces files under the rules of Windows. */
 @Timeout(300)
 @ExtendWith(OpenFileRules.class)
+@Tag("integration")
 class OpenFilesTest {
   private static final int SEGMENT_FILLING_WRITES = 20;
 

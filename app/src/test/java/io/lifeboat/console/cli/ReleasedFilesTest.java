@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Everything that a released version has stored opens, whole. */
 @Timeout(300)
 @ExtendWith(OpenFileRules.class)
+@Tag("integration")
 class ReleasedFilesTest {
   @TempDir Path directory;
   private final StringWriter out = new StringWriter();

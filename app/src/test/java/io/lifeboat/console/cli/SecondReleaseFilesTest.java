@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Everything that version 34639ca has stored opens, whole. */
 @Timeout(300)
 @ExtendWith(OpenFileRules.class)
+@Tag("integration")
 class SecondReleaseFilesTest {
   private static final ClusterConfig THREE_NODES = ClusterConfig.defaults(1).withSize(3);
 

@@ -15,12 +15,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No text from a file or a trainee controls the terminal. */
+@Tag("integration")
 class TerminalControlTest {
   private static final String HOSTILE =
       IntStream.of('a', 0x1b, '[', '2', 'J', 0, 7, '\r', 'b', 0x7f, 0x9b, 0x202e, 0x2066, '张')

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Everything that version a9149d1 has stored opens, whole. */
 @Timeout(300)
 @ExtendWith(OpenFileRules.class)
+@Tag("integration")
 class ThirdReleaseFilesTest {
   @TempDir static Path directory;
 

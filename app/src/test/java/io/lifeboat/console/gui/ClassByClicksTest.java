@@ -20,11 +20,13 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.WindowEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Each end of a class in the window, with the other end driven by the test. */
 @Timeout(300)
+@Tag("integration")
 class ClassByClicksTest extends ClassConsoleTest {
   private final List<Object> orders = new CopyOnWriteArrayList<>();
 

@@ -10,10 +10,12 @@ import java.util.concurrent.TimeUnit;
 import javafx.scene.control.Button;
 import javafx.scene.control.DialogPane;
 import javafx.stage.Window;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
 
+@Tag("integration")
 class ErrorDialogTest {
   @Test
   void buttonUsesConsoleLanguageAndClosesDialog() throws Exception {

@@ -38,6 +38,7 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
@@ -49,6 +50,7 @@ import org.testfx.util.WaitForAsyncUtils;
  * The thin layer between our window tests and TestFX: open, find, click, type, await, screenshot.
  * No control is made in a field initialiser, for that would run before the toolkit.
  */
+@Tag("integration")
 abstract class GuiTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final Duration GLANCE = Duration.ofMillis(20);

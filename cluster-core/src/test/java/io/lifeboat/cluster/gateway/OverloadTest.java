@@ -15,6 +15,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a steady overload must give with every policy. No figure depends on the machine. */
 @Timeout(300)
+@Tag("integration")
 class OverloadTest {
   static final List<String> POLICIES =
       List.of("conservative", "availability-first", "cost-first", "built-in");

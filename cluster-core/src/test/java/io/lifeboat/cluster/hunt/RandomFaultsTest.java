@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dcampaigns=N} asks for more.
  */
 @Timeout(600)
+@Tag("integration")
 class RandomFaultsTest {
   static LongStream seeds() {
     return LongStream.rangeClosed(1, Seeds.count("campaigns", 9));

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** One telling run for each family of faults, on a real cluster. */
 @Timeout(300)
+@Tag("integration")
 class NemesisClusterTest {
   private static final long SEED = 20_261_124;
 

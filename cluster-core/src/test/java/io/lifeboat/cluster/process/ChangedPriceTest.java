@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** An idle cluster finds a changed value by itself, and confirms the repair by itself. */
 @Timeout(300)
+@Tag("integration")
 class ChangedPriceTest {
   @ParameterizedTest
   @EnumSource

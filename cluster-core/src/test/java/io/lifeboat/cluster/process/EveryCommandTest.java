@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each kind of command that reaches a node, with threads and with processes. */
 @Timeout(900)
+@Tag("integration")
 class EveryCommandTest {
   private Driven run;
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Scans, quarantine and rebuilds in a real Paxos cluster. */
 @Timeout(600)
+@Tag("integration")
 class PaxosRepairTest {
   private static final ClusterConfig THREE = Driven.three().withAlgorithm(Algorithm.PAXOS);
   private static final NodeId N1 = NodeId.of(1);

@@ -12,10 +12,12 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.runtime.FactWatch;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(300)
+@Tag("integration")
 class PreVoteTest {
   @Test
   void followerThatCannotReachItsLeaderDeposesItOnlyWithoutPreVote() {

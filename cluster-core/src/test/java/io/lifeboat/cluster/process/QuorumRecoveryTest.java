@@ -54,6 +54,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(300)
+@Tag("integration")
 class QuorumRecoveryTest {
 
   private static final NodeId N1 = NodeId.of(1);

@@ -13,11 +13,13 @@ import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Commands that meet other commands and faults. The conductor takes them in the order given. */
 @Timeout(300)
+@Tag("integration")
 class TrueOutcomesTest {
   private static final NodeId N4 = NodeId.of(4);
 

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
 /** A node in a real process, and this process as its peer with wrong certificates and keys. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("integration")
 class WrongCertificatesTest {
   private static final Logger LOG = LoggerFactory.getLogger(WrongCertificatesTest.class);
   private static final NodeId NODE = NodeId.of(1);

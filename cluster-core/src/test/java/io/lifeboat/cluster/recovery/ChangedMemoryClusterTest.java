@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A value that changes in a real replica's memory is found before anybody is told it. */
 @Timeout(300)
+@Tag("integration")
 class ChangedMemoryClusterTest {
   private EmbeddedCluster cluster;
   private FactWatch watch;

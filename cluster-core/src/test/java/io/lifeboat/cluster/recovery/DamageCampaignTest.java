@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * written to {@code target/damage-campaign.md}; {@code -Ddamage.runs=N} asks for more runs, {@code
  * -Ddamage.seed=S} for others, and with {@code -Ddamage.step=7} all have the same kind of damage.
  */
+@Tag("integration")
 class DamageCampaignTest {
   @Test
   void detectsAllDamageEarlyAndRepairsWithoutDataLoss(@TempDir Path folder) throws Exception {

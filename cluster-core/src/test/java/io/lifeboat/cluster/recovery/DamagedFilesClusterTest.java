@@ -28,9 +28,11 @@ import io.lifeboat.cluster.runtime.FactWatch;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damage on a real disk: found before it counts, never voted with, and repaired. */
+@Tag("integration")
 class DamagedFilesClusterTest {
   private static final long SEED = 4;
 

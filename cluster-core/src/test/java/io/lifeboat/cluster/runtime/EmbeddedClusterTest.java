@@ -32,12 +32,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A few telling runs of a real cluster; everything random of ours comes from the seed. */
 @Timeout(300)
+@Tag("integration")
 class EmbeddedClusterTest {
   private static final long SEED = 20_261_123;
 

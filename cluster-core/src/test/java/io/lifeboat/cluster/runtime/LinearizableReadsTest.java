@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.Logger;
@@ -40,6 +41,7 @@ import org.slf4j.LoggerFactory;
  * -Dtogether=N} how many clusters share the machine.
  */
 @Timeout(1_800)
+@Tag("integration")
 class LinearizableReadsTest {
   private static final Logger LOG = LoggerFactory.getLogger(LinearizableReadsTest.class);
   private static final int STEPS = 8;

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A leader counts itself when it commits (Raft §5.3), so what a client was told is noted by it too.
  */
 @Timeout(300)
+@Tag("integration")
 class MarkBeforeAnswerTest {
 
   @TempDir Path folder;

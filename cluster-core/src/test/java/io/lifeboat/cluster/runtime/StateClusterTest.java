@@ -18,12 +18,14 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** States of real replicas that are made wrong, compared, backed up and restored. */
 @Timeout(300)
+@Tag("integration")
 class StateClusterTest {
   private static final long SEED = 20_261_123;
   private static final int KEYS = 40;

@@ -17,11 +17,13 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The vote guard in a whole cluster: on by default, and in the way of a node that forgot. */
 @Timeout(300)
+@Tag("integration")
 class VoteGuardClusterTest {
 
   @Test

@@ -23,6 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 @Timeout(1_800)
+@Tag("integration")
 class PaxosScenarioTest {
   private static final Logger LOG = LoggerFactory.getLogger(PaxosScenarioTest.class);
 

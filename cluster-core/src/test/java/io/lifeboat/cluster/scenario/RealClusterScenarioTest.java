@@ -10,12 +10,14 @@ import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One short run on the real engine: the whole way from a file to a verdict. */
 @Timeout(300)
+@Tag("integration")
 class RealClusterScenarioTest {
   @TempDir Path directory;
 

@@ -5,7 +5,6 @@ import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.ToleranceLevel;
-import io.lifeboat.console.application.scenario.ScenarioCompatibility;
 import io.lifeboat.console.application.text.Text;
 import java.util.Optional;
 

@@ -5,7 +5,6 @@ import io.lifeboat.cluster.scenario.AlarmWatch;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
-import io.lifeboat.console.application.training.drill.Debrief.Seen;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -24,8 +23,8 @@ public final class ConsoleAlarmWatch implements AlarmWatch {
   }
 
   @Override
-  public synchronized Seen since(long atMicros) {
-    return new Seen(
+  public synchronized AlarmWatch.Seen since(long atMicros) {
+    return new AlarmWatch.Seen(
         lastRaised.entrySet().stream()
             .filter(each -> each.getValue() >= atMicros)
             .map(each -> each.getKey().id())

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a class keeps on the instructor's machine, and what it makes of the results. */
 @Timeout(120)
 @ExtendWith(OpenFileRules.class)
+@Tag("integration")
 class ClassResumeTest {
   private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
   private static final Drill FIRST = BuiltInDrills.load("the-leader-dies");

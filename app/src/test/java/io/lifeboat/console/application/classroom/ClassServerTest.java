@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the instructor's console accepts, from trainees that do not follow the rules. */
 @Timeout(120)
+@Tag("integration")
 class ClassServerTest {
   private static final Duration PACE = Duration.ofMillis(20);
   private static final ClassLimits SMALL =

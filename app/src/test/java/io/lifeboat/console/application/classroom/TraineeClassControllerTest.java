@@ -34,12 +34,14 @@ import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A trainee in a class on loopback, with a played cluster and a clock that is moved by hand. */
 @Timeout(180)
+@Tag("integration")
 class TraineeClassControllerTest {
   private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
 

@@ -27,12 +27,14 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A recording of a real run, with damage, backups and switches, says nothing of the machine. */
 @Timeout(300)
+@Tag("integration")
 class RecordingPrivacyTest {
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final NodeId N1 = NodeId.of(1);

@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Backups of a real cluster, listed, read again and restored into another, without a display. */
 @Timeout(300)
 @ExtendWith(OpenFileRules.class)
+@Tag("integration")
 class BackupCommandsTest {
   @TempDir Path directory;
   private final StringWriter out = new StringWriter();

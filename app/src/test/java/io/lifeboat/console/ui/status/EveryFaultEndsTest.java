@@ -54,6 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Injects each fault into a real cluster, waits for its effect, and runs Heal all. */
 @Timeout(400)
+@Tag("integration")
 class EveryFaultEndsTest {
   private static final Duration LIMIT = Duration.ofSeconds(90);
 

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,6 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /** The fault {@code overload} on real clusters, in the figures of the page. */
 @Timeout(300)
+@Tag("integration")
 class OverloadOnEachEngineTest {
   private static final Logger LOG = LoggerFactory.getLogger(OverloadOnEachEngineTest.class);
   private static final long MEASURED_MICROS = 5_000_000;

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.awaitility.Awaitility;
 import org.graalvm.polyglot.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -29,6 +30,7 @@ import org.luaj.vm2.compiler.LuaC;
 
 /** A stall of the machine is not a fault of a policy, and does not hide one. */
 @Timeout(300)
+@Tag("integration")
 class MachineStallTest {
   /** About 2,400 instructions, which is 37 samples. */
   private static final String SHORT_LOOP = "local x = 0 for i = 1, 1200 do x = x + i end";

@@ -29,12 +29,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The short form of {@code lifeboat bench age}. It counts work and bytes, not time. */
 @Timeout(900)
+@Tag("integration")
 class AgedClusterTest {
   private static final int ENTRIES = 50_000;
   private static final WorkloadSettings OFF = WorkloadSettings.DEFAULT.withEnabled(false);

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.journal.SnapshotImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Append requests whose previous entry was compacted by the leader or by the follower. */
 @Timeout(300)
+@Tag("integration")
 class AppendGuardTest {
   @TempDir Path directory;
   @TempDir Path other;

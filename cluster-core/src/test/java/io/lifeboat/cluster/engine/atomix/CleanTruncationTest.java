@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the engine leaves of entries that are replaced, and that nothing is left when we do it. */
 @Timeout(300)
+@Tag("integration")
 class CleanTruncationTest {
   @TempDir Path directory;
 

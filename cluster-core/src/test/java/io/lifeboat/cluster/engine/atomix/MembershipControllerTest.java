@@ -18,12 +18,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Servers come and go while a client writes. */
 @Timeout(300)
+@Tag("integration")
 class MembershipControllerTest {
   private static final NodeId FOURTH = NodeId.of(4);
   private static final NodeId FIFTH = NodeId.of(5);

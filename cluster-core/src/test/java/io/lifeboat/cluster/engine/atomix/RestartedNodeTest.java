@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a node finds in its files after a kill, before it hears from a leader. */
 @Timeout(300)
+@Tag("integration")
 class RestartedNodeTest {
   @TempDir Path directory;
   private final LeaderLog leader = new LeaderLog().fill(200);

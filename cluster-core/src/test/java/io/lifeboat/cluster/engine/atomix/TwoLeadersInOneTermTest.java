@@ -15,6 +15,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * gives its vote to the first, hears from it once, loses it, and is then asked by the second.
  */
 @Timeout(300)
+@Tag("integration")
 class TwoLeadersInOneTermTest {
   private static final NodeId FIRST = NodeId.of(1);
   private static final NodeId VOTER = NodeId.of(2);

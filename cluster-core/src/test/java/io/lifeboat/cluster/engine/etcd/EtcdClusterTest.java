@@ -52,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real etcd processes, changed by commands and by the real etcdctl. */
 @Timeout(300)
+@Tag("integration")
 class EtcdClusterTest {
   private static final NodeId N1 = NodeId.of(1);
   private static final NodeId N4 = NodeId.of(4);

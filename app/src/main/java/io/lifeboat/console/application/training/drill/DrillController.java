@@ -4,7 +4,7 @@ import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.console.application.scenario.ScenarioCompatibility;
+import io.lifeboat.console.application.command.ScenarioCompatibility;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.DrillFormMsg;
 import io.lifeboat.console.application.text.DrillMsg;

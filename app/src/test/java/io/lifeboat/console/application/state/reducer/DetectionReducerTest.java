@@ -21,9 +21,11 @@ import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is known of damage, fact by fact. */
+@Tag("integration")
 class DetectionReducerTest {
   private static final NodeId N1 = DamageRun.N1;
   private static final NodeId N2 = DamageRun.N2;

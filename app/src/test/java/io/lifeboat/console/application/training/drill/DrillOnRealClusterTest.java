@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One drill from its begin to its score, on a cluster that is really there. */
 @Timeout(300)
+@Tag("integration")
 class DrillOnRealClusterTest {
   @TempDir Path directory;
 

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
 @ExtendWith(OpenFileRules.class)
+@Tag("integration")
 class CheckpointSaverTest {
   @Test
   void savesRunningClusterFilesAndRestartsCluster(@TempDir Path folder) throws Exception {

@@ -27,12 +27,14 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A trainee at the socket of a real exercise. */
 @Timeout(300)
+@Tag("integration")
 class JoinTest {
   @TempDir Path data;
   private final List<String> wire = new CopyOnWriteArrayList<>();

@@ -35,12 +35,14 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trainees who reach a real exercise through relay processes. */
 @Timeout(300)
+@Tag("integration")
 class JoinedExerciseTest {
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
   private final List<FactRecord> facts = new CopyOnWriteArrayList<>();

@@ -23,13 +23,11 @@ import io.lifeboat.console.ui.theme.Theme;
 import java.util.List;
 import java.util.Map;
 import javafx.scene.input.KeyCode;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Pictures of the Data page on real clusters, in target/screenshots. */
-@Tag("slow")
-class DataShotsTest extends GuiTest {
+class DataPictures extends GuiTest {
   @ParameterizedTest
   @EnumSource(EngineKind.class)
   void capturesTabs(EngineKind engine) throws Exception {

@@ -15,12 +15,10 @@ import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.theme.Theme;
 import javafx.scene.input.KeyCode;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pictures for a person to look at, in target/screenshots. They assert nothing about looks. */
-@Tag("slow")
-class ScreenshotTest extends GuiTest {
+class WindowPictures extends GuiTest {
   private final ScriptedCluster cluster = new ScriptedCluster(5, true);
 
   private void troubled(int width, int height) throws Exception {

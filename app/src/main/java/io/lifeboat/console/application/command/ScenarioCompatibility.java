@@ -1,4 +1,4 @@
-package io.lifeboat.console.application.scenario;
+package io.lifeboat.console.application.command;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Explanation;
