@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -28,13 +29,14 @@ final class RecoveryProbe implements AutoCloseable {
   private final boolean impatient;
   private final BiConsumer<Command, Consumer<Outcome>> commands;
   private final long beganNanos = System.nanoTime();
-  private final SchedulingDelayMeter wait = SchedulingDelayMeter.start();
+  private final SchedulingDelayMeter delays = SchedulingDelayMeter.start();
 
   private long nextWriteNanos = beganNanos;
   private boolean writing;
   private volatile @Nullable Outcome answer;
   private String lastAnswer = "no answer";
   private long writtenIndex = -1;
+  private @Nullable RecoveryResult result;
 
   /**
    * Starts the limit.
@@ -53,25 +55,31 @@ final class RecoveryProbe implements AutoCloseable {
     this.commands = commands;
   }
 
-  /** The result, or null while the cluster still has time. */
-  @Nullable RecoveryResult poll() {
+  /** Whether there is a {@link #result}. There is none while the cluster still has time. */
+  boolean poll() {
     NodeId leader = state.queryRecovery(RecoveryState::leader).orElse(null);
     processResponse(leader);
     long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
     List<String> behind =
         state.queryRecovery(picture -> picture.describeLaggingMembers(writtenIndex));
     if (leader != null && writtenIndex >= 0 && behind.isEmpty()) {
-      return successResult(leader, waitedMs);
+      result = successResult(leader, waitedMs);
+      return true;
     }
     boolean hopeless =
         impatient && state.queryRecovery(RecoveryState::describeMissingMajority).isPresent();
     if (waitedMs >= limitMs || hopeless) {
-      return failureResult(leader, behind, waitedMs);
+      result = failureResult(leader, behind, waitedMs);
+      return true;
     }
     if (leader != null) {
       write();
     }
-    return null;
+    return false;
+  }
+
+  RecoveryResult result() {
+    return Objects.requireNonNull(result);
   }
 
   private void write() {
@@ -116,7 +124,7 @@ final class RecoveryProbe implements AutoCloseable {
                     .map(NodeId::toString)
                     .collect(Collectors.joining(", ", "; down or isolated: ", ".")));
     return new RecoveryResult(
-        RecoveryResult.Stage.RECOVERED, evidence, false, waitedMs, wait.totalMs());
+        RecoveryResult.Stage.RECOVERED, evidence, false, waitedMs, delays.totalMs());
   }
 
   private RecoveryResult failureResult(
@@ -140,11 +148,11 @@ final class RecoveryProbe implements AutoCloseable {
     String explanation = state.queryRecovery(picture -> picture.explanation(stage)).orElse(null);
     String evidence =
         "After " + waitedMs + " ms " + seen + (explanation == null ? "" : " " + explanation);
-    return new RecoveryResult(stage, evidence, explanation != null, waitedMs, wait.totalMs());
+    return new RecoveryResult(stage, evidence, explanation != null, waitedMs, delays.totalMs());
   }
 
   @Override
   public void close() {
-    wait.close();
+    delays.close();
   }
 }

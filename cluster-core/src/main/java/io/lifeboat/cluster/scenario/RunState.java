@@ -24,12 +24,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunState implements FactListener {
   private static final long CALM_MS = 1_000;
-
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
 
   private final DigestAgreement digests = new DigestAgreement();
   private final AvailabilityTracker availability = new AvailabilityTracker();
@@ -57,8 +50,8 @@ final class RunState implements FactListener {
   private FailoverTracker failovers = FailoverTracker.start();
   private long lastAtMicros;
   private long lastSequence;
-  private final AtomicLong elections = new AtomicLong();
-  private volatile long lastElectionMicros;
+  private long elections;
+  private long lastElectionMicros;
   private long missing;
   private boolean leaderReady;
   private boolean firstWrite;
@@ -70,25 +63,20 @@ final class RunState implements FactListener {
   }
 
   @Override
-  public void onFact(FactRecord record) {
-    lock.lock();
-    try {
-      applyFact(record);
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  public synchronized void onFact(FactRecord record) {
+    applyFact(record);
+    notifyAll();
   }
 
-  List<Fact.RepairChanged> repairs() {
+  synchronized List<Fact.RepairChanged> repairs() {
     return List.copyOf(repairs.values());
   }
 
-  long elections() {
-    return elections.get();
+  synchronized long elections() {
+    return elections;
   }
 
-  long lastElectionMicros() {
+  synchronized long lastElectionMicros() {
     return lastElectionMicros;
   }
 
@@ -96,13 +84,8 @@ final class RunState implements FactListener {
     return leaderless;
   }
 
-  Reaction reaction() {
-    lock.lock();
-    try {
-      return reaction.reaction();
-    } finally {
-      lock.unlock();
-    }
+  synchronized Reaction reaction() {
+    return reaction.reaction();
   }
 
   private void applyFact(FactRecord record) {
@@ -131,7 +114,7 @@ final class RunState implements FactListener {
     failovers = failovers.next(record);
     switch (record.fact()) {
       case Fact.LeaderElected _ -> {
-        elections.incrementAndGet();
+        elections++;
         lastElectionMicros = record.atMicros();
       }
       case Fact.LeaderReady ready -> leaderReady = true;
@@ -162,30 +145,22 @@ final class RunState implements FactListener {
   }
 
   /** Makes waiting threads check their conditions again. */
-  void signal() {
-    lock.lock();
-    try {
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  synchronized void signal() {
+    notifyAll();
   }
 
   /** Waits until the condition holds, up to a time limit. Returns whether it holds. */
-  boolean await(BooleanSupplier condition, long limitNanos) throws InterruptedException {
-    lock.lock();
-    try {
-      long left = limitNanos;
-      while (!condition.getAsBoolean()) {
-        if (left <= 0) {
-          return false;
-        }
-        left = changed.awaitNanos(left);
+  synchronized boolean await(BooleanSupplier condition, long limitNanos)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + limitNanos;
+    while (!condition.getAsBoolean()) {
+      long left = deadline - System.nanoTime();
+      if (left <= 0) {
+        return false;
       }
-      return true;
-    } finally {
-      lock.unlock();
+      TimeUnit.NANOSECONDS.timedWait(this, left);
     }
+    return true;
   }
 
   boolean awaitMs(BooleanSupplier condition, long limitMs) throws InterruptedException {
@@ -197,33 +172,19 @@ final class RunState implements FactListener {
     awaitMs(() -> false, ms);
   }
 
-  private <T> T withLock(Supplier<T> read) {
-    lock.lock();
-    try {
-      return read.get();
-    } finally {
-      lock.unlock();
-    }
-  }
-
   /** Resolves targets. Use it only within {@link #resolve}. */
-  <T> T resolve(Function<TargetResolver, T> question) {
-    return withLock(() -> question.apply(targets));
+  synchronized <T> T resolve(Function<TargetResolver, T> question) {
+    return question.apply(targets);
   }
 
   /** Asks about a recovery. Use the picture only within the question. */
-  <T> T queryRecovery(Function<RecoveryState, T> question) {
-    return withLock(() -> question.apply(recovery));
+  synchronized <T> T queryRecovery(Function<RecoveryState, T> question) {
+    return question.apply(recovery);
   }
 
   /** The first event after the fact with this number that fits the trigger, or null. */
-  RecentEvents.@Nullable Event findEvent(Trigger trigger, long afterSequence) {
-    lock.lock();
-    try {
-      return events.findFirst(trigger, afterSequence);
-    } finally {
-      lock.unlock();
-    }
+  synchronized RecentEvents.@Nullable Event findEvent(Trigger trigger, long afterSequence) {
+    return events.findFirst(trigger, afterSequence);
   }
 
   long survivorStarted() {
@@ -231,95 +192,84 @@ final class RunState implements FactListener {
   }
 
   /** Makes the nodes of this event the targets "event-node" and "event-peer". */
-  void setTargetEvent(RecentEvents.@Nullable Event event) {
-    lock.lock();
-    try {
-      targets.setEventNodes(
-          event == null ? null : event.node(), event == null ? null : event.peer());
-    } finally {
-      lock.unlock();
-    }
+  synchronized void setTargetEvent(RecentEvents.@Nullable Event event) {
+    targets.setEventNodes(event == null ? null : event.node(), event == null ? null : event.peer());
   }
 
   /** A command was submitted. Its facts may come a moment later. */
-  void onSubmitted(CommandId id, Command command) {
-    lock.lock();
-    try {
-      picture.submitted(id, command);
-    } finally {
-      lock.unlock();
-    }
+  synchronized void onSubmitted(CommandId id, Command command) {
+    picture.submitted(id, command);
   }
 
   /** Whether the facts of these commands have arrived. They follow the outcomes a moment later. */
-  boolean areReported(Set<CommandId> commands) {
-    return withLock(() -> commands.stream().noneMatch(picture.commands()::isInFlight));
+  synchronized boolean areReported(Set<CommandId> commands) {
+    return commands.stream().noneMatch(picture.commands()::isInFlight);
   }
 
   /** The active faults that these commands injected. */
-  List<String> faultsOf(Set<CommandId> commands) {
-    return withLock(() -> faults.faultsOf(commands));
+  synchronized List<String> faultsOf(Set<CommandId> commands) {
+    return faults.faultsOf(commands);
   }
 
-  List<Outcome> failedRevertsOf(Set<CommandId> commands) {
-    return withLock(() -> faults.failedRevertsOf(commands));
+  synchronized List<Outcome> failedRevertsOf(Set<CommandId> commands) {
+    return faults.failedRevertsOf(commands);
   }
 
-  boolean isLeaderReady() {
-    return withLock(() -> leaderReady);
+  synchronized boolean isLeaderReady() {
+    return leaderReady;
   }
 
-  boolean isFirstWriteAcknowledged() {
-    return withLock(() -> firstWrite);
+  synchronized boolean isFirstWriteAcknowledged() {
+    return firstWrite;
   }
 
   /** Whether all client requests have been answered for one full second after the first write. */
-  boolean isServingSteadily() {
-    return withLock(() -> calmMs >= CALM_MS);
+  synchronized boolean isServingSteadily() {
+    return calmMs >= CALM_MS;
   }
 
   /** Whether a period that ended without open operations was reported after this fact. */
-  boolean isQuietSince(long sequence) {
-    return withLock(() -> quietSequence > sequence);
+  synchronized boolean isQuietSince(long sequence) {
+    return quietSequence > sequence;
   }
 
-  boolean isDigestVerdictReached() {
-    return withLock(() -> digests.agreement().agree() != null);
+  synchronized boolean isDigestVerdictReached() {
+    return digests.agreement().agree() != null;
   }
 
-  long lastAtMicros() {
-    return withLock(() -> lastAtMicros);
+  synchronized long lastAtMicros() {
+    return lastAtMicros;
   }
 
-  long lastSequence() {
-    return withLock(() -> lastSequence);
+  synchronized long lastSequence() {
+    return lastSequence;
   }
 
-  long unavailableMs(long fromMicros, long toMicros) {
-    return withLock(() -> availability.unavailableMs(fromMicros, toMicros));
+  synchronized long unavailableMs(long fromMicros, long toMicros) {
+    return availability.unavailableMs(fromMicros, toMicros);
   }
 
-  long missingFactCount() {
-    return withLock(() -> missing);
+  synchronized long missingFactCount() {
+    return missing;
   }
 
-  SafetyChecker safety() {
-    return withLock(() -> safety);
+  synchronized SafetyChecker safety() {
+    return safety;
   }
 
-  CheckResult digests() {
-    return withLock(digests::result);
+  synchronized CheckResult digests() {
+    return digests.result();
   }
 
-  DigestAgreement.Agreement agreement() {
-    return withLock(digests::agreement);
+  synchronized DigestAgreement.Agreement agreement() {
+    return digests.agreement();
   }
 
-  OperationCounter.Totals operations() {
-    return withLock(operations::totals);
+  synchronized OperationCounter.Totals operations() {
+    return operations.totals();
   }
 
-  List<Failover> failovers() {
-    return withLock(failovers::failovers);
+  synchronized List<Failover> failovers() {
+    return failovers.failovers();
   }
 }

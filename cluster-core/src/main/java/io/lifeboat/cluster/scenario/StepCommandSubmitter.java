@@ -19,15 +19,11 @@ import java.util.stream.Stream;
 
 /** Turns the steps of a run into commands, and counts those without an outcome. */
 final class StepCommandSubmitter {
-  /** Runs tasks on the thread of the run. */
-  interface Scheduler {
-    void schedule(long atNanos, Runnable action);
-  }
 
   private final AuditedCluster cluster;
   private final RunState state;
   private final List<StepRun> steps;
-  private final Scheduler agenda;
+  private final StepScheduler scheduler;
   private final AtomicInteger unanswered = new AtomicInteger();
   private WorkloadSettings workload;
 
@@ -36,12 +32,12 @@ final class StepCommandSubmitter {
       RunState state,
       List<StepRun> steps,
       WorkloadSettings workload,
-      Scheduler agenda) {
+      StepScheduler scheduler) {
     this.cluster = cluster;
     this.state = state;
     this.steps = steps;
     this.workload = workload;
-    this.agenda = agenda;
+    this.scheduler = scheduler;
   }
 
   boolean areAllAnswered() {
@@ -91,7 +87,7 @@ final class StepCommandSubmitter {
               commands.getFirst(),
               outcome -> {
                 run.addOutcome(outcome);
-                agenda.schedule(
+                scheduler.schedule(
                     System.nanoTime(),
                     () -> submitSequentially(run, commands.subList(1, commands.size())));
               }));
@@ -114,7 +110,7 @@ final class StepCommandSubmitter {
         stopped -> {
           run.addOutcome(stopped);
           long at = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
-          agenda.schedule(at, () -> submit(run, new OperatorCommand.StartNode(node)));
+          scheduler.schedule(at, () -> submit(run, new OperatorCommand.StartNode(node)));
         });
   }
 

@@ -79,7 +79,7 @@ class PlantedFaultsTest {
   @Test
   void everyCheckHasPlantedFault() {
     Set<String> checks = new TreeSet<>(Checks.names());
-    checks.add(ScenarioRun.STEPS_CARRIED_OUT);
+    checks.add(RunReporter.STEPS_CARRIED_OUT);
     assertThat(faults().map(each -> each.found.name()).collect(Collectors.toSet()))
         .containsExactlyInAnyOrderElementsOf(checks);
   }
@@ -248,7 +248,7 @@ class PlantedFaultsTest {
         new Planted("an outage", new Check.UnavailableAtMost(1_000).evaluate(away)),
         new Planted("reads in vain", new Check.LeaderlessReads(90).evaluate(unserved)),
         new Planted("writes in vain", new Check.LeaderlessWrites(90).evaluate(unserved)),
-        new Planted("a refused step", ScenarioRun.checkStepsExecuted(List.of(refused))));
+        new Planted("a refused step", RunReporter.checkStepsExecuted(List.of(refused))));
   }
 
   @Test

@@ -12,16 +12,16 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
+import io.lifeboat.cluster.scenario.StepScheduler;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.training.drill.StepExecutor;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -32,10 +32,14 @@ final class DemoActions {
   private static final long REPEAT_MICROS = 1_000_000;
 
   private final long seed;
-  private final Queue<Step> due = new ArrayDeque<>();
-  private final List<PendingCommand> given = new ArrayList<>();
-  private StepExecutor.ResolvedRoles memory = new StepExecutor.ResolvedRoles(List.of());
+  private final StepScheduler scheduler = new StepScheduler();
+  private final List<PendingCommand> pending = new ArrayList<>();
+  private StepExecutor.ResolvedRoles roles = new StepExecutor.ResolvedRoles(List.of());
   private int part;
+
+  // The state that the current call of next has received, and the commands that it will return
+  private ConsoleState state = ConsoleState.BLANK;
+  private final List<Command> due = new ArrayList<>();
 
   DemoActions(long seed) {
     this.seed = seed;
@@ -59,60 +63,79 @@ final class DemoActions {
     }
   }
 
-  /** Appends a part's steps to the queue. */
+  /** Schedules a part's steps. Those of the previous part have finished or were dropped. */
   void enqueue(int number, List<Step> steps) {
     part = number;
-    memory = new StepExecutor.ResolvedRoles(List.of());
-    due.addAll(steps);
+    roles = new StepExecutor.ResolvedRoles(List.of());
+    schedule(steps);
+  }
+
+  /** Schedules the first step, which then schedules the others. */
+  private void schedule(List<Step> steps) {
+    if (steps.isEmpty()) {
+      return;
+    }
+    Step step = steps.getFirst();
+    scheduler.scheduleWhen(
+        TimeUnit.MILLISECONDS.toNanos(step.atMs()),
+        waitedMs -> isReady(step.action()),
+        () -> {
+          execute(step);
+          schedule(steps.subList(1, steps.size()));
+        });
   }
 
   /** Whether all commands have finished. */
   boolean isDone() {
-    return due.isEmpty() && given.isEmpty();
+    return scheduler.isEmpty() && pending.isEmpty();
   }
 
   /** Drops the remaining actions and stops waiting after a timeout. */
   void abort() {
-    due.clear();
-    given.clear();
+    scheduler.clear();
+    pending.clear();
   }
 
   /** The commands to submit now; empty while one is running. */
-  List<Command> next(ConsoleState state, long passedMs) {
-    given.removeIf(each -> each.hasEnded(state));
-    List<Command> now = new ArrayList<>();
-    given.replaceAll(
-        each -> {
-          if (each.outcome(state).isEmpty()
-              || state.nowMicros() - each.givenMicros < REPEAT_MICROS) {
-            return each;
-          }
-          now.add(each.command);
-          return new PendingCommand(each.command, state.nowMicros(), true);
-        });
-    while (given.isEmpty() && !due.isEmpty()) {
-      StepExecutor executor = createExecutor(state);
-      StepAction action = due.element().action();
-      if (passedMs < due.element().atMs() || !executor.isReady(action)) {
-        break;
-      }
-      List<Command> commands = executor.commandsFor(action, memory).commands();
-      if (state.areFaultsLocked()
-          && commands.stream().anyMatch(NemesisCommand.Inject.class::isInstance)) {
-        break;
-      }
-      boolean mustSucceed = due.remove().expect() == Step.Expectation.OK;
+  List<Command> next(ConsoleState current, long passedMs) {
+    state = current;
+    due.clear();
+    pending.removeIf(command -> command.hasEnded(state));
+    pending.replaceAll(this::repeatIfDue);
+    scheduler.runDue(TimeUnit.MILLISECONDS.toNanos(passedMs));
+    return List.copyOf(due);
+  }
+
+  private PendingCommand repeatIfDue(PendingCommand last) {
+    if (last.outcome(state).isEmpty() || state.nowMicros() - last.givenMicros < REPEAT_MICROS) {
+      return last;
+    }
+    due.add(last.command);
+    return new PendingCommand(last.command, state.nowMicros(), true);
+  }
+
+  private boolean isReady(StepAction action) {
+    if (!pending.isEmpty() || !createExecutor().isReady(action)) {
+      return false;
+    }
+    return !state.areFaultsLocked()
+        || commandsFor(action).stream().noneMatch(NemesisCommand.Inject.class::isInstance);
+  }
+
+  private List<Command> commandsFor(StepAction action) {
+    return createExecutor().commandsFor(action, roles).commands();
+  }
+
+  private void execute(Step step) {
+    for (Command command : commandsFor(step.action())) {
       // A command that the console refuses leaves no fact, so its end would be awaited in vain.
-      commands.stream()
-          .filter(each -> !isNoOp(each, state) && CommandService.isPossible(each, state))
-          .forEach(now::add);
-      for (Command command : now) {
+      if (!isNoOp(command, state) && CommandService.isPossible(command, state)) {
         // A busy machine may refuse a write on which the later parts depend.
-        boolean isRepeated = mustSucceed && command instanceof ClientWrite;
-        given.add(new PendingCommand(command, state.nowMicros(), isRepeated));
+        boolean isRepeated = step.expect() == Step.Expectation.OK && command instanceof ClientWrite;
+        due.add(command);
+        pending.add(new PendingCommand(command, state.nowMicros(), isRepeated));
       }
     }
-    return now;
   }
 
   /** A command that changes nothing would be refused. */
@@ -127,8 +150,8 @@ final class DemoActions {
     };
   }
 
-  /** Resolves roles from this state. */
-  private StepExecutor createExecutor(ConsoleState state) {
+  /** Resolves roles from the state. */
+  private StepExecutor createExecutor() {
     StepExecutor executor = new StepExecutor(seed + part);
     List<NodeId> nodes = state.nodes().stream().map(NodeView::node).toList();
     feed(

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
+import io.lifeboat.cluster.scenario.StepScheduler;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
@@ -18,8 +19,8 @@ import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,22 +31,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class DrillDirector {
   private static final long MICROS_PER_MS = 1_000;
-  private static final long RETRY_MICROS = 20_000;
 
   /** How long a step waits for a leader. */
-  private static final long PATIENCE_MICROS = 8_000_000;
+  private static final long MAX_WAIT_MS = 8_000;
 
   /** A task whose cue has not occurred this long after everything else has ended is never given. */
   static final long UNCUED_MICROS = 15_000_000;
 
   private final Drill drill;
-  private final StepExecutor doer;
-  private final CommandSubmitter script;
-  private final PriorityQueue<ScheduledAction> agenda = new PriorityQueue<>();
-  private final List<RunningMalfunction> running = new ArrayList<>();
+  private final StepExecutor executor;
+  private final CommandSubmitter submitter;
+  private final StepScheduler scheduler = new StepScheduler();
+  private final List<RunningMalfunction> malfunctions = new ArrayList<>();
   private final Set<String> given = new HashSet<>();
   private final Set<NodeId> broken = new HashSet<>();
-  private long order;
   private int stepsLeft;
   private @Nullable Long quietSince;
   private boolean ended;
@@ -54,12 +53,12 @@ final class DrillDirector {
   /**
    * Creates a director with no events planned yet.
    *
-   * @param script submits commands
+   * @param submitter submits commands
    */
-  DrillDirector(Drill drill, long seed, CommandSubmitter script) {
+  DrillDirector(Drill drill, long seed, CommandSubmitter submitter) {
     this.drill = drill;
-    this.script = script;
-    this.doer = new StepExecutor(seed);
+    this.submitter = submitter;
+    this.executor = new StepExecutor(seed);
   }
 
   /** Submits a command on behalf of the drill. */
@@ -67,20 +66,11 @@ final class DrillDirector {
     CommandId submit(Command command);
   }
 
-  private record ScheduledAction(long atMicros, long order, Runnable action)
-      implements Comparable<ScheduledAction> {
-    @Override
-    public int compareTo(ScheduledAction other) {
-      int byTime = Long.compare(atMicros, other.atMicros);
-      return byTime != 0 ? byTime : Long.compare(order, other.order);
-    }
-  }
-
   /** A malfunction that is starting. */
   private static final class RunningMalfunction {
     private final Malfunction malfunction;
     private final Set<CommandId> commands = new HashSet<>();
-    private StepExecutor.@Nullable ResolvedRoles memory;
+    private StepExecutor.@Nullable ResolvedRoles roles;
     private List<NodeId> at = List.of();
     private boolean begun;
     private boolean repaired;
@@ -105,9 +95,9 @@ final class DrillDirector {
   }
 
   void accept(FactRecord record) {
-    doer.accept(record);
+    executor.accept(record);
     if (record.fact() instanceof Fact.CommandCompleted(CommandId id, Outcome outcome)) {
-      for (RunningMalfunction each : running) {
+      for (RunningMalfunction each : malfunctions) {
         each.unanswered.remove(id);
         isFaultMissing |= outcome instanceof Outcome.Fail && id.equals(each.cause);
       }
@@ -116,12 +106,7 @@ final class DrillDirector {
 
   /** Carries out everything that is due. */
   void runDue(long nowMicros) {
-    for (ScheduledAction due = agenda.peek();
-        due != null && due.atMicros <= nowMicros;
-        due = agenda.peek()) {
-      agenda.remove(due);
-      due.action.run();
-    }
+    scheduler.runDue(TimeUnit.MICROSECONDS.toNanos(nowMicros));
   }
 
   /** The number of remaining steps. */
@@ -129,95 +114,89 @@ final class DrillDirector {
     return stepsLeft;
   }
 
-  private void schedule(long atMicros, Runnable action) {
-    agenda.add(new ScheduledAction(atMicros, ++order, action));
-  }
-
   // Steps
 
   /** Plans the preparation. */
   void schedulePreparation(long fromMicros) {
-    StepExecutor.ResolvedRoles memory = new StepExecutor.ResolvedRoles(Set.of());
+    StepExecutor.ResolvedRoles roles = new StepExecutor.ResolvedRoles(Set.of());
     for (Step step : drill.preparation()) {
       scheduleStep(
           fromMicros + step.atMs() * MICROS_PER_MS,
-          () -> doer.isReady(step.action()),
-          () -> doer.commandsFor(step.action(), memory).commands().forEach(script::submit));
+          () -> executor.isReady(step.action()),
+          () -> executor.commandsFor(step.action(), roles).commands().forEach(submitter::submit));
     }
   }
 
   /** The time of the agenda at a moment of the fact clock. */
-  static long agendaMicros(DrillProgress course, long atMicros) {
-    return course.begunMicros() + course.holds().elapsedMicros(course.begunMicros(), atMicros);
+  static long agendaMicros(DrillProgress progress, long atMicros) {
+    return progress.begunMicros()
+        + progress.holds().elapsedMicros(progress.begunMicros(), atMicros);
   }
 
   /** Plans the malfunctions. */
   void scheduleMalfunctions(List<Malfunction> drawn, long fromMicros) {
     for (Malfunction malfunction : drawn) {
-      RunningMalfunction one = new RunningMalfunction(malfunction);
-      running.add(one);
+      RunningMalfunction running = new RunningMalfunction(malfunction);
+      malfunctions.add(running);
       for (int i = 0; i < malfunction.steps().size(); i++) {
         int index = i;
         Step step = malfunction.steps().get(i);
         scheduleStep(
             fromMicros + step.atMs() * MICROS_PER_MS,
-            () -> one.isTurnOf(index) && doer.isReady(step.action()),
-            () -> injectFault(one, step));
+            () -> running.isTurnOf(index) && executor.isReady(step.action()),
+            () -> injectFault(running, step));
       }
     }
   }
 
-  private void scheduleStep(long atMicros, BooleanSupplier isReady, Runnable deed) {
+  /** A step waits for a leader or an earlier command, but other steps do not wait for it. */
+  private void scheduleStep(long atMicros, BooleanSupplier isReady, Runnable action) {
     stepsLeft++;
-    schedule(atMicros, () -> executeStep(atMicros, atMicros + PATIENCE_MICROS, isReady, deed));
+    scheduler.scheduleWhen(
+        TimeUnit.MICROSECONDS.toNanos(atMicros),
+        waitedMs -> isReady.getAsBoolean() || waitedMs >= MAX_WAIT_MS,
+        () -> {
+          stepsLeft--;
+          action.run();
+        });
   }
 
-  /**
-   * Carries out a step. If it must wait for a leader or an earlier command, it is tried again soon.
-   */
-  private void executeStep(long nowMicros, long deadline, BooleanSupplier isReady, Runnable deed) {
-    if (!isReady.getAsBoolean() && nowMicros < deadline) {
-      long again = nowMicros + RETRY_MICROS;
-      schedule(again, () -> executeStep(again, deadline, isReady, deed));
+  private void injectFault(RunningMalfunction running, Step step) {
+    running.stepsDone++;
+    if (running.repaired) {
       return;
     }
-    stepsLeft--;
-    deed.run();
-  }
-
-  private void injectFault(RunningMalfunction one, Step step) {
-    one.stepsDone++;
-    if (one.repaired) {
+    StepExecutor.ResolvedRoles roles = running.roles;
+    if (roles == null) {
+      roles = new StepExecutor.ResolvedRoles(broken);
+      running.roles = roles;
+    }
+    StepExecutor.ResolvedStep resolved = executor.commandsFor(step.action(), roles);
+    if (resolved.commands().isEmpty()) {
+      isFaultMissing |= !running.begun && running.stepsDone == running.malfunction.steps().size();
       return;
     }
-    StepExecutor.ResolvedRoles memory = one.memory;
-    if (memory == null) {
-      memory = new StepExecutor.ResolvedRoles(broken);
-      one.memory = memory;
+    if (!running.begun) {
+      running.begun = true;
+      running.at = resolved.at();
+      broken.addAll(running.at);
+      submitter.submit(
+          new LogbookCommand.BeginMalfunction(running.malfunction.kind().word(), running.at));
     }
-    StepExecutor.ResolvedStep ordered = doer.commandsFor(step.action(), memory);
-    if (ordered.commands().isEmpty()) {
-      isFaultMissing |= !one.begun && one.stepsDone == one.malfunction.steps().size();
-      return;
-    }
-    if (!one.begun) {
-      one.begun = true;
-      one.at = ordered.at();
-      broken.addAll(one.at);
-      script.submit(new LogbookCommand.BeginMalfunction(one.malfunction.kind().word(), one.at));
-    }
-    for (Command command : ordered.commands()) {
-      CommandId id = script.submit(command);
-      one.commands.add(id);
-      one.unanswered.add(id);
-      if (one.cause == null && step.expect() == Step.Expectation.OK && causes(command, one)) {
-        one.cause = id;
+    for (Command command : resolved.commands()) {
+      CommandId id = submitter.submit(command);
+      running.commands.add(id);
+      running.unanswered.add(id);
+      if (running.cause == null
+          && step.expect() == Step.Expectation.OK
+          && causes(command, running)) {
+        running.cause = id;
       }
     }
   }
 
-  private static boolean causes(Command command, RunningMalfunction one) {
-    MalfunctionKind meant = one.malfunction.kind();
+  private static boolean causes(Command command, RunningMalfunction running) {
+    MalfunctionKind meant = running.malfunction.kind();
     return MalfunctionKind.of(command, null)
         .map(kind -> kind.family() == meant.family() || meant == MalfunctionKind.SLOW_CLIENT)
         .orElse(meant == MalfunctionKind.BAD_WRITE);
@@ -228,87 +207,90 @@ final class DrillDirector {
   /**
    * Gives the tasks that are due, repairs correctly diagnosed malfunctions, and ends the drill.
    *
-   * @param fold the current state, including alarms
+   * @param reducer the current state, including alarms
    */
-  void advance(DrillReducer fold, long nowMicros) {
-    DrillProgress course = fold.course();
-    if (course == null || ended) {
+  void advance(DrillReducer reducer, long nowMicros) {
+    DrillProgress progress = reducer.course();
+    if (progress == null || ended) {
       return;
     }
-    for (TaskState task : course.tasks()) {
+    for (TaskState task : progress.tasks()) {
       if (task.stage() == Stage.WAITING
           && !given.contains(task.task().id())
-          && isDue(task.task().cue().when(), course, fold, nowMicros)) {
+          && isDue(task.task().cue().when(), progress, reducer, nowMicros)) {
         given.add(task.task().id());
-        script.submit(new LogbookCommand.GiveCue(task.task().id()));
+        submitter.submit(new LogbookCommand.GiveCue(task.task().id()));
       }
     }
-    course.malfunctions().forEach(each -> repair(each, course));
-    DrillEnd end = endReason(course, nowMicros);
+    progress.malfunctions().forEach(each -> repair(each, progress));
+    DrillEnd end = endReason(progress, nowMicros);
     if (end != null) {
       ended = true;
-      script.submit(new LogbookCommand.EndDrill(end));
+      submitter.submit(new LogbookCommand.EndDrill(end));
     }
   }
 
-  private static boolean isDue(Cue.When when, DrillProgress course, DrillReducer fold, long now) {
+  private static boolean isDue(
+      Cue.When when, DrillProgress progress, DrillReducer reducer, long now) {
     Long broke =
-        course.malfunctions().isEmpty() ? null : course.malfunctions().getFirst().atMicros();
+        progress.malfunctions().isEmpty() ? null : progress.malfunctions().getFirst().atMicros();
     return switch (when) {
       case Cue.At(long ms) ->
-          course.holds().elapsedMicros(course.begunMicros(), now) >= ms * MICROS_PER_MS;
+          progress.holds().elapsedMicros(progress.begunMicros(), now) >= ms * MICROS_PER_MS;
       case Cue.Broken(long ms) ->
-          broke != null && course.holds().elapsedMicros(broke, now) >= ms * MICROS_PER_MS;
+          broke != null && progress.holds().elapsedMicros(broke, now) >= ms * MICROS_PER_MS;
       case Cue.After after ->
-          course.tasks().stream()
+          progress.tasks().stream()
               .anyMatch(task -> task.task().id().equals(after.task()) && task.stage().isOver());
-      case Cue.Raised raised -> broke != null && isRaised(raised.alarms(), fold, broke);
+      case Cue.Raised raised -> broke != null && isRaised(raised.alarms(), reducer, broke);
     };
   }
 
-  private static boolean isRaised(Set<AlarmKind> alarms, DrillReducer fold, long since) {
-    return fold.traineeState().alarms().history().stream()
+  private static boolean isRaised(Set<AlarmKind> alarms, DrillReducer reducer, long since) {
+    return reducer.traineeState().alarms().history().stream()
         .filter(each -> each.reason() == AlarmTransition.Reason.RAISED)
         .anyMatch(each -> each.atMicros() >= since && alarms.contains(each.alarm().kind()));
   }
 
-  private void repair(StartedMalfunction begun, DrillProgress course) {
-    Long diagnosed = begun.diagnosedMicros();
+  private void repair(StartedMalfunction started, DrillProgress progress) {
+    Long diagnosed = started.diagnosedMicros();
     if (diagnosed == null) {
       return;
     }
-    for (RunningMalfunction one : running) {
-      long after = one.malfunction.repairedAfterMs();
+    for (RunningMalfunction running : malfunctions) {
+      long after = running.malfunction.repairedAfterMs();
       if (after > 0
-          && one.begun
-          && !one.repaired
-          && begun.kind() == one.malfunction.kind()
-          && begun.nodes().equals(one.at)) {
-        one.repaired = true;
-        schedule(
-            agendaMicros(course, diagnosed) + after * MICROS_PER_MS,
+          && running.begun
+          && !running.repaired
+          && started.kind() == running.malfunction.kind()
+          && started.nodes().equals(running.at)) {
+        running.repaired = true;
+        scheduler.schedule(
+            TimeUnit.MICROSECONDS.toNanos(
+                agendaMicros(progress, diagnosed) + after * MICROS_PER_MS),
             () ->
-                doer.faultsOf(one.commands)
-                    .forEach(fault -> script.submit(new NemesisCommand.RevertFault(fault))));
+                executor
+                    .faultsOf(running.commands)
+                    .forEach(fault -> submitter.submit(new NemesisCommand.RevertFault(fault))));
       }
     }
   }
 
-  private @Nullable DrillEnd endReason(DrillProgress course, long now) {
+  private @Nullable DrillEnd endReason(DrillProgress progress, long now) {
     if (isFaultMissing) {
       return DrillEnd.NO_FAULT;
     }
-    if (course.riskMicros() != null && drill.limits().abortWhenDataAtRisk()) {
+    if (progress.riskMicros() != null && drill.limits().abortWhenDataAtRisk()) {
       return DrillEnd.DATA_AT_RISK;
     }
-    if (now >= course.deadlineMicros()) {
+    if (now >= progress.deadlineMicros()) {
       return DrillEnd.TIME_OVER;
     }
-    if (!isDone(course, now)) {
+    if (!isDone(progress, now)) {
       return null;
     }
     boolean wasAnythingAsked =
-        course.tasks().stream()
+        progress.tasks().stream()
             .anyMatch(
                 task ->
                     task.task().standard() instanceof Standard.Timed
@@ -316,9 +298,9 @@ final class DrillDirector {
     return wasAnythingAsked ? DrillEnd.DONE : DrillEnd.NO_FAULT;
   }
 
-  private boolean isDone(DrillProgress course, long now) {
+  private boolean isDone(DrillProgress progress, long now) {
     List<TaskState> asked =
-        course.tasks().stream()
+        progress.tasks().stream()
             .filter(task -> task.task().standard() instanceof Standard.Timed)
             .toList();
     boolean quiet =
@@ -336,6 +318,6 @@ final class DrillDirector {
       quietSince = since;
     }
     boolean allOver = asked.stream().allMatch(task -> task.stage().isOver());
-    return allOver || course.holds().elapsedMicros(since, now) >= UNCUED_MICROS;
+    return allOver || progress.holds().elapsedMicros(since, now) >= UNCUED_MICROS;
   }
 }

@@ -93,8 +93,8 @@ public final class StepExecutor {
   }
 
   /** The commands of a step; empty when no node is found. */
-  public ResolvedStep commandsFor(StepAction action, ResolvedRoles memory) {
-    StepOrder order = StepOrder.of(action, (target, gone) -> resolve(target, gone, memory));
+  public ResolvedStep commandsFor(StepAction action, ResolvedRoles roles) {
+    StepOrder order = StepOrder.of(action, (target, gone) -> resolve(target, gone, roles));
     return order.nobody() == null
         ? new ResolvedStep(affectedNodes(action, order), order.commands())
         : ResolvedStep.NOTHING;
@@ -139,32 +139,32 @@ public final class StepExecutor {
   }
 
   /** Prefers the node that last had this role, then an unaffected node, then any node. */
-  private List<NodeId> resolve(Target target, Set<NodeId> gone, ResolvedRoles memory) {
-    List<NodeId> before = memory.meant.get(target);
+  private List<NodeId> resolve(Target target, Set<NodeId> gone, ResolvedRoles roles) {
+    List<NodeId> before = roles.meant.get(target);
     if (before != null) {
       return before;
     }
     Set<NodeId> passed = new HashSet<>(gone);
     if (selectsRandomly(target)) {
-      passed.addAll(memory.taken);
+      passed.addAll(roles.taken);
     }
     List<NodeId> found = targets.resolve(target, passed);
     if (found.isEmpty()) {
       found = targets.resolve(target, gone);
     }
     if (selectsByState(target)) {
-      return nodesDownedBy(found, memory);
+      return nodesDownedBy(found, roles);
     }
     if (!found.isEmpty()) {
-      memory.meant.put(target, found);
+      roles.meant.put(target, found);
     }
     return new ArrayList<>(found);
   }
 
   /** The nodes that this malfunction, rather than another one, killed, stopped or froze. */
-  private static List<NodeId> nodesDownedBy(List<NodeId> found, ResolvedRoles memory) {
+  private static List<NodeId> nodesDownedBy(List<NodeId> found, ResolvedRoles roles) {
     Set<NodeId> own = new HashSet<>();
-    memory.meant.values().forEach(own::addAll);
+    roles.meant.values().forEach(own::addAll);
     return own.isEmpty() ? found : found.stream().filter(own::contains).toList();
   }
 

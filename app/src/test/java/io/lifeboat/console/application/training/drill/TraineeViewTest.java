@@ -225,9 +225,11 @@ class TraineeViewTest {
 
   private static List<io.lifeboat.cluster.command.Command> commands(
       io.lifeboat.cluster.scenario.Step step, DrillRun run) {
-    StepExecutor doer = new StepExecutor(1);
-    run.records().forEach(doer::accept);
-    return doer.commandsFor(step.action(), new StepExecutor.ResolvedRoles(List.of())).commands();
+    StepExecutor executor = new StepExecutor(1);
+    run.records().forEach(executor::accept);
+    return executor
+        .commandsFor(step.action(), new StepExecutor.ResolvedRoles(List.of()))
+        .commands();
   }
 
   @Test
