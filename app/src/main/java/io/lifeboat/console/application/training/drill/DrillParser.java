@@ -28,7 +28,7 @@ import java.util.List;
 
 /**
  * Reads drill files strictly. An error is reported with file, line, column and what was expected.
- * The format is documented in docs/teaching/drills.md.
+ * The format is documented in docs/reference/drill-files.md.
  */
 public final class DrillParser {
   static final int MAX_KIB = 256;

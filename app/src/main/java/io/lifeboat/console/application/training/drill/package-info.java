@@ -1,6 +1,6 @@
 /**
  * Drills: malfunctions that the trainee must find and repair, and their scoring from facts. The
- * format is documented in docs/teaching/drills.md.
+ * format is documented in docs/reference/drill-files.md.
  */
 @NullMarked
 package io.lifeboat.console.application.training.drill;

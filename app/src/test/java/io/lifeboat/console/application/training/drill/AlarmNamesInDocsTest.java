@@ -16,7 +16,7 @@ class AlarmNamesInDocsTest {
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|");
 
   private static List<String> names(String page) {
-    int from = page.indexOf("### Alarm names");
+    int from = page.indexOf("## Catalogue");
     int to = page.indexOf("\n#", from + 1);
     assertThat(from).isPositive().isLessThan(to);
     return ROW.matcher(page.substring(from, to)).results().map(row -> row.group(1)).toList();
@@ -24,7 +24,7 @@ class AlarmNamesInDocsTest {
 
   @Test
   void documentedAlarmsMatchCatalogue() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "teaching", "drills.md"));
+    String page = Files.readString(Path.of("..", "docs", "reference", "alarms.md"));
     List<String> catalogue = Arrays.stream(AlarmKind.values()).map(AlarmKind::id).toList();
 
     assertThat(names(page)).isEqualTo(catalogue);

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The trainer's guide names the built-in drills in their order, with their time limits. */
 class CourseInDocsTest {
-  private static final Pattern TABLE_ROW =
-      Pattern.compile("(?m)^\\| \\d+ \\| [^|]+ \\| `[a-z-]+` \\| [\\d.]+ min");
+  private static final Pattern TABLE_ROW = Pattern.compile("(?m)^\\| \\d+ \\| `[a-z-]+`");
   private static final Pattern LESSON =
       Pattern.compile("Drill \\d+: \\*[^*]+\\* \\([\\d.]+ min\\)");
   private static final Pattern QUESTION = Pattern.compile("(?m)^\\| \\d+(?= \\| [^|]+\\? \\|)");
@@ -31,9 +30,9 @@ class CourseInDocsTest {
 
   @Test
   void tableListsDrillsInOrder() {
-    List<String> rows = drills("| %d | %s | `%s` | %s min");
+    List<String> rows = drills("| %1$d | `%3$s`");
     assertThat(find(TABLE_ROW, page)).isEqualTo(rows);
-    assertThat(find(TABLE_ROW, page.replace("| 3.5 min", "| 3 min"))).isNotEqualTo(rows);
+    assertThat(find(TABLE_ROW, page.replace("`the-storm`", "`a-storm`"))).isNotEqualTo(rows);
   }
 
   @Test
