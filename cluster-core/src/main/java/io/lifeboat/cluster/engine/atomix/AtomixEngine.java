@@ -18,6 +18,7 @@ import io.lifeboat.cluster.network.TcpEndpoints;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,15 +69,7 @@ public final class AtomixEngine implements EmbeddedEngine {
 
   @Override
   public NodeProcess open(NodeSetup setup) throws IOException {
-    return new AtomixNode(
-        setup.node(),
-        setup.config(),
-        setup.network(),
-        setup.tcp(),
-        setup.directory(),
-        setup.facts(),
-        setup.leaders(),
-        setup.isOn());
+    return new AtomixNode(setup, UnaryOperator.identity());
   }
 
   /** Stores the checksums of the files after Atomix has closed them. */

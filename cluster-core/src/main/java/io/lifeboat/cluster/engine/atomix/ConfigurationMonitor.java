@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ConfigurationMonitor {
   private final NodeId self;
   private final FactSink facts;
-  private Fact.@Nullable ConfigurationChanged told;
+  private Fact.@Nullable ConfigurationChanged published;
 
   ConfigurationMonitor(NodeId self, FactSink facts) {
     this.self = self;
@@ -32,24 +32,24 @@ final class ConfigurationMonitor {
     if (configuration == null || isReported(configuration)) {
       return;
     }
-    told =
+    published =
         new Fact.ConfigurationChanged(
             self, configuration.index(), configuration.term(), members(configuration.members()));
-    facts.offer(self.value(), told);
+    facts.offer(self.value(), published);
   }
 
   /** After a rollback, another configuration can have the same index. */
   private boolean isReported(Configuration configuration) {
-    return told != null
-        && told.index() == configuration.index()
-        && told.term() == configuration.term();
+    return published != null
+        && published.index() == configuration.index()
+        && published.term() == configuration.term();
   }
 
   /** Whether this node votes in its configuration, and the configuration is committed. */
   boolean isVoterAt(long commitIndex) {
-    return told != null
-        && told.index() <= commitIndex
-        && told.members().contains(new Member(self, MemberType.VOTER));
+    return published != null
+        && published.index() <= commitIndex
+        && published.members().contains(new Member(self, MemberType.VOTER));
   }
 
   static List<Member> members(Collection<RaftMember> members) {

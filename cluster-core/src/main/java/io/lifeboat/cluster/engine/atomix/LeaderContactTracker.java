@@ -14,7 +14,7 @@ final class LeaderContactTracker {
   private final FactSink facts;
   private volatile Fact.@Nullable LeaderHeard heard;
   private volatile long caughtUpAtMicros = Long.MIN_VALUE / 2;
-  private Fact.@Nullable LeaderHeard told;
+  private Fact.@Nullable LeaderHeard published;
 
   LeaderContactTracker(NodeId self, FactSink facts) {
     this.self = self;
@@ -43,8 +43,8 @@ final class LeaderContactTracker {
 
   synchronized void publish() {
     Fact.LeaderHeard latest = heard;
-    if (latest != null && !latest.equals(told)) {
-      told = latest;
+    if (latest != null && !latest.equals(published)) {
+      published = latest;
       facts.offer(self.value(), latest);
     }
   }

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.engine.NoSuchMemberException;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,12 @@ import java.util.concurrent.CompletionException;
 
 /** Configuration changes made by the leader, on its Raft thread. */
 final class MembershipController {
+  /**
+   * The time limit for a change of the configuration. It is one log entry and takes milliseconds
+   * with a majority.
+   */
+  static final Duration CHANGE_LIMIT = Duration.ofSeconds(10);
+
   private final NodeId self;
   private final GuardedContext context;
   private final ConfigurationChangeGate gate;

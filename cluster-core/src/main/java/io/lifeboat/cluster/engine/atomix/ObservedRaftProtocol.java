@@ -2,6 +2,7 @@ package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.RaftError;
+import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.AppendResponse;
@@ -29,48 +30,43 @@ import io.atomix.protocols.raft.protocol.TransferResponse;
 import io.atomix.protocols.raft.protocol.VoteRequest;
 import io.atomix.protocols.raft.protocol.VoteResponse;
 import io.atomix.protocols.raft.storage.system.Configuration;
+import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.MessageCounters;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Observes the messages between one server and the others. Every request is counted, and each poll,
- * vote, install, configure and transfer is reported as a fact, with its response. It changes
- * messages only through the guards and gates of this package, and it delays the promotion of a
- * learner until it has caught up. Faults act at a lower level, on bytes.
+ * Observes the requests that one server sends, and passes those that it receives to {@link
+ * RequestHandlers}. Every request is counted, and each poll, vote, install, configure and transfer
+ * is reported as a fact, with its response. It changes messages only through the guards and gates
+ * of this package, and it delays the promotion of a learner until it has caught up. Faults act at a
+ * lower level, on bytes.
  */
 final class ObservedRaftProtocol extends CountingRaftProtocol {
-  private final FactSink facts;
-  private final ProtocolListener watch;
-  private final VoteGuard guard;
-  private final PreVoteTieBreaker preVotes;
-  private final ConfigurationChangeGate gate;
+  private final AtomixComponents node;
+  private final RequestHandlers handlers;
   private final HeartbeatDeduplicator repeated;
+  private final long caughtUpWithinMs;
 
+  /**
+   * @param node still incomplete, because the engine's constructor needs this protocol
+   */
   ObservedRaftProtocol(
-      NodeId self,
+      AtomixComponents node,
+      ClusterConfig config,
       RaftServerProtocol delegate,
-      MessageCounters counters,
-      FactSink facts,
-      ProtocolListener watch,
-      VoteGuard guard,
-      PreVoteTieBreaker preVotes,
-      ConfigurationChangeGate gate,
-      HeartbeatDeduplicator repeated) {
-    super(self, delegate, counters);
-    this.facts = facts;
-    this.watch = watch;
-    this.guard = guard;
-    this.preVotes = preVotes;
-    this.gate = gate;
-    this.repeated = repeated;
+      MessageCounters counters) {
+    super(node.self, delegate, counters);
+    this.node = node;
+    this.handlers = new RequestHandlers(node);
+    this.repeated = new HeartbeatDeduplicator(config.heartbeatMs(), System::currentTimeMillis);
+    this.caughtUpWithinMs = 2L * config.electionTimeoutMs();
   }
 
   private <T extends RaftResponse> CompletableFuture<T> observeRequest(
@@ -81,33 +77,21 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
       Predicate<T> granted) {
     NodeId to = new NodeId(member.id());
     count(member, kind);
-    facts.offer(self.value(), new Fact.MessageSent(self, to, kind, requestTerm));
+    node.facts.offer(self.value(), new Fact.MessageSent(self, to, kind, requestTerm));
     return answer.whenComplete(
         (response, error) ->
-            facts.offer(
+            node.facts.offer(
                 self.value(),
                 error == null
                     ? new Fact.MessageAnswered(self, to, kind, requestTerm, granted.test(response))
                     : new Fact.MessageUnanswered(self, to, kind, requestTerm)));
   }
 
-  private <T extends RaftResponse> CompletableFuture<T> observeLeaderMessage(
-      @Nullable MemberId leader, long term, CompletableFuture<T> answer, Predicate<T> accepted) {
-    return answer.whenComplete(
-        (response, error) -> {
-          if (error == null && leader != null && accepted.test(response)) {
-            watch.onLeaderMessage(new NodeId(leader.id()), term);
-          }
-        });
-  }
-
-  private <T> CompletableFuture<T> observeConfigurationChange(CompletableFuture<T> answer) {
-    return answer.whenComplete((response, error) -> watch.onPossibleConfigurationChange());
-  }
-
   private static boolean isOk(RaftResponse response) {
     return response.status() == RaftResponse.Status.OK;
   }
+
+  // Requests that the node sends
 
   @Override
   public CompletableFuture<JoinResponse> join(MemberId to, JoinRequest request) {
@@ -118,7 +102,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   @Override
   public CompletableFuture<ReconfigureResponse> reconfigure(
       MemberId to, ReconfigureRequest request) {
-    if (isOwnPromotion(request) && !watch.isCaughtUp()) {
+    if (isOwnPromotion(request) && !node.leader.wasCaughtUp(caughtUpWithinMs)) {
       // The engine would ask to become a voter before it has the log. It retries a little later.
       return retryResponse();
     }
@@ -147,9 +131,12 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     if (!isOk(answer)) {
       return CompletableFuture.completedFuture(answer);
     }
-    return watch
-        .onConfigurationReceived(
-            new Configuration(answer.index(), answer.term(), answer.timestamp(), answer.members()))
+    Configuration committed =
+        new Configuration(answer.index(), answer.term(), answer.timestamp(), answer.members());
+    return node.thread
+        .runWithTimeout(
+            MembershipController.CHANGE_LIMIT,
+            () -> node.context.configurations().onConfigurationReceived(committed))
         .thenApply(stored -> answer);
   }
 
@@ -158,7 +145,8 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
    * change of leader they may differ for ever.
    */
   private ReconfigureRequest withOwnConfiguration(ReconfigureRequest request) {
-    return new ReconfigureRequest(request.member(), 0, watch.configurationTerm());
+    Configuration used = node.context.getCluster().getConfiguration();
+    return new ReconfigureRequest(request.member(), 0, used == null ? 0 : used.term());
   }
 
   private boolean isOwnPromotion(ReconfigureRequest request) {
@@ -168,12 +156,13 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
 
   @Override
   public CompletableFuture<PollResponse> poll(MemberId to, PollRequest request) {
-    if (!watch.usesPreVote()) {
+    if (!node.isOn.test(SwitchName.PRE_VOTE)) {
       // The engine always polls. It becomes a candidate at once if no poll leaves the node.
-      return CompletableFuture.completedFuture(pollResponse(request, watch.mayLead()));
+      return CompletableFuture.completedFuture(
+          RequestHandlers.pollResponse(request.term(), node.records.mayLead()));
     }
-    if (!watch.mayLead() || preVotes.shouldYield(request)) {
-      return CompletableFuture.completedFuture(pollResponse(request, false));
+    if (!node.records.mayLead() || node.preVotes.shouldYield(request)) {
+      return CompletableFuture.completedFuture(RequestHandlers.pollResponse(request.term(), false));
     }
     return observeRequest(
             to,
@@ -183,26 +172,19 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
             PollResponse::accepted)
         .thenApply(
             answer ->
-                answer.accepted() && preVotes.shouldYield(request)
-                    ? pollResponse(request, false)
+                answer.accepted() && node.preVotes.shouldYield(request)
+                    ? RequestHandlers.pollResponse(request.term(), false)
                     : answer);
-  }
-
-  private static PollResponse pollResponse(PollRequest request, boolean accepted) {
-    return PollResponse.builder()
-        .withStatus(RaftResponse.Status.OK)
-        .withTerm(request.term())
-        .withAccepted(accepted)
-        .build();
   }
 
   @Override
   public CompletableFuture<VoteResponse> vote(MemberId to, VoteRequest request) {
-    watch.beforeVoteRequest();
-    if (!watch.mayLead()) {
-      return rejectedVoteResponse();
+    // The engine reports the candidate only after it has sent its requests.
+    node.onRoleChanged(RaftServer.Role.CANDIDATE);
+    if (!node.records.mayLead()) {
+      return handlers.rejectVote();
     }
-    return guard.requestVote(
+    return node.votes.requestVote(
         request,
         () ->
             observeRequest(
@@ -213,34 +195,27 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
                 VoteResponse::voted));
   }
 
-  private CompletableFuture<VoteResponse> rejectedVoteResponse() {
-    return CompletableFuture.completedFuture(
-        VoteResponse.builder()
-            .withStatus(RaftResponse.Status.OK)
-            .withTerm(watch.term())
-            .withVoted(false)
-            .build());
-  }
-
   @Override
   public CompletableFuture<ConfigureResponse> configure(MemberId to, ConfigureRequest request) {
     return observeRequest(
         to,
         MessageKind.CONFIGURE,
         request.term(),
-        delegate.configure(to, watch.configurations().prepareRequest(request)),
+        delegate.configure(to, node.context.configurations().prepareRequest(request)),
         ObservedRaftProtocol::isOk);
   }
 
   @Override
   public CompletableFuture<InstallResponse> install(MemberId to, InstallRequest part) {
-    InstallRequest request = watch.prepareInstallRequest(part);
+    InstallRequest request = node.context.getSnapshotStore().prepareInstallRequest(part);
     if (request == null) {
       return CompletableFuture.failedFuture(new IOException("the snapshot is damaged"));
     }
     // A snapshot has no configuration, and replaces the entries that have one.
     ConfigureRequest first =
-        part.chunkOffset() == 0 ? watch.configurations().committedRequest(part.term()) : null;
+        part.chunkOffset() == 0
+            ? node.context.configurations().committedRequest(part.term())
+            : null;
     CompletableFuture<?> configured =
         first == null ? CompletableFuture.completedFuture(null) : configure(to, first);
     return configured.thenCompose(
@@ -264,7 +239,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     if (!isOk(answer)) {
       var _ =
           append(to, AppendGuard.heartbeat(request.term(), request.leader(), 0))
-              .thenAccept(heard -> watch.onTermObserved(heard.term()));
+              .thenAccept(heard -> node.thread.run(() -> node.leadership.yieldTo(heard.term())));
     }
     return answer;
   }
@@ -274,14 +249,14 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     return observeRequest(
         to,
         MessageKind.TRANSFER,
-        watch.term(),
+        node.context.getTerm(),
         delegate.transfer(to, request),
         ObservedRaftProtocol::isOk);
   }
 
   @Override
   public CompletableFuture<AppendResponse> append(MemberId to, AppendRequest request) {
-    if (!watch.mayLead()) {
+    if (!node.records.mayLead()) {
       return CompletableFuture.failedFuture(new IOException("the log is damaged"));
     }
     AppendResponse known = repeated.cachedResponse(to, request);
@@ -291,7 +266,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     long sentMs = repeated.nowMs();
     count(to, request.entries().isEmpty() ? MessageKind.HEARTBEAT : MessageKind.APPEND);
     if (!request.entries().isEmpty()) {
-      watch.beforeAppendRequest(request);
+      node.acknowledged.recordAppended(request.prevLogIndex() + request.entries().size());
     }
     CompletableFuture<AppendResponse> answer =
         dropIfStaleTerm(request, delegate.append(to, request));
@@ -299,7 +274,8 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
         (response, error) -> {
           if (error == null) {
             repeated.onResponse(to, request, sentMs, response);
-            watch.onAppendResponse(new NodeId(to.id()));
+            node.heartbeats.onFollowerResponse(new NodeId(to.id()));
+            node.roles.onAppendResponse();
           } else {
             repeated.onNoResponse(to);
           }
@@ -313,45 +289,31 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   private CompletableFuture<AppendResponse> dropIfStaleTerm(
       AppendRequest request, CompletableFuture<AppendResponse> answer) {
     return answer
-        .handle((response, error) -> request.term() == watch.term())
+        .handle((response, error) -> request.term() == node.context.getTerm())
         .thenCompose(current -> current ? answer : new CompletableFuture<>());
   }
+
+  // Requests that the node receives
 
   @Override
   public void registerQueryHandler(
       Function<QueryRequest, CompletableFuture<QueryResponse>> handler) {
-    delegate.registerQueryHandler(request -> watch.onRead(() -> handler.apply(request)));
+    delegate.registerQueryHandler(request -> node.reads.submit(() -> handler.apply(request)));
   }
 
   @Override
   public void registerCommandHandler(
       Function<CommandRequest, CompletableFuture<CommandResponse>> handler) {
-    delegate.registerCommandHandler(
-        request ->
-            (watch.areWritesPaused() ? writesPausedResponse() : handler.apply(request))
-                .thenApply(
-                    response -> {
-                      watch.beforeCommandResponse();
-                      return response;
-                    }));
-  }
-
-  private static CompletableFuture<CommandResponse> writesPausedResponse() {
-    return CompletableFuture.completedFuture(
-        CommandResponse.builder()
-            .withStatus(RaftResponse.Status.ERROR)
-            .withError(RaftError.Type.ILLEGAL_MEMBER_STATE)
-            .build());
+    delegate.registerCommandHandler(request -> handlers.onCommand(() -> handler.apply(request)));
   }
 
   @Override
   public void registerJoinHandler(Function<JoinRequest, CompletableFuture<JoinResponse>> handler) {
     delegate.registerJoinHandler(
         request ->
-            observeConfigurationChange(
-                gate.runExclusively(
-                    () -> handler.apply(request),
-                    () -> JoinResponse.builder().withStatus(RaftResponse.Status.ERROR).build())));
+            handlers.onConfigurationChange(
+                () -> handler.apply(request),
+                () -> JoinResponse.builder().withStatus(RaftResponse.Status.ERROR).build()));
   }
 
   @Override
@@ -359,29 +321,9 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
       Function<LeaveRequest, CompletableFuture<LeaveResponse>> handler) {
     delegate.registerLeaveHandler(
         request ->
-            observeConfigurationChange(
-                gate.runExclusively(
-                    () -> handler.apply(request),
-                    () -> LeaveResponse.builder().withStatus(RaftResponse.Status.ERROR).build())));
-  }
-
-  @Override
-  public void registerTransferHandler(
-      Function<TransferRequest, CompletableFuture<TransferResponse>> handler) {
-    delegate.registerTransferHandler(watch::onTransfer);
-  }
-
-  @Override
-  public void registerConfigureHandler(
-      Function<ConfigureRequest, CompletableFuture<ConfigureResponse>> handler) {
-    delegate.registerConfigureHandler(
-        request ->
-            observeConfigurationChange(
-                observeLeaderMessage(
-                    request.leader(),
-                    request.term(),
-                    watch.onConfigure(request),
-                    ObservedRaftProtocol::isOk)));
+            handlers.onConfigurationChange(
+                () -> handler.apply(request),
+                () -> LeaveResponse.builder().withStatus(RaftResponse.Status.ERROR).build()));
   }
 
   @Override
@@ -389,90 +331,42 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
       Function<ReconfigureRequest, CompletableFuture<ReconfigureResponse>> handler) {
     delegate.registerReconfigureHandler(
         request ->
-            observeConfigurationChange(
-                gate.runExclusively(
-                    () -> handler.apply(withOwnConfiguration(request)),
-                    () ->
-                        ReconfigureResponse.builder()
-                            .withStatus(RaftResponse.Status.ERROR)
-                            .build())));
+            handlers.onConfigurationChange(
+                () -> handler.apply(withOwnConfiguration(request)),
+                () -> ReconfigureResponse.builder().withStatus(RaftResponse.Status.ERROR).build()));
+  }
+
+  @Override
+  public void registerTransferHandler(
+      Function<TransferRequest, CompletableFuture<TransferResponse>> handler) {
+    delegate.registerTransferHandler(handlers::onTransfer);
+  }
+
+  @Override
+  public void registerConfigureHandler(
+      Function<ConfigureRequest, CompletableFuture<ConfigureResponse>> handler) {
+    delegate.registerConfigureHandler(handlers::onConfigure);
   }
 
   @Override
   public void registerInstallHandler(
       Function<InstallRequest, CompletableFuture<InstallResponse>> handler) {
-    delegate.registerInstallHandler(
-        request -> {
-          // Reported before it is saved, so that no crash leaves a copy that is not known as one.
-          if (request.complete()) {
-            facts.offer(
-                self.value(),
-                new Fact.StateReceived(
-                    self, new NodeId(request.leader().id()), request.snapshotIndex()));
-          }
-          return observeLeaderMessage(
-              request.leader(),
-              request.term(),
-              watch.onInstall(request),
-              ObservedRaftProtocol::isOk);
-        });
+    delegate.registerInstallHandler(handlers::onInstall);
   }
 
   @Override
   public void registerPollHandler(Function<PollRequest, CompletableFuture<PollResponse>> handler) {
-    delegate.registerPollHandler(
-        request -> {
-          if (watch.shouldRejectCandidate(request.lastLogIndex(), request.lastLogTerm())) {
-            return CompletableFuture.completedFuture(
-                PollResponse.builder()
-                    .withStatus(RaftResponse.Status.OK)
-                    .withTerm(watch.term())
-                    .withAccepted(false)
-                    .build());
-          }
-          preVotes.onPreVoteRequest(request);
-          return watch.onPoll(request);
-        });
+    delegate.registerPollHandler(handlers::onPoll);
   }
 
   @Override
   public void registerVoteHandler(Function<VoteRequest, CompletableFuture<VoteResponse>> handler) {
-    delegate.registerVoteHandler(
-        guard.wrapHandler(
-            request -> {
-              if (watch.shouldRejectCandidate(request.lastLogIndex(), request.lastLogTerm())) {
-                return rejectedVoteResponse();
-              }
-              preVotes.onVoteRequest(new NodeId(request.candidate().id()));
-              return watch.onVote(request);
-            }));
+    delegate.registerVoteHandler(node.votes.wrapHandler(handlers::onVote));
   }
 
   @Override
   public void registerAppendHandler(
       Function<AppendRequest, CompletableFuture<AppendResponse>> handler) {
-    delegate.registerAppendHandler(
-        request -> {
-          CompletableFuture<AppendResponse> answer =
-              observeLeaderMessage(
-                  request.leader(),
-                  request.term(),
-                  watch
-                      .onAppend(request)
-                      .thenApply(
-                          response -> {
-                            watch.beforeAppendResponse(request, response);
-                            return response;
-                          }),
-                  response -> isOk(response) && response.term() == request.term());
-          return answer.whenComplete(
-              (response, error) -> {
-                if (error == null
-                    && response.succeeded()
-                    && response.lastLogIndex() >= request.commitIndex()) {
-                  watch.onCaughtUp();
-                }
-              });
-        });
+    delegate.registerAppendHandler(handlers::onAppend);
   }
 }

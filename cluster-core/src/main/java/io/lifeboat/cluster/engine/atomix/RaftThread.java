@@ -97,6 +97,11 @@ final class RaftThread {
     return answer;
   }
 
+  /** Runs a short task that has a result. */
+  <T> CompletableFuture<T> getWithTimeout(Duration limit, Supplier<T> task) {
+    return callWithTimeout(limit, () -> CompletableFuture.completedFuture(task.get()));
+  }
+
   /** Runs a short task. */
   CompletableFuture<Void> runWithTimeout(Duration limit, Runnable task) {
     return callWithTimeout(

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.DiskMonitor;
+import io.lifeboat.cluster.engine.Freezer;
 import io.lifeboat.cluster.engine.HeartbeatMonitor;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.LocalNodeProcess;
@@ -34,7 +35,6 @@ import java.util.Random;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -76,7 +76,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   private final Consumer<IOException> whenBroken;
   private final long tickMicros;
   private long compactAt = COMPACT_AT;
-  private volatile @Nullable CountDownLatch frozen;
+  private final Freezer freezer = new Freezer();
   private volatile boolean ended;
   private volatile boolean isStateWithheld;
   private @Nullable StateCopy copy;
@@ -564,25 +564,12 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
 
   @Override
   public void freeze() {
-    CountDownLatch latch = new CountDownLatch(1);
-    frozen = latch;
-    run(
-        () -> {
-          try {
-            latch.await();
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    freezer.freeze(this::run);
   }
 
   @Override
   public void unfreeze() {
-    CountDownLatch latch = frozen;
-    if (latch != null) {
-      frozen = null;
-      latch.countDown();
-    }
+    freezer.unfreeze();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.engine.atomix;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.engine.LeaderListener;
+import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
@@ -68,14 +69,17 @@ final class GatedCluster implements AutoCloseable {
   AtomixNode open(NodeId node) throws IOException {
     AtomixNode life =
         new AtomixNode(
-            node,
-            config,
-            network,
-            tcp,
-            data.resolve(node.value()),
-            facts,
-            new NobodyListens(),
-            name -> name != SwitchName.VOTE_GUARD || voteGuardOn.getAsBoolean(),
+            new NodeSetup(
+                node,
+                config,
+                network,
+                tcp,
+                data.resolve(node.value()),
+                false,
+                facts,
+                new NobodyListens(),
+                name -> name != SwitchName.VOTE_GUARD || voteGuardOn.getAsBoolean(),
+                _ -> {}),
             log -> gate.before(node, log));
     lives.put(node, life);
     network.acceptConnections(node);

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.engine.atomix;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.engine.EngineClient;
+import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
@@ -31,6 +32,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +76,10 @@ final class GrowingCluster implements AutoCloseable {
   private AtomixNode open(NodeId node) throws IOException {
     Path directory = data.resolve(node.value());
     AtomixNode life =
-        new AtomixNode(node, config, network, tcp, directory, facts, sessions, _ -> true);
+        new AtomixNode(
+            new NodeSetup(
+                node, config, network, tcp, directory, false, facts, sessions, _ -> true, _ -> {}),
+            UnaryOperator.identity());
     lives.put(node, life);
     network.acceptConnections(node);
     return life;

@@ -18,6 +18,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.engine.LeaderListener;
+import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.journal.LogPrefix;
@@ -62,14 +63,17 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
         new ClusterNetwork(tcp.addresses(), timer, new RaftMessageClassifier(), () -> 0, 1_000, 1);
     node =
         new AtomixNode(
-            NODE,
-            CONFIG,
-            network,
-            tcp,
-            directory,
-            this,
-            this,
-            name -> !List.of(off).contains(name),
+            new NodeSetup(
+                NODE,
+                CONFIG,
+                network,
+                tcp,
+                directory,
+                false,
+                this,
+                this,
+                name -> !List.of(off).contains(name),
+                _ -> {}),
             _ -> handlers.protocol());
     node.join(CONFIG.nodes(), null);
     Awaitility.await().pollDelay(Duration.ZERO).until(() -> report().role() == Role.FOLLOWER);

@@ -1,0 +1,209 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.protocols.raft.RaftServer;
+import io.atomix.protocols.raft.impl.DefaultRaftServer;
+import io.atomix.protocols.raft.partition.impl.RaftServerCommunicator;
+import io.atomix.protocols.raft.protocol.RaftServerProtocol;
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.engine.DiskMonitor;
+import io.lifeboat.cluster.engine.HeartbeatMonitor;
+import io.lifeboat.cluster.engine.NodeSetup;
+import io.lifeboat.cluster.engine.ProcessScopedFactSink;
+import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.journal.AcknowledgedState;
+import io.lifeboat.cluster.journal.RecordChecksums;
+import io.lifeboat.cluster.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.network.EndpointServices;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates an Atomix Raft server with its guards and monitors, and wires them together. They report
+ * the server's events as facts, on the server's own threads, which must never wait.
+ */
+final class AtomixComponents {
+  private static final Logger LOG = LoggerFactory.getLogger(AtomixComponents.class);
+  private static final int MAX_CATCH_UP_MS = 2_000;
+
+  final NodeId self;
+  final FactSink facts;
+  final EndpointServices endpoint;
+  final DiskMonitor disk;
+  final VoteGuard votes;
+  final PreVoteTieBreaker preVotes;
+  final AcknowledgedState acknowledged;
+  final GuardedContext context;
+  final RaftThread thread;
+  final RaftServer server;
+  final ReplicaProbe probe = new ReplicaProbe();
+  final HeartbeatMonitor heartbeats;
+  final LeaderContactTracker leader;
+  final RoleMonitor roles;
+  final ReadGate reads;
+  final LeadershipTransfer transfer;
+  final ProcessPauseGuard pauses;
+  final RaftNodeMonitor monitor;
+  final LeadershipController leadership;
+  final MembershipController membership;
+  final AppendGuard appends;
+  final CandidateGuard candidates;
+  final RecordGuard records;
+  final SnapshotReceiver receiver;
+  final Compactor compactor;
+  final ConfigurationChangeGate changes = new ConfigurationChangeGate();
+  final Predicate<SwitchName> isOn;
+
+  private volatile boolean ended;
+
+  AtomixComponents(NodeSetup setup, UnaryOperator<RaftServerProtocol> seam) throws IOException {
+    ClusterConfig config = setup.config();
+    Path directory = setup.directory();
+    this.self = setup.node();
+    this.isOn = setup.isOn();
+    this.facts = new ProcessScopedFactSink(() -> !ended, setup.facts());
+    this.disk = new DiskMonitor(self, facts);
+    this.votes =
+        VoteGuard.open(self, directory, () -> isOn.test(SwitchName.VOTE_GUARD), disk, facts);
+    this.preVotes =
+        new PreVoteTieBreaker(
+            self, System::nanoTime, Duration.ofMillis(config.electionTimeoutMs() / 2));
+    this.acknowledged = AcknowledgedState.open(self, directory);
+    RecordChecksums.prepare(self, directory);
+    this.endpoint = EndpointServices.of(self, setup.network(), setup.tcp());
+    GuardedContext opened = null;
+    try {
+      RaftServerCommunicator communicator =
+          new RaftServerCommunicator(
+              RaftProtocolNamespace.PREFIX,
+              RaftProtocolNamespace.SERIALIZER,
+              endpoint.communication());
+      this.heartbeats = new HeartbeatMonitor(self, config.heartbeatMs(), setup.facts()::nowMicros);
+      ObservedRaftProtocol protocol =
+          new ObservedRaftProtocol(
+              this, config, seam.apply(communicator), setup.network().counters());
+      LogMonitor log = new LogMonitor(self, facts);
+      opened =
+          new GuardedContext(
+              self,
+              config,
+              directory,
+              endpoint.membership(),
+              protocol,
+              probe,
+              log,
+              acknowledged,
+              disk,
+              isOn);
+      this.context = opened;
+      raiseTermToLastVote();
+      long lastIndexAtStart = context.getLogWriter().getLastIndex();
+      acknowledged.invalidateFrom(lastIndexAtStart + 1);
+      this.thread = new RaftThread(context.getThreadContext(), () -> ended);
+      this.leader = new LeaderContactTracker(self, facts);
+      this.roles = new RoleMonitor(self, context, thread, facts, setup.leaders());
+      LeaderReplica replica = new LeaderReplica(context, thread, protocol);
+      this.reads = readGate(config, replica);
+      this.transfer = new LeadershipTransfer(self, replica, catchUpLimit(config));
+      this.pauses =
+          new ProcessPauseGuard(
+              new EngineFollower(context, thread, leader),
+              Duration.ofMillis(config.heartbeatMs()),
+              Duration.ofMillis(config.electionTimeoutMs() / 2));
+      this.monitor = new RaftNodeMonitor(self, context, log, leader, facts);
+      CleanTruncation truncation =
+          new CleanTruncation(context.getLog(), GuardedContext.maxEntryBytes(config));
+      this.appends =
+          new AppendGuard(context, log, truncation, acknowledged, monitor::beforeRemoval);
+      this.candidates = new CandidateGuard(context, () -> isOn.test(SwitchName.CANDIDATE_GUARD));
+      this.records =
+          new RecordGuard(
+              self,
+              context,
+              thread,
+              facts,
+              setup.leaders(),
+              () -> isOn.test(SwitchName.RECORD_GUARD));
+      context.getLog().setVerifier(records);
+      // A leader adopts a configuration one task after it appends it.
+      context
+          .configurations()
+          .onChange(() -> thread.run(() -> thread.run(monitor::sampleConfiguration)));
+      this.receiver = new SnapshotReceiver(context);
+      this.compactor = new Compactor(context, thread, monitor::beforeRemoval);
+      this.leadership = new LeadershipController(self, context);
+      this.membership = new MembershipController(self, context, changes);
+      context.addRoleChangeListener(this::onRoleChanged);
+      context.addLeaderElectionListener(elected -> roles.reportNewTerm());
+      this.server = new DefaultRaftServer(context);
+      new LocalReadHandler(context, probe, monitor, lastIndexAtStart).register(endpoint);
+    } catch (Throwable e) {
+      endpoint.messaging().shutDown();
+      votes.close();
+      acknowledged.close();
+      if (opened != null) {
+        opened.close();
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * How long a node may take to catch up for a leadership transfer. It is shorter than the request
+   * timeout, because a leader must not step down when one node does not answer.
+   */
+  private static Duration catchUpLimit(ClusterConfig config) {
+    return Duration.ofMillis(Math.min(config.electionTimeoutMs(), MAX_CATCH_UP_MS));
+  }
+
+  private ReadGate readGate(ClusterConfig config, LeaderReplica replica) {
+    Duration limit = Duration.ofMillis(config.electionTimeoutMs());
+    Duration patience = Duration.ofMillis(Math.max(5, config.heartbeatMs() / 4));
+    return new ReadGate(replica, new LeadershipConfirmation(self, replica, patience, limit), limit);
+  }
+
+  /**
+   * Raises the engine's term to the last term in which this node voted. Call this before the node
+   * is on the network.
+   */
+  private void raiseTermToLastVote() {
+    long kept = context.getTerm();
+    long promised = votes.reconcileTerm(kept);
+    if (promised > kept) {
+      LOG.warn("{} voted in term {}, but its engine has kept term {} only", self, promised, kept);
+      context.setTerm(promised);
+    }
+  }
+
+  void onRoleChanged(RaftServer.Role role) {
+    if (ended) {
+      return;
+    }
+    if (role == RaftServer.Role.LEADER) {
+      reads.onElected(context.getTerm(), context.getLogWriter().getLastIndex());
+    } else {
+      reads.onLeadershipLost();
+    }
+    roles.onRoleChanged(role);
+    if (role == RaftServer.Role.LEADER) {
+      heartbeats.onElected();
+      monitor.sample();
+    }
+  }
+
+  /** Takes the node off the network. From now on it reports nothing, and runs no task. */
+  void disconnect() {
+    ended = true;
+    endpoint.messaging().shutDown();
+  }
+
+  boolean hasEnded() {
+    return ended;
+  }
+}

@@ -1,0 +1,198 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import com.google.common.base.Throwables;
+import io.atomix.cluster.MemberId;
+import io.atomix.protocols.raft.RaftError;
+import io.atomix.protocols.raft.protocol.AppendRequest;
+import io.atomix.protocols.raft.protocol.AppendResponse;
+import io.atomix.protocols.raft.protocol.CommandResponse;
+import io.atomix.protocols.raft.protocol.ConfigureRequest;
+import io.atomix.protocols.raft.protocol.ConfigureResponse;
+import io.atomix.protocols.raft.protocol.InstallRequest;
+import io.atomix.protocols.raft.protocol.InstallResponse;
+import io.atomix.protocols.raft.protocol.PollRequest;
+import io.atomix.protocols.raft.protocol.PollResponse;
+import io.atomix.protocols.raft.protocol.RaftResponse;
+import io.atomix.protocols.raft.protocol.TransferRequest;
+import io.atomix.protocols.raft.protocol.TransferResponse;
+import io.atomix.protocols.raft.protocol.VoteRequest;
+import io.atomix.protocols.raft.protocol.VoteResponse;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles the requests that a server receives, in place of the engine's handlers or around them.
+ * Each method is called on a network thread, and passes work on the log to the Raft thread.
+ */
+final class RequestHandlers {
+  private static final Logger LOG = LoggerFactory.getLogger(RequestHandlers.class);
+
+  private final AtomixComponents node;
+
+  RequestHandlers(AtomixComponents node) {
+    this.node = node;
+  }
+
+  // From a leader
+
+  CompletableFuture<AppendResponse> onAppend(AppendRequest request) {
+    return node.thread
+        .call(() -> node.records.guardAppend(() -> node.appends.append(request)))
+        .whenComplete(this::logFailure)
+        .thenApply(response -> beforeAppendResponse(request, response));
+  }
+
+  private AppendResponse beforeAppendResponse(AppendRequest request, AppendResponse response) {
+    if (!request.entries().isEmpty()) {
+      node.acknowledged.invalidateFrom(request.prevLogIndex() + 1);
+    }
+    if (response.succeeded()) {
+      node.acknowledged.recordAcknowledged(
+          response.lastLogIndex(), node.context.getLog().expectedLastIndex());
+    }
+    if (response.term() == request.term()) {
+      observeLeader(request.leader(), request.term(), response);
+    }
+    if (response.succeeded() && response.lastLogIndex() >= request.commitIndex()) {
+      node.leader.markCaughtUp();
+    }
+    return response;
+  }
+
+  CompletableFuture<InstallResponse> onInstall(InstallRequest part) {
+    // Reported before it is saved, so that no crash leaves a copy that is not known as one.
+    if (part.complete()) {
+      NodeId sender = new NodeId(part.leader().id());
+      node.facts.offer(
+          node.self.value(), new Fact.StateReceived(node.self, sender, part.snapshotIndex()));
+    }
+    return node.thread
+        .call(() -> node.receiver.receive(part))
+        .whenComplete(this::logFailure)
+        .thenApply(response -> observeLeader(part.leader(), part.term(), response));
+  }
+
+  CompletableFuture<ConfigureResponse> onConfigure(ConfigureRequest request) {
+    return node.thread
+        .call(() -> node.context.configurations().handle(request))
+        .thenApply(response -> observeLeader(request.leader(), request.term(), response))
+        .whenComplete((response, error) -> sampleConfiguration());
+  }
+
+  /** A request that the node has accepted shows that its leader is alive. */
+  private <T extends RaftResponse> T observeLeader(
+      @Nullable MemberId leader, long term, T response) {
+    if (leader != null && response.status() == RaftResponse.Status.OK) {
+      NodeId from = new NodeId(leader.id());
+      node.heartbeats.onLeaderMessage(from);
+      node.preVotes.onLeaderMessage();
+      node.leader.onLeaderMessage(from, term);
+    }
+    return response;
+  }
+
+  private void logFailure(@Nullable Object response, @Nullable Throwable error) {
+    if (error == null || node.hasEnded()) {
+      return;
+    }
+    Throwable cause = Throwables.getRootCause(error);
+    if (cause instanceof IOException) { // a full disk, for example
+      LOG.warn("{} could not store what its leader sent: {}", node.self, cause.toString());
+    } else {
+      LOG.error("{} could not handle a request of its leader", node.self, error);
+    }
+  }
+
+  // From a candidate
+
+  CompletableFuture<PollResponse> onPoll(PollRequest request) {
+    if (shouldRejectCandidate(request.lastLogIndex(), request.lastLogTerm())) {
+      return CompletableFuture.completedFuture(pollResponse(node.context.getTerm(), false));
+    }
+    node.preVotes.onPreVoteRequest(request);
+    return node.thread.call(() -> node.candidates.onPoll(request));
+  }
+
+  CompletableFuture<VoteResponse> onVote(VoteRequest request) {
+    if (shouldRejectCandidate(request.lastLogIndex(), request.lastLogTerm())) {
+      return rejectVote();
+    }
+    node.preVotes.onVoteRequest(new NodeId(request.candidate().id()));
+    return node.thread.call(() -> node.candidates.onVote(request));
+  }
+
+  /**
+   * Whether a candidate with this last entry may lack entries that the node's log does not show.
+   */
+  private boolean shouldRejectCandidate(long lastIndex, long lastTerm) {
+    return !node.records.mayVote()
+        || node.context.getSnapshotStore().isAheadOf(lastIndex, lastTerm);
+  }
+
+  static PollResponse pollResponse(long term, boolean accepted) {
+    return PollResponse.builder()
+        .withStatus(RaftResponse.Status.OK)
+        .withTerm(term)
+        .withAccepted(accepted)
+        .build();
+  }
+
+  CompletableFuture<VoteResponse> rejectVote() {
+    return CompletableFuture.completedFuture(
+        VoteResponse.builder()
+            .withStatus(RaftResponse.Status.OK)
+            .withTerm(node.context.getTerm())
+            .withVoted(false)
+            .build());
+  }
+
+  // From another member
+
+  CompletableFuture<TransferResponse> onTransfer(TransferRequest request) {
+    return node.transfer
+        .transferTo(
+            new NodeId(request.member().id()), () -> node.context.getRaftRole().onTransfer(request))
+        .exceptionally(TransferRefusalCodec::encode);
+  }
+
+  /** Handles a request to join, to leave or to vote, unless another change is in progress. */
+  <T extends RaftResponse> CompletableFuture<T> onConfigurationChange(
+      Supplier<CompletableFuture<T>> change, Supplier<T> refusal) {
+    return node.changes
+        .runExclusively(change, refusal)
+        .whenComplete((response, error) -> sampleConfiguration());
+  }
+
+  private void sampleConfiguration() {
+    node.thread.run(node.monitor::sampleConfiguration);
+  }
+
+  // From a client
+
+  /** A leader briefly refuses writes while it transfers leadership. */
+  CompletableFuture<CommandResponse> onCommand(
+      Supplier<CompletableFuture<CommandResponse>> engine) {
+    return (node.transfer.areWritesPaused() ? writesPausedResponse() : engine.get())
+        .thenApply(
+            response -> {
+              // A leader that is the only voter sends its entries to no other node before it
+              // acknowledges them.
+              node.acknowledged.recordAppended(node.probe.lastIndex());
+              return response;
+            });
+  }
+
+  private static CompletableFuture<CommandResponse> writesPausedResponse() {
+    return CompletableFuture.completedFuture(
+        CommandResponse.builder()
+            .withStatus(RaftResponse.Status.ERROR)
+            .withError(RaftError.Type.ILLEGAL_MEMBER_STATE)
+            .build());
+  }
+}
