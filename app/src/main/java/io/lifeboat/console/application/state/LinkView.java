@@ -41,4 +41,16 @@ public record LinkView(
   public boolean isHealthy() {
     return !cut && disturbances.isEmpty();
   }
+
+  public LinkView withFaults(boolean isCut, List<LinkDisturbance> effects) {
+    return new LinkView(
+        link, isCut, effects, last, total, lostLast, lostTotal, rttMicros, rttMaxMicros);
+  }
+
+  /** The link after another counting period. */
+  public LinkView plusPeriod(
+      MessageCounts sent, long lost, @Nullable Long rtt, @Nullable Long rttMax) {
+    return new LinkView(
+        link, cut, disturbances, sent, total.plus(sent), lost, lostTotal + lost, rtt, rttMax);
+  }
 }

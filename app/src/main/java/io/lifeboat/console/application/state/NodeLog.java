@@ -41,16 +41,24 @@ public record NodeLog(
   NodeLog includeReplicated(NodeLog other, long term) {
     boolean isAhead = other.lastIndex > lastIndex || other.commitIndex > commitIndex;
     return isAhead && endsInTerm(term) && other.endsInTerm(term)
-        ? new NodeLog(
-            node,
-            firstIndex,
-            snapshotIndex,
+        ? withIndices(
             Math.max(lastIndex, other.lastIndex),
             Math.max(commitIndex, other.commitIndex),
-            appliedIndex,
-            runs,
-            fetched)
+            appliedIndex)
         : this;
+  }
+
+  public NodeLog withIndices(long last, long commit, long applied) {
+    return new NodeLog(node, firstIndex, snapshotIndex, last, commit, applied, runs, fetched);
+  }
+
+  public NodeLog withShape(long first, long snapshot, long last, List<TermRun> terms) {
+    return new NodeLog(node, first, snapshot, last, commitIndex, appliedIndex, terms, fetched);
+  }
+
+  public NodeLog withFetched(FetchedEntries entries) {
+    return new NodeLog(
+        node, firstIndex, snapshotIndex, lastIndex, commitIndex, appliedIndex, runs, entries);
   }
 
   private boolean endsInTerm(long term) {

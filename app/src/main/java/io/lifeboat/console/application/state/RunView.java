@@ -56,17 +56,7 @@ public record RunView(
 
   public RunView withPause(long atMicros, Fact.MachinePaused f) {
     Pause last = new Pause(atMicros, f.pausedMs());
-    return new RunView(
-        phase,
-        electionTimeoutMs,
-        heartbeatMs,
-        flushOnCommit,
-        seed,
-        housekeeping,
-        unserved,
-        last,
-        engine,
-        surroundings);
+    return with(phase, housekeeping, unserved, last, surroundings);
   }
 
   /**
@@ -83,48 +73,28 @@ public record RunView(
   }
 
   private RunView withUnserved(boolean waits) {
-    return new RunView(
-        phase,
-        electionTimeoutMs,
-        heartbeatMs,
-        flushOnCommit,
-        seed,
-        housekeeping,
-        waits,
-        pause,
-        engine,
-        surroundings);
+    return with(phase, housekeeping, waits, pause, surroundings);
   }
 
   public RunView withPhase(ConsoleState.Phase next) {
-    return new RunView(
-        next,
-        electionTimeoutMs,
-        heartbeatMs,
-        flushOnCommit,
-        seed,
-        housekeeping,
-        unserved,
-        pause,
-        engine,
-        surroundings);
+    return with(next, housekeeping, unserved, pause, surroundings);
   }
 
   public RunView withHousekeeping(boolean now) {
-    return new RunView(
-        phase,
-        electionTimeoutMs,
-        heartbeatMs,
-        flushOnCommit,
-        seed,
-        now,
-        unserved,
-        pause,
-        engine,
-        surroundings);
+    return with(phase, now, unserved, pause, surroundings);
   }
 
   public RunView with(SurroundingsView next) {
+    return with(phase, housekeeping, unserved, pause, next);
+  }
+
+  /** Replaces everything that can change during a run. */
+  private RunView with(
+      ConsoleState.Phase phase,
+      boolean housekeeping,
+      boolean unserved,
+      @Nullable Pause pause,
+      SurroundingsView surroundings) {
     return new RunView(
         phase,
         electionTimeoutMs,
@@ -135,6 +105,6 @@ public record RunView(
         unserved,
         pause,
         engine,
-        next);
+        surroundings);
   }
 }

@@ -7,6 +7,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.state.alarm.AlarmMsg;
+import io.lifeboat.console.application.state.alarm.AlarmSubject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -89,7 +93,7 @@ class MessageKeysTest {
               field.getAccessesToSelf().stream()
                   .anyMatch(access -> !access.getOriginOwner().equals(type));
           String key = field.getName().toLowerCase(Locale.ROOT).replace('_', '-');
-          if (elsewhere || helpTexts.contains(bundle + "." + key)) {
+          if (elsewhere || helpTexts.contains(bundle + "." + key) || isAlarmText(type, field)) {
             used.add(field.getName());
           }
         }
@@ -101,6 +105,21 @@ class MessageKeysTest {
     }
     List<String> problems = MessageKeyCheck.problems(bundle, constants, used, texts);
     assertThat(problems).as("bundle %s:\n%s", bundle, String.join("\n", problems)).isEmpty();
+  }
+
+  /** An alarm finds its texts by its own name. */
+  private static boolean isAlarmText(JavaClass type, JavaField field) {
+    return type.isEquivalentTo(AlarmMsg.class)
+        && Stream.of(AlarmKind.values())
+            .flatMap(
+                kind ->
+                    Stream.of(
+                        kind.title(new AlarmSubject.Link(NodeId.of(1), NodeId.of(2))),
+                        kind.condition(),
+                        kind.cause(),
+                        kind.consequence(),
+                        kind.guidance()))
+            .anyMatch(text -> text.key() == AlarmMsg.valueOf(field.getName()));
   }
 
   private static Properties load(String file) throws IOException {

@@ -37,7 +37,8 @@ class AlarmBoardTest {
         null,
         1,
         false,
-        null);
+        null,
+        List.of());
   }
 
   private static AlarmsView view(List<AlarmLine> active, boolean flood) {

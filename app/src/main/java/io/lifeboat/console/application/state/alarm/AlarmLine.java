@@ -33,30 +33,6 @@ public record AlarmLine(
     consequences = List.copyOf(consequences);
   }
 
-  /** A line without consequences. */
-  public AlarmLine(
-      AlarmKey key,
-      AlarmState state,
-      long raisedMicros,
-      @Nullable Long clearedMicros,
-      @Nullable Long acknowledgedMicros,
-      @Nullable Long shelvedUntilMicros,
-      int raises,
-      boolean chattering,
-      @Nullable Text evidence) {
-    this(
-        key,
-        state,
-        raisedMicros,
-        clearedMicros,
-        acknowledgedMicros,
-        shelvedUntilMicros,
-        raises,
-        chattering,
-        evidence,
-        List.of());
-  }
-
   AlarmLine withConsequences(List<AlarmLine> others) {
     return others.equals(consequences)
         ? this

@@ -36,8 +36,8 @@ final class CauseFinder {
   }
 
   private CauseFinder with(List<ReportedEvent> events) {
-    for (ReportedEvent told : events) {
-      with(told);
+    for (ReportedEvent reported : events) {
+      with(reported);
     }
     return this;
   }
@@ -76,9 +76,11 @@ final class CauseFinder {
   }
 
   /** Adds this event, if there is one. */
-  CauseFinder with(@Nullable ReportedEvent told) {
-    if (told != null) {
-      add(new Evidence(told.record().sequence(), told.record().atMicros(), told.title()));
+  CauseFinder with(@Nullable ReportedEvent reported) {
+    if (reported != null) {
+      add(
+          new Evidence(
+              reported.record().sequence(), reported.record().atMicros(), reported.title()));
     }
     return this;
   }
@@ -95,20 +97,20 @@ final class CauseFinder {
             .last(
                 ClusterEvent.EVIDENCE,
                 Fact.MessageAnswered.class,
-                told -> isGrantedPreVote(told, poll)));
+                reported -> isGrantedPreVote(reported, poll)));
   }
 
   private EventLog reportedEvents() {
-    return context.story().told();
+    return context.story().log();
   }
 
-  private static boolean isGrantedPreVote(ReportedEvent told, VoteRoundView poll) {
-    return told.fact() instanceof Fact.MessageAnswered f
+  private static boolean isGrantedPreVote(ReportedEvent reported, VoteRoundView poll) {
+    return reported.fact() instanceof Fact.MessageAnswered f
         && f.message() == MessageKind.POLL
         && f.from().equals(poll.candidate())
         && f.term() == poll.term()
         && f.granted()
-        && told.record().atMicros() >= poll.sinceMicros();
+        && reported.record().atMicros() >= poll.sinceMicros();
   }
 
   /** The last time that links of this node were cut. */
@@ -118,8 +120,8 @@ final class CauseFinder {
             .last(
                 1,
                 Fact.LinkCut.class,
-                told ->
-                    told.links().stream()
+                reported ->
+                    reported.links().stream()
                         .anyMatch(link -> link.from().equals(node) || link.to().equals(node))));
   }
 
@@ -133,7 +135,7 @@ final class CauseFinder {
     long from = request == null ? 0 : request.position();
     return with(
         reportedEvents()
-            .last(ClusterEvent.EVIDENCE, from, told -> id.equals(told.record().cause())));
+            .last(ClusterEvent.EVIDENCE, from, reported -> id.equals(reported.record().cause())));
   }
 
   /** When this node last heard from a leader. */
@@ -152,7 +154,7 @@ final class CauseFinder {
       return this;
     }
     ReportedEvent latest = null;
-    Predicate<ReportedEvent> isLoss = told -> isLossOf(told, leader);
+    Predicate<ReportedEvent> isLoss = reported -> isLossOf(reported, leader);
     for (Class<? extends Fact> kind : LOSSES) {
       for (ReportedEvent loss : reportedEvents().last(1, kind, isLoss)) {
         latest = latest == null || loss.position() > latest.position() ? loss : latest;
@@ -161,13 +163,13 @@ final class CauseFinder {
     return with(latest);
   }
 
-  private static boolean isLossOf(ReportedEvent told, NodeId leader) {
-    return switch (told.fact()) {
+  private static boolean isLossOf(ReportedEvent reported, NodeId leader) {
+    return switch (reported.fact()) {
       case Fact.NodeKilled f -> f.node().equals(leader);
       case Fact.NodeStopped f -> f.node().equals(leader);
       case Fact.NodeFrozen f -> f.node().equals(leader);
       case Fact.SteppedDown f -> f.node().equals(leader);
-      case Fact.LinkCut _ -> told.links().stream().anyMatch(link -> link.from().equals(leader));
+      case Fact.LinkCut _ -> reported.links().stream().anyMatch(link -> link.from().equals(leader));
       case Fact.LinkDisturbed f -> !f.disturbances().isEmpty() && f.from().equals(leader);
       default -> false;
     };

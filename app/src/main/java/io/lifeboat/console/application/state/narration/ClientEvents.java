@@ -27,7 +27,7 @@ final class ClientEvents {
                 Severity.NOTICE,
                 Text.of(FactsMsg.WORKLOAD_OFF),
                 Text.of(FactsMsg.WORKLOAD_OFF_WHY));
-    return event.withCauses(context.causeFinder().withCommand());
+    return event.withCauses(context.commandAsCause());
   }
 
   static EventText outcomeUnknown(NarrationContext context, Fact.OperationsNotKnown f) {

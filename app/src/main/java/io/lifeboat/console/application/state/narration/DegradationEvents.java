@@ -31,7 +31,7 @@ final class DegradationEvents {
 
   private static EventText event(NarrationContext context, Severity weight, Text title, Text why) {
     return EventText.of(Category.DEGRADATION, weight, title, why, Set.of())
-        .withCauses(context.causeFinder().withCommand());
+        .withCauses(context.commandAsCause());
   }
 
   /** Whether this is an automatic change before the first client was served. */

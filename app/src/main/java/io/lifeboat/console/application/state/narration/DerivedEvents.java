@@ -121,7 +121,7 @@ final class DerivedEvents {
     context
         .story()
         .all(Fact.LeaderElected.class, e -> e.term() == f.term())
-        .forEach(told -> leaders.add(((Fact.LeaderElected) told.fact()).node()));
+        .forEach(reported -> leaders.add(((Fact.LeaderElected) reported.fact()).node()));
     if (leaders.size() < 2) {
       return;
     }

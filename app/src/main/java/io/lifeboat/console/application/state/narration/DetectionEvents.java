@@ -29,65 +29,58 @@ final class DetectionEvents {
   static EventText damageFound(NarrationContext context, Fact.DamageFound f) {
     Finding first = f.findings().getFirst();
     if (first.part() == FilePart.STATE) {
-      return EventText.of(
-          Category.DETECTION,
+      return event(
           Severity.ABNORMAL,
           Text.of(DetectionMsg.VALUE_CHANGED, f.node(), RecoveryFormatter.of(first)),
           Text.of(DetectionMsg.VALUE_CHANGED_WHY),
-          Set.of(f.node()));
+          f.node());
     }
     if (first.kind() == FindingKind.EMPTY_DISK) {
-      return EventText.of(
-              Category.DETECTION,
+      return event(
               Severity.ABNORMAL,
               Text.of(DetectionMsg.DISK_EMPTY, f.node()),
               Text.of(DetectionMsg.DISK_EMPTY_WHY),
-              Set.of(f.node()))
-          .withCauses(context.causeFinder().withCommand());
+              f.node())
+          .withCauses(context.commandAsCause());
     }
     Text why = Text.of(DetectionMsg.DAMAGE_FOUND_WHY);
-    return EventText.of(
-            Category.DETECTION,
+    return event(
             Severity.ABNORMAL,
             Text.of(DetectionMsg.DAMAGE_FOUND, f.node(), f.total(), RecoveryFormatter.of(first)),
             f.occasion() == ScanOccasion.BEFORE_START
                 ? joinSentences(why, Text.of(DetectionMsg.DAMAGE_FOUND_BEFORE_START))
                 : why,
-            Set.of(f.node()))
-        .withCauses(context.causeFinder().withCommand());
+            f.node())
+        .withCauses(context.commandAsCause());
   }
 
   static EventText recordWithheld(Fact.RecordWithheld f) {
-    return EventText.of(
-        Category.DETECTION,
+    return event(
         Severity.ABNORMAL,
         Text.of(DetectionMsg.RECORD_WITHHELD, f.node(), f.index()),
         Text.of(DetectionMsg.RECORD_WITHHELD_WHY),
-        Set.of(f.node()));
+        f.node());
   }
 
   static EventText quarantined(NarrationContext context, Fact.NodeQuarantined f) {
-    return EventText.of(
-            Category.DETECTION,
+    return event(
             Severity.ABNORMAL,
             Text.of(DetectionMsg.QUARANTINED, f.node()),
             Text.of(DetectionMsg.QUARANTINED_WHY, Phrases.toText(f.explanation())),
-            Set.of(f.node()))
+            f.node())
         .withCauses(
             context
-                .causeFinder()
-                .withCommand()
+                .commandAsCause()
                 .withLast(Fact.DamageFound.class, d -> d.node().equals(f.node())));
   }
 
   static EventText recordsRead(NarrationContext context, Fact.JournalRecords f) {
-    return EventText.of(
-            Category.DETECTION,
+    return event(
             Severity.NORMAL,
             Text.of(DetectionMsg.RECORDS_READ, f.node(), f.records().size()),
             Text.of(DetectionMsg.RECORDS_READ_WHY),
-            Set.of(f.node()))
-        .withCauses(context.causeFinder().withCommand());
+            f.node())
+        .withCauses(context.commandAsCause());
   }
 
   static EventText replicasDiffer(NarrationContext context, Fact.ReplicasDiffer f) {
@@ -109,36 +102,34 @@ final class DetectionEvents {
             Text.of(DetectionMsg.REPLICAS_DIFFER, f.index(), suspects),
             Text.of(DetectionMsg.REPLICAS_DIFFER_WHY, Wording.of(majority), suspects),
             f.suspects())
-        .withCauses(context.causeFinder().withCommand());
+        .withCauses(context.commandAsCause());
   }
 
   static EventText keysDiffer(NarrationContext context, Fact.KeysDiffer f) {
-    return EventText.of(
-            Category.DETECTION,
+    return event(
             Severity.NOTICE,
             Text.of(DetectionMsg.KEYS_DIFFER, f.node(), f.reference(), f.total(), f.index()),
             Text.of(DetectionMsg.KEYS_DIFFER_WHY, f.compared(), f.keys()),
-            Set.of(f.node()))
+            f.node())
         .withCauses(
             context.causeFinder().withLast(Fact.ReplicasDiffer.class, d -> d.index() == f.index()));
   }
 
   static EventText stateReceived(Fact.StateReceived f) {
-    return EventText.of(
-        Category.DETECTION,
+    return event(
         Severity.NORMAL,
         Text.of(DetectionMsg.STATE_RECEIVED, f.node(), f.from(), f.index()),
         Text.of(DetectionMsg.STATE_RECEIVED_WHY, f.node()),
-        Set.of(f.node(), f.from()));
+        f.node(),
+        f.from());
   }
 
   static EventText repairWaiting(Fact.RepairWaiting f) {
-    return EventText.of(
-        Category.DETECTION,
+    return event(
         Severity.NOTICE,
         RecoveryFormatter.of(f),
         Text.of(DetectionMsg.REPAIR_WAITING_WHY),
-        Set.of(f.node()));
+        f.node());
   }
 
   static EventText repairChanged(NarrationContext context, Fact.RepairChanged f) {
@@ -148,16 +139,14 @@ final class DetectionEvents {
                 ? DetectionMsg.REPAIR_REBUILD_WHY
                 : DetectionMsg.REPAIR_RECORDS_WHY,
             Phrases.toText(f.explanation()));
-    return EventText.of(
-            Category.DETECTION, severity(f.phase()), repairTitle(context, f), why, Set.of(f.node()))
+    return event(severity(f.phase()), repairTitle(context, f), why, f.node())
         .withCauses(
             context
-                .causeFinder()
-                .withCommand()
+                .commandAsCause()
                 .withLast(
-                    told ->
-                        (told.fact() instanceof Fact.DamageFound d && d.node().equals(f.node()))
-                            || (told.fact() instanceof Fact.ReplicasDiffer r
+                    reported ->
+                        (reported.fact() instanceof Fact.DamageFound d && d.node().equals(f.node()))
+                            || (reported.fact() instanceof Fact.ReplicasDiffer r
                                 && r.suspects().contains(f.node()))));
   }
 
@@ -186,41 +175,35 @@ final class DetectionEvents {
   }
 
   static EventText backupWritten(NarrationContext context, Fact.BackupWritten f) {
-    return EventText.of(
-            Category.DETECTION,
+    return event(
             Severity.NOTICE,
             Text.of(
                 DetectionMsg.BACKUP_WRITTEN,
                 f.backup().name(),
                 f.backup().index(),
                 f.backup().keys()),
-            Text.of(DetectionMsg.BACKUP_WRITTEN_WHY),
-            Set.of())
-        .withCauses(context.causeFinder().withCommand());
+            Text.of(DetectionMsg.BACKUP_WRITTEN_WHY))
+        .withCauses(context.commandAsCause());
   }
 
   static EventText backupChecked(NarrationContext context, Fact.BackupChecked f) {
     String damage = f.damage();
-    return EventText.of(
-            Category.DETECTION,
+    return event(
             damage == null ? Severity.NORMAL : Severity.ABNORMAL,
             damage == null
                 ? Text.of(DetectionMsg.BACKUP_SOUND, f.name())
                 : Text.of(DetectionMsg.BACKUP_DAMAGED, f.name(), damage),
             Text.of(
-                damage == null ? DetectionMsg.BACKUP_SOUND_WHY : DetectionMsg.BACKUP_DAMAGED_WHY),
-            Set.of())
-        .withCauses(context.causeFinder().withCommand());
+                damage == null ? DetectionMsg.BACKUP_SOUND_WHY : DetectionMsg.BACKUP_DAMAGED_WHY))
+        .withCauses(context.commandAsCause());
   }
 
   static EventText backupRestored(NarrationContext context, Fact.BackupRestored f) {
-    return EventText.of(
-            Category.DETECTION,
+    return event(
             Severity.NOTICE,
             Text.of(DetectionMsg.BACKUP_RESTORED, f.backup().name(), f.backup().keys()),
-            Text.of(DetectionMsg.BACKUP_RESTORED_WHY),
-            Set.of())
-        .withCauses(context.causeFinder().withCommand());
+            Text.of(DetectionMsg.BACKUP_RESTORED_WHY))
+        .withCauses(context.commandAsCause());
   }
 
   static EventText historyResumed(Fact.HistoryResumed f) {
@@ -250,6 +233,10 @@ final class DetectionEvents {
             title,
             Text.of(DetectionMsg.QUORUM_RECOVERED_WHY, f.node(), f.lastIndex()),
             nodes)
-        .withCauses(context.causeFinder().withCommand());
+        .withCauses(context.commandAsCause());
+  }
+
+  private static EventText event(Severity weight, Text title, Text why, NodeId... nodes) {
+    return EventText.of(Category.DETECTION, weight, title, why, List.of(nodes));
   }
 }

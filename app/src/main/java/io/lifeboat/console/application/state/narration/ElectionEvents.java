@@ -57,8 +57,7 @@ final class ElectionEvents {
             : Text.of(FactsMsg.BECAME_CANDIDATE_TOO, node, term, Wording.of(rivals));
     CauseFinder grounds =
         context
-            .causeFinder()
-            .withCommand()
+            .commandAsCause()
             .withAll(Fact.RoleChanged.class, r -> r.term() == term && isRivalCandidacy(r, rivals));
     Text why = Text.of(FactsMsg.BECAME_CANDIDATE_WHY);
     VoteRoundView poll = wonPreVoteRound(context, node);
@@ -115,7 +114,7 @@ final class ElectionEvents {
           case PROMOTABLE, PASSIVE -> Text.of(FactsMsg.LEARNER_TO_FOLLOWER, node, term);
           case FOLLOWER, INACTIVE -> Text.of(FactsMsg.BECAME_FOLLOWER, node, term);
         };
-    CauseFinder grounds = context.causeFinder().withCommand();
+    CauseFinder grounds = context.commandAsCause();
     if (role == Role.LEADER || role == Role.CANDIDATE) {
       grounds.withElection(term);
     }
@@ -137,7 +136,7 @@ final class ElectionEvents {
     NodeView ahead = context.nodeAheadOf(f.node(), f.term());
     VoteRoundView poll = wonPreVoteRound(context, f.node());
     Text rule = Text.of(FactsMsg.TERM_ADVANCED_WHY);
-    CauseFinder grounds = context.causeFinder().withCommand();
+    CauseFinder grounds = context.commandAsCause();
     if (ahead != null && ahead.term() == f.term() && ahead.role() == Role.LEADER) {
       return termAdvanced(
           f,
@@ -208,8 +207,7 @@ final class ElectionEvents {
     }
     CauseFinder grounds =
         context
-            .causeFinder()
-            .withCommand()
+            .commandAsCause()
             .withLeaderLoss(failover == null ? null : failover.lost())
             .withAll(Fact.MessageAnswered.class, vote -> isVoteFor(vote, f.node(), f.term()));
     return EventText.election(Severity.NOTICE, title, why, f.node()).withCauses(grounds);
@@ -286,8 +284,7 @@ final class ElectionEvents {
     FaultView fault = stepDownFault(context);
     CauseFinder grounds =
         context
-            .causeFinder()
-            .withCommand()
+            .commandAsCause()
             .withCommand(fault == null ? null : fault.cause())
             .withElection(f.term())
             .withLinkCut(f.node())

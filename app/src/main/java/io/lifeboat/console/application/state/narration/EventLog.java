@@ -57,8 +57,8 @@ final class EventLog {
     }
     long[] nextLatest = Arrays.copyOf(latest, nextKinds.length);
     nextLatest[slot] = endPosition();
-    ReportedEvent told = new ReportedEvent(record, title, links, endPosition(), latestIn(slot));
-    return new EventLog(all.plus(told), nextKinds, nextLatest);
+    ReportedEvent reported = new ReportedEvent(record, title, links, endPosition(), latestIn(slot));
+    return new EventLog(all.plus(reported), nextKinds, nextLatest);
   }
 
   /** Gives an event another title and other links, because its group has grown. */

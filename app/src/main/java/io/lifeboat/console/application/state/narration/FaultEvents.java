@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
@@ -24,7 +25,7 @@ final class FaultEvents {
   private static final double MS_PER_SECOND = 1_000.0;
 
   /** How many characters of a value are shown after a read. */
-  private static final int MOST_VALUE = 200;
+  private static final int MAX_VALUE_CHARS = 200;
 
   private FaultEvents() {}
 
@@ -97,7 +98,7 @@ final class FaultEvents {
   }
 
   private static String abbreviate(String value) {
-    return value.length() <= MOST_VALUE ? value : value.substring(0, MOST_VALUE) + "…";
+    return value.length() <= MAX_VALUE_CHARS ? value : value.substring(0, MAX_VALUE_CHARS) + "…";
   }
 
   private static EventText commandEvent(Severity weight, Text title, Text why) {
@@ -112,55 +113,6 @@ final class FaultEvents {
   // Faults
 
   static EventText faultChanged(NarrationContext context, Fact.FaultChanged f) {
-    Object evidence = detail(f.explanation());
-    return switch (f.phase()) {
-      case INJECTING ->
-          faultChanged(
-              context,
-              f,
-              Severity.NORMAL,
-              FactsMsg.FAULT_INJECTING,
-              Text.of(FactsMsg.FAULT_INJECTING_WHY));
-      case RUNNING ->
-          faultChanged(
-              context,
-              f,
-              Severity.ABNORMAL,
-              FactsMsg.FAULT_RUNNING,
-              Text.of(FactsMsg.FAULT_RUNNING_WHY, describeExpiry(f.remainingMs())));
-      case VERIFIED ->
-          faultChanged(
-              context,
-              f,
-              Severity.ABNORMAL,
-              FactsMsg.FAULT_VERIFIED,
-              Text.of(FactsMsg.FAULT_VERIFIED_WHY, evidence));
-      case REVERTING ->
-          faultChanged(
-              context,
-              f,
-              Severity.NORMAL,
-              FactsMsg.FAULT_REVERTING,
-              Text.of(FactsMsg.FAULT_REVERTING_WHY));
-      case COMPLETED ->
-          faultChanged(
-              context,
-              f,
-              Severity.NORMAL,
-              FactsMsg.FAULT_COMPLETED,
-              Text.of(FactsMsg.FAULT_COMPLETED_WHY, evidence));
-      case FAILED ->
-          faultChanged(
-              context,
-              f,
-              Severity.ABNORMAL,
-              FactsMsg.FAULT_FAILED,
-              Text.of(FactsMsg.FAULT_FAILED_WHY, evidence));
-    };
-  }
-
-  private static EventText faultChanged(
-      NarrationContext context, Fact.FaultChanged f, Severity weight, FactsMsg title, Text why) {
     CommandId cause = causeOf(context, f);
     CauseFinder grounds =
         context
@@ -172,13 +124,36 @@ final class FaultEvents {
       case RUNNING, VERIFIED, COMPLETED -> grounds.withConsequencesOf(context.record().cause());
       case INJECTING, REVERTING, FAILED -> {}
     }
-    return EventText.of(
-            Category.FAULT,
-            weight,
-            Text.of(title, f.id(), name(f, context.command(cause))),
-            why,
-            f.targets())
-        .withCauses(grounds);
+    Severity weight =
+        switch (f.phase()) {
+          case RUNNING, VERIFIED, FAILED -> Severity.ABNORMAL;
+          case INJECTING, REVERTING, COMPLETED -> Severity.NORMAL;
+        };
+    Text title = Text.of(title(f.phase()), f.id(), name(f, context.command(cause)));
+    return EventText.of(Category.FAULT, weight, title, explain(f), f.targets()).withCauses(grounds);
+  }
+
+  private static FactsMsg title(FaultPhase phase) {
+    return switch (phase) {
+      case INJECTING -> FactsMsg.FAULT_INJECTING;
+      case RUNNING -> FactsMsg.FAULT_RUNNING;
+      case VERIFIED -> FactsMsg.FAULT_VERIFIED;
+      case REVERTING -> FactsMsg.FAULT_REVERTING;
+      case COMPLETED -> FactsMsg.FAULT_COMPLETED;
+      case FAILED -> FactsMsg.FAULT_FAILED;
+    };
+  }
+
+  private static Text explain(Fact.FaultChanged f) {
+    Object evidence = detail(f.explanation());
+    return switch (f.phase()) {
+      case INJECTING -> Text.of(FactsMsg.FAULT_INJECTING_WHY);
+      case RUNNING -> Text.of(FactsMsg.FAULT_RUNNING_WHY, describeExpiry(f.remainingMs()));
+      case VERIFIED -> Text.of(FactsMsg.FAULT_VERIFIED_WHY, evidence);
+      case REVERTING -> Text.of(FactsMsg.FAULT_REVERTING_WHY);
+      case COMPLETED -> Text.of(FactsMsg.FAULT_COMPLETED_WHY, evidence);
+      case FAILED -> Text.of(FactsMsg.FAULT_FAILED_WHY, evidence);
+    };
   }
 
   /** The command that injected it. */
@@ -247,7 +222,7 @@ final class FaultEvents {
             Text.of(FactsMsg.FAULTS_BLOCKED),
             Text.of(FactsMsg.FAULTS_BLOCKED_WHY, reason),
             Set.of())
-        .withCauses(context.causeFinder().withCommand());
+        .withCauses(context.commandAsCause());
   }
 
   static EventText faultsUnlocked(NarrationContext context) {
@@ -257,7 +232,7 @@ final class FaultEvents {
             Text.of(FactsMsg.FAULTS_REARMED),
             Text.of(FactsMsg.FAULTS_REARMED_WHY),
             Set.of())
-        .withCauses(context.causeFinder().withCommand());
+        .withCauses(context.commandAsCause());
   }
 
   static EventText switchChanged(NarrationContext context, SwitchName name, boolean on) {
@@ -280,6 +255,6 @@ final class FaultEvents {
             Text.of(on ? FactsMsg.SWITCH_ON : FactsMsg.SWITCH_OFF, Wording.of(name)),
             Text.of(SwitchFormatter.effect(name, on)),
             Set.of())
-        .withCauses(context.causeFinder().withCommand());
+        .withCauses(context.commandAsCause());
   }
 }

@@ -84,12 +84,11 @@ final class LinkEvents {
     return EventText.of(Category.LINK, weight, title, why, nodes)
         .withCauses(
             context
-                .causeFinder()
-                .withCommand()
+                .commandAsCause()
                 .withLast(
-                    told ->
-                        told.fact() instanceof Fact.FaultChanged
-                            && Objects.equals(told.record().cause(), context.record().cause())))
+                    reported ->
+                        reported.fact() instanceof Fact.FaultChanged
+                            && Objects.equals(reported.record().cause(), context.record().cause())))
         .withGroup(group);
   }
 

@@ -65,8 +65,7 @@ final class MembershipEvents {
     return event(group, Severity.NOTICE, title, explainChange(was, now))
         .withCauses(
             context
-                .causeFinder()
-                .withCommand()
+                .commandAsCause()
                 .withCommand(change == null ? null : change.command())
                 .withLast(Fact.ConfigurationChanged.class, c -> c.index() < f.index()));
   }
@@ -173,7 +172,7 @@ final class MembershipEvents {
             Severity.NOTICE,
             Text.of(FactsMsg.NODE_REMOVED, f.node()),
             Text.of(FactsMsg.NODE_REMOVED_WHY))
-        .withCauses(context.causeFinder().withCommand().withLast(Fact.ConfigurationChanged.class));
+        .withCauses(context.commandAsCause().withLast(Fact.ConfigurationChanged.class));
   }
 
   // Logs
@@ -185,7 +184,7 @@ final class MembershipEvents {
             Text.of(FactsMsg.LOG_COMPACTED, f.node(), f.firstIndex()),
             Text.of(FactsMsg.LOG_COMPACTED_WHY, f.node(), f.firstIndex(), f.snapshotIndex()),
             Set.of(f.node()))
-        .withCauses(context.causeFinder().withCommand());
+        .withCauses(context.commandAsCause());
   }
 
   static EventText logRead(NarrationContext context, Fact.LogEntries f) {
@@ -203,6 +202,6 @@ final class MembershipEvents {
             title,
             Text.of(FactsMsg.LOG_READ_WHY),
             Set.of(f.node()))
-        .withCauses(context.causeFinder().withCommand());
+        .withCauses(context.commandAsCause());
   }
 }

@@ -32,7 +32,7 @@ final class MessageEvents {
             FactGroup.Key.of(
                 FactGroup.Kind.REPEATED, "sent", f.message(), f.from(), f.to(), f.term()));
     return messageEvent(f.from(), f.to(), title, why, Wording.of(f.message()), group)
-        .withCauses(context.causeFinder().withCommand());
+        .withCauses(context.commandAsCause());
   }
 
   static @Nullable EventText answered(NarrationContext context, Fact.MessageAnswered f) {
@@ -51,14 +51,15 @@ final class MessageEvents {
                 f.granted() ? FactsMsg.ANSWER_YES_WHY : FactsMsg.ANSWER_NO_WHY,
                 Wording.of(f.message()),
                 group)
-            .withCauses(context.causeFinder().withLast(told -> isRequestFor(told, f)));
+            .withCauses(context.causeFinder().withLast(reported -> isRequestFor(reported, f)));
       }
       case APPEND, HEARTBEAT, MEMBERSHIP, CLIENT -> null;
     };
   }
 
-  private static boolean isRequestFor(NarrationHistory.ReportedEvent told, Fact.MessageAnswered f) {
-    return told.fact() instanceof Fact.MessageSent s
+  private static boolean isRequestFor(
+      NarrationHistory.ReportedEvent reported, Fact.MessageAnswered f) {
+    return reported.fact() instanceof Fact.MessageSent s
         && s.message() == f.message()
         && s.from().equals(f.from())
         && s.to().equals(f.to());
@@ -80,17 +81,19 @@ final class MessageEvents {
             Wording.of(f.message()),
             group)
         .withCauses(
-            context.causeFinder().withLast(told -> isCauseOfNoResponse(told, f.from(), f.to())));
+            context
+                .causeFinder()
+                .withLast(reported -> isCauseOfNoResponse(reported, f.from(), f.to())));
   }
 
   /** Whether this event explains why the other node does not respond. */
   private static boolean isCauseOfNoResponse(
-      NarrationHistory.ReportedEvent told, NodeId from, NodeId to) {
-    return switch (told.fact()) {
+      NarrationHistory.ReportedEvent reported, NodeId from, NodeId to) {
+    return switch (reported.fact()) {
       case Fact.NodeKilled f -> f.node().equals(to);
       case Fact.NodeStopped f -> f.node().equals(to);
       case Fact.NodeFrozen f -> f.node().equals(to);
-      case Fact.LinkCut _ -> told.isCutOf(from, to) || told.isCutOf(to, from);
+      case Fact.LinkCut _ -> reported.isCutOf(from, to) || reported.isCutOf(to, from);
       case Fact.MessageActedOn f -> f.message().from().equals(from) && f.message().to().equals(to);
       default -> false;
     };
@@ -127,8 +130,7 @@ final class MessageEvents {
         };
     return event.withCauses(
         context
-            .causeFinder()
-            .withCommand()
+            .commandAsCause()
             .withAll(Fact.MessageActedOn.class, a -> a.message().id() == message.id()));
   }
 

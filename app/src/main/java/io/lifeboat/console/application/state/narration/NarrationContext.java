@@ -49,6 +49,11 @@ public record NarrationContext(
     return new CauseFinder(this);
   }
 
+  /** A finder that starts with the command that caused this fact, if any. */
+  CauseFinder commandAsCause() {
+    return causeFinder().withCommand(record.cause());
+  }
+
   /** The command with this id, or null when it is no longer known. */
   @Nullable Command command(@Nullable CommandId id) {
     // The command is usually one of the latest.

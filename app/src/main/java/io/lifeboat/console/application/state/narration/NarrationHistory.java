@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The latest reported events, kept to find the causes and groups of later events.
  *
- * @param told the events, oldest first, bounded; a group is one event with its first fact and its
+ * @param log the events, oldest first, bounded; a group is one event with its first fact and its
  *     latest title
  * @param heard the latest fact about when each node heard from a leader
  * @param groups the groups that may still grow, with their positions
  */
-public record NarrationHistory(EventLog told, NodeMap<FactRecord> heard, OpenGroups groups) {
+public record NarrationHistory(EventLog log, NodeMap<FactRecord> heard, OpenGroups groups) {
   public static final NarrationHistory BLANK =
       new NarrationHistory(EventLog.NONE, NodeMap.empty(), OpenGroups.NONE);
 
@@ -49,13 +49,13 @@ public record NarrationHistory(EventLog told, NodeMap<FactRecord> heard, OpenGro
    * The position of a group, counted from the start of the run.
    *
    * @param occurrence its position in the event log
-   * @param told its position in this history
+   * @param reported its position in this history
    */
-  record GroupPosition(FactGroup group, long occurrence, long told) {}
+  record GroupPosition(FactGroup group, long occurrence, long reported) {}
 
   /** Returns a copy without open groups, so that each fact is reported separately. */
   public NarrationHistory withoutGroups() {
-    return new NarrationHistory(told, heard, OpenGroups.NONE);
+    return new NarrationHistory(log, heard, OpenGroups.NONE);
   }
 
   /** The group with this key, unless it is too old or has left the event log. */
@@ -64,14 +64,14 @@ public record NarrationHistory(EventLog told, NodeMap<FactRecord> heard, OpenGro
     return place != null
             && place.group().isOpenAt(atMicros)
             && place.occurrence() >= occurrencesDropped
-            && place.told() >= told.firstPosition()
+            && place.reported() >= log.firstPosition()
         ? place.group()
         : null;
   }
 
   /** The latest matching event, or null. */
   @Nullable ReportedEvent last(Predicate<ReportedEvent> fits) {
-    List<ReportedEvent> found = told.last(1, 0, fits);
+    List<ReportedEvent> found = log.last(1, 0, fits);
     return found.isEmpty() ? null : found.getFirst();
   }
 
@@ -82,18 +82,18 @@ public record NarrationHistory(EventLog told, NodeMap<FactRecord> heard, OpenGro
 
   /** The latest event of this kind whose fact matches, or null. */
   <F extends Fact> @Nullable ReportedEvent last(Class<F> kind, Predicate<F> fits) {
-    List<ReportedEvent> found = told.last(1, kind, each -> fits.test(kind.cast(each.fact())));
+    List<ReportedEvent> found = log.last(1, kind, each -> fits.test(kind.cast(each.fact())));
     return found.isEmpty() ? null : found.getFirst();
   }
 
   /** The latest events of this kind whose facts match, as many as an event has evidence. */
   <F extends Fact> List<ReportedEvent> all(Class<F> kind, Predicate<F> fits) {
-    return told.last(ClusterEvent.EVIDENCE, kind, each -> fits.test(kind.cast(each.fact())));
+    return log.last(ClusterEvent.EVIDENCE, kind, each -> fits.test(kind.cast(each.fact())));
   }
 
   /** Adds when a node heard from a leader. */
   public NarrationHistory withLeaderContact(FactRecord record, Fact.LeaderHeard fact) {
-    return new NarrationHistory(told, heard.with(fact.node(), record), groups);
+    return new NarrationHistory(log, heard.with(fact.node(), record), groups);
   }
 
   /** Both lists after another event. */
@@ -132,17 +132,17 @@ public record NarrationHistory(EventLog told, NodeMap<FactRecord> heard, OpenGro
               record.cause(),
               event.evidence());
       Chronicle<ClusterEvent> list = occurrences.plus(one);
-      EventLog told = story.told.plus(record, event.title(), linksOf(event));
+      EventLog log = story.log.plus(record, event.title(), linksOf(event));
       FactGroup group = event.group();
       if (group == null) {
-        return new NarrationState(new NarrationHistory(told, story.heard, story.groups), list);
+        return new NarrationState(new NarrationHistory(log, story.heard, story.groups), list);
       }
       long end = list.droppedCount() + list.size() - 1;
       return new NarrationState(
           new NarrationHistory(
-              told,
+              log,
               story.heard,
-              story.groups.with(new GroupPosition(group, end, story.told.endPosition()))),
+              story.groups.with(new GroupPosition(group, end, story.log.endPosition()))),
           list);
     }
 
@@ -165,10 +165,10 @@ public record NarrationHistory(EventLog told, NodeMap<FactRecord> heard, OpenGro
               first.evidence().size() >= event.evidence().size()
                   ? first.evidence()
                   : event.evidence());
-      EventLog told = story.told.with(place.told(), event.title(), linksOf(event));
-      GroupPosition next = new GroupPosition(group, place.occurrence(), place.told());
+      EventLog log = story.log.with(place.reported(), event.title(), linksOf(event));
+      GroupPosition next = new GroupPosition(group, place.occurrence(), place.reported());
       return new NarrationState(
-          new NarrationHistory(told, story.heard, story.groups.with(next)),
+          new NarrationHistory(log, story.heard, story.groups.with(next)),
           occurrences.with(index, grown));
     }
 

@@ -25,15 +25,15 @@ public final class Narrator {
   public static List<NarratedEvent> narrate(NarrationContext context) {
     FactRecord record = context.record();
     NarrationHistory story = context.story();
-    List<NarratedEvent> told = new ArrayList<>();
+    List<NarratedEvent> events = new ArrayList<>();
     EventText own = event(context, record.fact());
     if (own != null) {
-      told.add(new NarratedEvent(toStandaloneEvent(story, record, own), false));
+      events.add(new NarratedEvent(toStandaloneEvent(story, record, own), false));
     }
     DerivedEvents.of(context)
         .forEach(
-            event -> told.add(new NarratedEvent(toStandaloneEvent(story, record, event), true)));
-    return told;
+            event -> events.add(new NarratedEvent(toStandaloneEvent(story, record, event), true)));
+    return events;
   }
 
   private static ClusterEvent toStandaloneEvent(

@@ -65,7 +65,7 @@ final class ProcessEvents {
             Severity.NORMAL,
             Text.of(FactsMsg.NODE_STARTING, node),
             Text.of(FactsMsg.NODE_STARTING_WHY))
-        .withCauses(context.causeFinder().withCommand());
+        .withCauses(context.commandAsCause());
   }
 
   static EventText nodeStarted(NarrationContext context, Fact.NodeStarted f) {
@@ -74,8 +74,7 @@ final class ProcessEvents {
             Severity.NORMAL,
             Text.of(FactsMsg.NODE_STARTED, f.node(), f.term(), f.lastLogIndex()),
             Text.of(FactsMsg.NODE_STARTED_WHY))
-        .withCauses(
-            context.causeFinder().withCommand().withLast(told -> isStartOf(told, f.node())));
+        .withCauses(context.commandAsCause().withLast(reported -> isStartOf(reported, f.node())));
   }
 
   static EventText startRefused(NarrationContext context, Fact.NodeStartRefused f) {
@@ -84,12 +83,11 @@ final class ProcessEvents {
             Severity.ABNORMAL,
             Text.of(FactsMsg.NODE_START_REFUSED, f.node(), Phrases.toText(f.explanation())),
             Text.of(FactsMsg.NODE_START_REFUSED_WHY, f.node(), Phrases.toText(f.explanation())))
-        .withCauses(
-            context.causeFinder().withCommand().withLast(told -> isStartOf(told, f.node())));
+        .withCauses(context.commandAsCause().withLast(reported -> isStartOf(reported, f.node())));
   }
 
-  private static boolean isStartOf(NarrationHistory.ReportedEvent told, NodeId node) {
-    return told.fact() instanceof Fact.NodeStarting s && s.node().equals(node);
+  private static boolean isStartOf(NarrationHistory.ReportedEvent reported, NodeId node) {
+    return reported.fact() instanceof Fact.NodeStarting s && s.node().equals(node);
   }
 
   static EventText unfrozen(NarrationContext context, NodeId node) {
@@ -99,10 +97,7 @@ final class ProcessEvents {
             Text.of(FactsMsg.NODE_UNFROZEN, node),
             Text.of(FactsMsg.NODE_UNFROZEN_WHY))
         .withCauses(
-            context
-                .causeFinder()
-                .withCommand()
-                .withLast(Fact.NodeFrozen.class, f -> f.node().equals(node)));
+            context.commandAsCause().withLast(Fact.NodeFrozen.class, f -> f.node().equals(node)));
   }
 
   static EventText responsivenessChanged(NarrationContext context, Fact.NodeAnswering f) {
@@ -130,7 +125,7 @@ final class ProcessEvents {
             Severity.ABNORMAL,
             Text.of(led ? leaderTitle : title, node),
             Text.of(why, node, left.running().size(), left.voters().size(), left.quorum()))
-        .withCauses(context.causeFinder().withCommand());
+        .withCauses(context.commandAsCause());
   }
 
   static EventText diskSpaceChanged(NarrationContext context, Fact.DiskSpace f) {

@@ -71,7 +71,8 @@ final class VoteEvents {
             .withLastHeartbeat(f.from())
             .withLeaderLoss(heard == null ? null : heard.leader());
     if (context.before().node(f.from()).map(NodeView::cutOff).orElse(false)) {
-      grounds.withLast(told -> told.links().stream().anyMatch(link -> link.to().equals(f.from())));
+      grounds.withLast(
+          reported -> reported.links().stream().anyMatch(link -> link.to().equals(f.from())));
     }
     return createRequestEvent(f.from(), group, title, why).withCauses(grounds);
   }

@@ -31,7 +31,6 @@ import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.state.alarm.DamageConditions;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
-import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -194,67 +193,55 @@ final class AlarmDataExtractor {
    * it.
    */
   static ClusterEvent toEvent(AlarmTransition happened, long sequence) {
-    EventText text = text(happened);
     return new ClusterEvent(
         sequence,
         happened.atMicros(),
         Category.ALARM,
-        text.weight,
-        text.title,
-        text.explanation,
+        severity(happened),
+        Text.of(title(happened.reason()), happened.title()),
+        explanation(happened),
         happened.alarm().subject().nodes(),
         null);
   }
 
-  private record EventText(Severity weight, Text title, Text explanation) {}
-
-  private static EventText text(AlarmTransition happened) {
-    Text title = happened.title();
+  private static Severity severity(AlarmTransition happened) {
     // The event log already contains the end of the process.
     boolean isKnown = happened.alarm().kind() == AlarmKind.NODE_DOWN;
     return switch (happened.reason()) {
-      case RAISED ->
-          new EventText(
-              isKnown ? Severity.NORMAL : Severity.ABNORMAL,
-              Text.of(AlarmMsg.ALARM_RAISED, title),
-              Text.of(
-                  AlarmMsg.ALARM_RAISED_WHY,
-                  happened.alarm().kind().condition(),
-                  happened.alarm().kind().consequence(),
-                  happened.alarm().kind().guidance()));
-      case CLEARED ->
-          new EventText(
-              isKnown ? Severity.NORMAL : Severity.NOTICE,
-              Text.of(AlarmMsg.ALARM_CLEARED, title),
-              Text.of(
-                  happened.to() == AlarmState.RETURNED
-                      ? AlarmMsg.ALARM_CLEARED_WHY
-                      : AlarmMsg.ALARM_CLEARED_KNOWN_WHY));
-      case ACKNOWLEDGED ->
-          new EventText(
-              Severity.NORMAL,
-              Text.of(AlarmMsg.ALARM_ACKNOWLEDGED, title),
-              Text.of(AlarmMsg.ALARM_ACKNOWLEDGED_WHY));
-      case DISMISSED ->
-          new EventText(
-              Severity.NORMAL,
-              Text.of(AlarmMsg.ALARM_DISMISSED, title),
-              Text.of(AlarmMsg.ALARM_DISMISSED_WHY));
-      case SHELVED ->
-          new EventText(
-              Severity.NORMAL,
-              Text.of(AlarmMsg.ALARM_SHELVED, title),
-              Text.of(AlarmMsg.ALARM_SHELVED_WHY));
-      case UNSHELVED ->
-          new EventText(
-              Severity.NORMAL,
-              Text.of(AlarmMsg.ALARM_UNSHELVED, title),
-              Text.of(AlarmMsg.ALARM_BACK_WHY, happened.to().label()));
+      case RAISED -> isKnown ? Severity.NORMAL : Severity.ABNORMAL;
+      case CLEARED -> isKnown ? Severity.NORMAL : Severity.NOTICE;
+      case ACKNOWLEDGED, DISMISSED, SHELVED, UNSHELVED -> Severity.NORMAL;
       case SHELF_TIME_OVER ->
-          new EventText(
-              happened.to() == AlarmState.NORMAL ? Severity.NORMAL : Severity.NOTICE,
-              Text.of(AlarmMsg.ALARM_SHELF_TIME_OVER, title),
-              Text.of(AlarmMsg.ALARM_BACK_WHY, happened.to().label()));
+          happened.to() == AlarmState.NORMAL ? Severity.NORMAL : Severity.NOTICE;
+    };
+  }
+
+  private static AlarmMsg title(AlarmTransition.Reason reason) {
+    return switch (reason) {
+      case RAISED -> AlarmMsg.ALARM_RAISED;
+      case CLEARED -> AlarmMsg.ALARM_CLEARED;
+      case ACKNOWLEDGED -> AlarmMsg.ALARM_ACKNOWLEDGED;
+      case DISMISSED -> AlarmMsg.ALARM_DISMISSED;
+      case SHELVED -> AlarmMsg.ALARM_SHELVED;
+      case UNSHELVED -> AlarmMsg.ALARM_UNSHELVED;
+      case SHELF_TIME_OVER -> AlarmMsg.ALARM_SHELF_TIME_OVER;
+    };
+  }
+
+  private static Text explanation(AlarmTransition happened) {
+    AlarmKind kind = happened.alarm().kind();
+    return switch (happened.reason()) {
+      case RAISED ->
+          Text.of(AlarmMsg.ALARM_RAISED_WHY, kind.condition(), kind.consequence(), kind.guidance());
+      case CLEARED ->
+          Text.of(
+              happened.to() == AlarmState.RETURNED
+                  ? AlarmMsg.ALARM_CLEARED_WHY
+                  : AlarmMsg.ALARM_CLEARED_KNOWN_WHY);
+      case ACKNOWLEDGED -> Text.of(AlarmMsg.ALARM_ACKNOWLEDGED_WHY);
+      case DISMISSED -> Text.of(AlarmMsg.ALARM_DISMISSED_WHY);
+      case SHELVED -> Text.of(AlarmMsg.ALARM_SHELVED_WHY);
+      case UNSHELVED, SHELF_TIME_OVER -> Text.of(AlarmMsg.ALARM_BACK_WHY, happened.to().label());
     };
   }
 }

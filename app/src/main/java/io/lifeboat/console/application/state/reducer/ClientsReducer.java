@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.LinkSuspicion;
+import io.lifeboat.console.application.state.AdmissionTrends;
 import io.lifeboat.console.application.state.ClientView;
 import io.lifeboat.console.application.state.TrendView;
 import io.lifeboat.console.application.state.trend.TrendBuffer;
@@ -76,6 +77,16 @@ final class ClientsReducer {
     Buffers plusFigures(Fact.GatewayFigures f, long at) {
       return new Buffers(throughput, p50, p99, commitSpread, suspicion, admission.plus(f, at));
     }
+
+    TrendView view(AdmissionTrends admitted) {
+      return new TrendView(
+          throughput.series(),
+          p50.series(),
+          p99.series(),
+          commitSpread.series(),
+          suspicion.series(),
+          admitted);
+    }
   }
 
   static ClientView onOperations(ClientView before, Fact.ClientOperations f) {
@@ -95,46 +106,5 @@ final class ClientsReducer {
         before.totalFailed() + f.failed(),
         before.totalNotKnown() + f.notKnown(),
         before.writes());
-  }
-
-  /** Updates the trends with these buffers. Other trends stay the same. */
-  static TrendView withOperationTrends(TrendView before, Buffers buffers) {
-    return new TrendView(
-        buffers.throughput().series(),
-        buffers.p50().series(),
-        buffers.p99().series(),
-        before.commitSpread(),
-        before.suspicion(),
-        before.admission());
-  }
-
-  static TrendView withSpreadTrend(TrendView before, Buffers buffers) {
-    return new TrendView(
-        before.throughput(),
-        before.p50Ms(),
-        before.p99Ms(),
-        buffers.commitSpread().series(),
-        before.suspicion(),
-        before.admission());
-  }
-
-  static TrendView withSuspicionTrend(TrendView before, Buffers buffers) {
-    return new TrendView(
-        before.throughput(),
-        before.p50Ms(),
-        before.p99Ms(),
-        before.commitSpread(),
-        buffers.suspicion().series(),
-        before.admission());
-  }
-
-  static TrendView withAdmissionTrends(TrendView before, Buffers buffers) {
-    return new TrendView(
-        before.throughput(),
-        before.p50Ms(),
-        before.p99Ms(),
-        before.commitSpread(),
-        before.suspicion(),
-        buffers.admission().trends());
   }
 }

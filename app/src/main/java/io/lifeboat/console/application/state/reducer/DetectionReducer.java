@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Updates the known damage and repairs. */
 final class DetectionReducer {
-  private static final int BACKUPS = 50;
+  private static final int MAX_BACKUPS = 50;
 
   private DetectionReducer() {}
 
@@ -43,9 +43,12 @@ final class DetectionReducer {
   static DetectionView onDamageFound(DetectionView before, Fact.DamageFound f, long at) {
     Finding first = f.findings().getFirst();
     if (first.part() == FilePart.STATE) {
-      Map<NodeId, StateVerdict> states = new HashMap<>(before.states());
-      states.put(f.node(), before.stateOf(f.node()).withChangedEntry(first.file(), at));
-      return with(before, draft -> draft.states = states);
+      return with(
+          before,
+          draft ->
+              draft.states =
+                  draft.states.with(
+                      f.node(), before.stateOf(f.node()).withChangedEntry(first.file(), at)));
     }
     return updateFiles(before, f.node(), view -> view.withDamage(f, at));
   }
@@ -56,22 +59,17 @@ final class DetectionReducer {
 
   /** Called when a node's files were deleted, so that earlier results no longer apply. */
   static DetectionView onNodeRemoved(DetectionView before, NodeId node) {
-    Map<NodeId, FilesView> files = new HashMap<>(before.files());
-    files.remove(node);
-    return clearStateVerdict(with(before, draft -> draft.files = files), node);
+    return clearStateVerdict(with(before, draft -> draft.files = draft.files.without(node)), node);
   }
 
   private static DetectionView updateFiles(
       DetectionView before, NodeId node, UnaryOperator<FilesView> change) {
-    Map<NodeId, FilesView> files = new HashMap<>(before.files());
-    files.put(node, change.apply(before.filesOf(node)));
-    return with(before, draft -> draft.files = files);
+    return with(
+        before, draft -> draft.files = draft.files.with(node, change.apply(before.filesOf(node))));
   }
 
   static DetectionView onJournalRecords(DetectionView v, Fact.JournalRecords f) {
-    Map<NodeId, Fact.JournalRecords> records = new HashMap<>(v.records());
-    records.put(f.node(), f);
-    return with(v, draft -> draft.records = records);
+    return with(v, draft -> draft.records = draft.records.with(f.node(), f));
   }
 
   /** A user who sees the fault knows that the last scan is out of date. */
@@ -114,7 +112,7 @@ final class DetectionReducer {
     return with(
         before,
         draft -> {
-          draft.states = states;
+          draft.states = NodeMap.copyOf(states);
           if (settled) {
             draft.difference = null;
             draft.keys = List.of();
@@ -137,7 +135,7 @@ final class DetectionReducer {
     return with(
         before,
         draft -> {
-          draft.states = states;
+          draft.states = NodeMap.copyOf(states);
           draft.difference = f;
           draft.keys = List.of();
         });
@@ -155,27 +153,23 @@ final class DetectionReducer {
     if (!before.states().containsKey(node)) {
       return before;
     }
-    Map<NodeId, StateVerdict> states = new HashMap<>(before.states());
-    states.remove(node);
-    return with(before, draft -> draft.states = states);
+    return with(before, draft -> draft.states = draft.states.without(node));
   }
 
   // Recovery
 
   static DetectionView onRepairChanged(DetectionView v, Fact.RepairChanged f, long at) {
     RepairView before = v.repairs().get(f.node());
-    Map<NodeId, RepairView> repairs = new HashMap<>(v.repairs());
-    repairs.put(
-        f.node(),
+    RepairView repair =
         new RepairView(
             f,
             f.phase() == RepairPhase.STARTED || before == null ? at : before.startedMicros(),
             f.foundMicros(),
-            f.phase() == RepairPhase.STARTED ? null : at));
+            f.phase() == RepairPhase.STARTED ? null : at);
     return with(
         v,
         draft -> {
-          draft.repairs = repairs;
+          draft.repairs = draft.repairs.with(f.node(), repair);
           draft.waits = draft.waits.without(f.node());
         });
   }
@@ -195,7 +189,8 @@ final class DetectionReducer {
     return with(
         v,
         draft ->
-            draft.backups = backups.subList(Math.max(0, backups.size() - BACKUPS), backups.size()));
+            draft.backups =
+                backups.subList(Math.max(0, backups.size() - MAX_BACKUPS), backups.size()));
   }
 
   static DetectionView onBackupChecked(DetectionView v, Fact.BackupChecked f) {
@@ -223,24 +218,24 @@ final class DetectionReducer {
 
   /** A mutable copy of the state. */
   private static final class Draft {
-    private Map<NodeId, FilesView> files;
-    private Map<NodeId, StateVerdict> states;
+    private NodeMap<FilesView> files;
+    private NodeMap<StateVerdict> states;
     private Fact.@Nullable ReplicasDiffer difference;
     private List<Fact.KeysDiffer> keys;
-    private Map<NodeId, Fact.JournalRecords> records;
-    private Map<NodeId, RepairView> repairs;
+    private NodeMap<Fact.JournalRecords> records;
+    private NodeMap<RepairView> repairs;
     private NodeMap<Fact.RepairWaiting> waits;
     private List<BackupView> backups;
     private List<LinkSuspicion> suspicions;
     private ReplicasView replicas;
 
     Draft(DetectionView view) {
-      files = view.files();
-      states = view.states();
+      files = NodeMap.copyOf(view.files());
+      states = NodeMap.copyOf(view.states());
       difference = view.difference();
       keys = view.keys();
-      records = view.records();
-      repairs = view.repairs();
+      records = NodeMap.copyOf(view.records());
+      repairs = NodeMap.copyOf(view.repairs());
       waits = NodeMap.copyOf(view.waits());
       backups = view.backups();
       suspicions = view.suspicions();

@@ -27,46 +27,19 @@ final class LinksReducer {
       return before;
     }
     LinkView was = before.link(link.from(), link.to());
-    Map<Link, LinkView> known = new HashMap<>(before.known());
-    known.put(
-        link,
-        new LinkView(
-            link,
-            cut,
-            was.disturbances(),
-            was.last(),
-            was.total(),
-            was.lostLast(),
-            was.lostTotal(),
-            was.rttMicros(),
-            was.rttMaxMicros()));
-    return new LinksView(
-        links, known, before.traffic(), before.recent(), before.inFlightTotal(), before.inFlight());
+    return with(before, links, was.withFaults(cut, was.disturbances()));
   }
 
   static LinksView onLinkDisturbed(LinksView before, Fact.LinkDisturbed fact) {
-    Link link = new Link(fact.from(), fact.to());
-    LinkView was = before.link(link.from(), link.to());
+    LinkView was = before.link(fact.from(), fact.to());
+    return with(before, before.cut(), was.withFaults(was.cut(), fact.disturbances()));
+  }
+
+  private static LinksView with(LinksView before, Set<Link> cut, LinkView changed) {
     Map<Link, LinkView> known = new HashMap<>(before.known());
-    known.put(
-        link,
-        new LinkView(
-            link,
-            was.cut(),
-            fact.disturbances(),
-            was.last(),
-            was.total(),
-            was.lostLast(),
-            was.lostTotal(),
-            was.rttMicros(),
-            was.rttMaxMicros()));
+    known.put(changed.link(), changed);
     return new LinksView(
-        before.cut(),
-        known,
-        before.traffic(),
-        before.recent(),
-        before.inFlightTotal(),
-        before.inFlight());
+        cut, known, before.traffic(), before.recent(), before.inFlightTotal(), before.inFlight());
   }
 
   /** Applies a counting period. Links that it does not list had no messages. */
@@ -78,17 +51,7 @@ final class LinksReducer {
       LinkView was = counted == null ? before.link(link.from(), link.to()) : counted;
       MessageCounts sent = MessageCounts.copyOf(traffic.sent());
       known.put(
-          link,
-          new LinkView(
-              link,
-              was.cut(),
-              was.disturbances(),
-              sent,
-              was.total().plus(sent),
-              traffic.lost(),
-              was.lostTotal() + traffic.lost(),
-              traffic.rttMicros(),
-              traffic.rttMaxMicros()));
+          link, was.plusPeriod(sent, traffic.lost(), traffic.rttMicros(), traffic.rttMaxMicros()));
     }
     LinkMap<LinkView> earlier = LinkMap.copyOf(before.known());
     for (Link link : earlier.links()) {
@@ -116,18 +79,7 @@ final class LinksReducer {
             && view.lostLast() == 0
             && view.rttMicros() == null
             && view.rttMaxMicros() == null;
-    return wasSilent
-        ? view
-        : new LinkView(
-            view.link(),
-            view.cut(),
-            view.disturbances(),
-            MessageCounts.NONE,
-            view.total(),
-            0,
-            view.lostTotal(),
-            null,
-            null);
+    return wasSilent ? view : view.plusPeriod(MessageCounts.NONE, 0, null, null);
   }
 
   static LinksView onMessagesInFlight(LinksView before, Fact.MessagesInFlight fact) {

@@ -9,36 +9,19 @@ import io.lifeboat.console.application.state.ReplicationView;
 import io.lifeboat.console.application.state.SnapshotTransfer;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 
 /** Updates the state of logs. */
 final class LogsReducer {
   private LogsReducer() {}
 
   static LogsView onLogShape(LogsView before, Fact.LogShape f) {
-    return updateLog(
-        before,
-        f.node(),
-        log ->
-            new NodeLog(
-                f.node(),
-                f.firstIndex(),
-                f.snapshotIndex(),
-                f.lastIndex(),
-                log.commitIndex(),
-                log.appliedIndex(),
-                f.runs(),
-                log.fetched()));
+    NodeLog log = before.log(f.node());
+    return with(before, log.withShape(f.firstIndex(), f.snapshotIndex(), f.lastIndex(), f.runs()));
   }
 
   static LogsView onDiskSpace(LogsView before, Fact.DiskSpace f) {
-    Map<NodeId, Fact.DiskSpace> next = new HashMap<>(before.disks());
-    if (f.lacksSpace()) {
-      next.put(f.node(), f);
-    } else {
-      next.remove(f.node());
-    }
-    return before.withDisks(next);
+    NodeMap<Fact.DiskSpace> disks = NodeMap.copyOf(before.disks());
+    return before.withDisks(f.lacksSpace() ? disks.with(f.node(), f) : disks.without(f.node()));
   }
 
   /** Records that part of a snapshot was sent. */
@@ -49,9 +32,7 @@ final class LogsReducer {
             ? was.plusPart(atMicros)
             : new SnapshotTransfer(
                 f.from(), f.to(), atMicros, atMicros, 1, before.log(f.to()).lastIndex());
-    Map<NodeId, SnapshotTransfer> next = new HashMap<>(before.transfers());
-    next.put(f.to(), now);
-    return before.withTransfers(next);
+    return before.withTransfers(NodeMap.copyOf(before.transfers()).with(f.to(), now));
   }
 
   /** Ends all snapshot transfers to and from this node. */
@@ -69,65 +50,23 @@ final class LogsReducer {
             ? endTransfers(view, f.node())
             : view;
     NodeLog log = before.log(f.node());
-    return with(
-        before,
-        new NodeLog(
-            f.node(),
-            log.firstIndex(),
-            log.snapshotIndex(),
-            f.lastLogIndex(),
-            f.commitIndex(),
-            f.appliedIndex(),
-            log.runs(),
-            log.fetched()));
+    return with(before, log.withIndices(f.lastLogIndex(), f.commitIndex(), f.appliedIndex()));
   }
 
   static LogsView onLogOpened(LogsView before, NodeId node, long lastIndex) {
-    return updateLog(
-        before,
-        node,
-        log ->
-            new NodeLog(
-                node,
-                log.firstIndex(),
-                log.snapshotIndex(),
-                lastIndex,
-                log.commitIndex(),
-                log.appliedIndex(),
-                log.runs(),
-                log.fetched()));
+    NodeLog log = before.log(node);
+    return with(before, log.withIndices(lastIndex, log.commitIndex(), log.appliedIndex()));
   }
 
   static LogsView onLogCompacted(LogsView before, Fact.LogCompacted f) {
-    return updateLog(
-        before,
-        f.node(),
-        log ->
-            new NodeLog(
-                f.node(),
-                f.firstIndex(),
-                Math.max(log.snapshotIndex(), f.snapshotIndex()),
-                log.lastIndex(),
-                log.commitIndex(),
-                log.appliedIndex(),
-                log.runs(),
-                log.fetched()));
+    NodeLog log = before.log(f.node());
+    long snapshotIndex = Math.max(log.snapshotIndex(), f.snapshotIndex());
+    return with(before, log.withShape(f.firstIndex(), snapshotIndex, log.lastIndex(), log.runs()));
   }
 
   static LogsView onEntriesFetched(LogsView before, Fact.LogEntries f) {
-    return updateLog(
-        before,
-        f.node(),
-        log ->
-            new NodeLog(
-                f.node(),
-                log.firstIndex(),
-                log.snapshotIndex(),
-                log.lastIndex(),
-                log.commitIndex(),
-                log.appliedIndex(),
-                log.runs(),
-                log.fetched().plus(f.entries())));
+    NodeLog log = before.log(f.node());
+    return with(before, log.withFetched(log.fetched().plus(f.entries())));
   }
 
   static LogsView onReplication(LogsView before, Fact.Replication f, long atMicros) {
@@ -142,22 +81,15 @@ final class LogsReducer {
     if (!before.replication().containsKey(node)) {
       return before;
     }
-    Map<NodeId, ReplicationView> next = NodeMap.copyOf(before.replication()).without(node);
-    return before.withReplication(next);
+    return before.withReplication(NodeMap.copyOf(before.replication()).without(node));
   }
 
   /** Called when a node's files were deleted. */
   static LogsView onNodeRemoved(LogsView before, NodeId node) {
-    Map<NodeId, NodeLog> next = NodeMap.copyOf(before.logs()).without(node);
-    return onLeadershipLost(before.withLogs(next), node);
-  }
-
-  private static LogsView updateLog(LogsView before, NodeId node, UnaryOperator<NodeLog> change) {
-    return with(before, change.apply(before.log(node)));
+    return onLeadershipLost(before.withLogs(NodeMap.copyOf(before.logs()).without(node)), node);
   }
 
   private static LogsView with(LogsView before, NodeLog log) {
-    Map<NodeId, NodeLog> next = NodeMap.copyOf(before.logs()).with(log.node(), log);
-    return before.withLogs(next);
+    return before.withLogs(NodeMap.copyOf(before.logs()).with(log.node(), log));
   }
 }

@@ -85,8 +85,7 @@ final class RaftReducer {
     card.commitIndex = f.commitIndex();
     card.appliedIndex = f.appliedIndex();
     card.lastLogIndex = f.lastLogIndex();
-    draft.buffers = draft.buffers.plusSpread(draft.nodes.commitSpread(), draft.at);
-    draft.trends = ClientsReducer.withSpreadTrend(draft.trends, draft.buffers);
+    draft.setTrends(draft.buffers.plusSpread(draft.nodes.commitSpread(), draft.at));
   }
 
   static void onLogCompacted(StateBuilder draft, Fact.LogCompacted f) {

@@ -1,43 +1,27 @@
 package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.checker.SafetyChecker;
-import io.lifeboat.cluster.command.LogbookCommand;
-import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FailoverTracker;
-import io.lifeboat.cluster.model.Link;
-import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeSet;
-import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.Quorum;
-import io.lifeboat.cluster.model.Role;
-import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ClusterEvent;
-import io.lifeboat.console.application.state.CommandView;
-import io.lifeboat.console.application.state.ConsoleState.Phase;
-import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.SafetyView;
-import io.lifeboat.console.application.state.SurroundingsView;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
-import io.lifeboat.console.application.state.timeline.TimelineReducer;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One step of {@link ConsoleReducer}: processes a fact without alarms and events, and creates the
- * next immutable state. Each subject has its own reducer. This class decides which subjects a fact
- * concerns, and updates what depends on all of them. Use it on one thread only.
+ * next immutable state. {@link FactRouter} passes the fact to the reducer of each subject, and
+ * {@link DerivedState} then updates what depends on all of them. Use it on one thread only.
  */
 // Unchanged parts are shared between states, and comparing their contents would take time.
 @SuppressWarnings("ReferenceEquality")
 final class ReducerStep {
   private final StateBuilder draft;
+  private final FactRouter router;
+  private final DerivedState derived;
 
   // What the verdicts and the failovers in the draft were last computed from
   private SafetyChecker shownChecker;
@@ -45,39 +29,18 @@ final class ReducerStep {
 
   ReducerStep(ConsoleReducer start) {
     draft = new StateBuilder(start.state(), start.memory());
+    router = new FactRouter(draft);
+    derived = new DerivedState(draft);
     shownChecker = draft.checker;
     shownTracker = draft.tracker;
-  }
-
-  /** Whether this is one of the frequent measurements, which change no structure by themselves. */
-  private static boolean isMeasurement(Fact fact) {
-    return fact instanceof Fact.NodeLevels
-        || fact instanceof Fact.LeaderHeard
-        || fact instanceof Fact.ReplicaDigest
-        || fact instanceof Fact.Replication
-        || fact instanceof Fact.LogBlock
-        || fact instanceof Fact.ClientTally
-        || fact instanceof Fact.WritesCounted
-        || fact instanceof Fact.Traffic
-        || fact instanceof Fact.ClientOperations
-        || fact instanceof Fact.LogShape
-        || fact instanceof Fact.Suspicions;
-  }
-
-  private boolean isCausedByRestore() {
-    return draft.commands.stream()
-        .anyMatch(
-            each ->
-                each.id().equals(draft.cause)
-                    && each.command() instanceof OperatorCommand.RestoreBackup);
   }
 
   void add(FactRecord record) {
     draft.sequence = record.sequence();
     draft.at = record.atMicros();
     draft.cause = record.cause();
-    draft.structureChanged = !isMeasurement(record.fact()) && isStructural(record.fact());
-    reduce(record);
+    draft.structureChanged = isStructural(record.fact());
+    router.route(record);
     draft.logs = draft.logs.with(draft.logs.committed().next(record.fact()));
     draft.detection = DetectionReducer.updateReplicas(draft.detection, record.fact(), draft.at);
     if (draft.digests.isOverdue(draft.at)) {
@@ -87,7 +50,7 @@ final class ReducerStep {
     draft.tracker = draft.tracker.next(record);
     checkSafety(record);
     if (draft.structureChanged) {
-      updateDerivedState();
+      derived.update();
       draft.digestsChanged = true;
     }
   }
@@ -96,7 +59,7 @@ final class ReducerStep {
   ConsoleReducer result() {
     updateVerdicts();
     if (draft.digestsChanged) {
-      updateDigestMatches();
+      derived.updateDigestMatches();
       draft.digestsChanged = false;
     }
     if (!draft.tracker.hasFailoversOf(shownTracker)) {
@@ -104,188 +67,6 @@ final class ReducerStep {
     }
     shownTracker = draft.tracker;
     return draft.result();
-  }
-
-  private void reduce(FactRecord record) {
-    if (draft.ledger.hidden()) {
-      recordReportFrom(record.observer());
-    }
-    // The cases are tested in order, so the frequent ones come first.
-    switch (record.fact()) {
-      case Fact.NodeLevels f -> RaftReducer.onNodeLevels(draft, f);
-      case Fact.LeaderHeard f -> draft.elections = ElectionsReducer.onHeartbeat(draft.elections, f);
-      case Fact.ReplicaDigest f -> {
-        draft.digests = draft.digests.plus(f.node(), f.index(), f.digest(), draft.at);
-        draft.digestsChanged = true;
-      }
-      case Fact.Replication f -> draft.logs = LogsReducer.onReplication(draft.logs, f, draft.at);
-      case Fact.LogBlock _, Fact.BallotOvertaken _, Fact.ConnectionRefused _ -> {}
-      case Fact.ClientTally _,
-          Fact.ValuesSampled _,
-          Fact.RequestAnswered _,
-          Fact.KeysDeleted _,
-          Fact.StoreMeasured _ -> {}
-      case Fact.WritesCounted f -> draft.client = draft.client.with(f);
-      case Fact.Traffic f -> draft.links = LinksReducer.onTraffic(draft.links, f);
-      case Fact.ClientOperations f -> onClientOperations(f);
-      case Fact.LogShape f -> draft.logs = LogsReducer.onLogShape(draft.logs, f);
-      case Fact.Suspicions f -> onSuspicions(f);
-      case Fact.MessageSent f -> {
-        if (f.message() == MessageKind.INSTALL) {
-          draft.logs = LogsReducer.onSnapshotChunkSent(draft.logs, f, draft.at);
-        }
-        VotesReducer.onMessageSent(draft, f);
-      }
-      case Fact.MessageAnswered f -> VotesReducer.onResponse(draft, f);
-      case Fact.ClusterStarting f -> NodeLifecycleReducer.onClusterStarting(draft, f);
-      case Fact.ClusterStopped _ -> NodeLifecycleReducer.onClusterStopped(draft);
-      case Fact.FactsDropped _ -> draft.addMark(TimelineMark.Kind.FACTS_MISSING, null);
-      case Fact.MachinePaused f -> onMachinePaused(f);
-      case Fact.NodeStarting f -> NodeLifecycleReducer.onNodeStarting(draft, f.node());
-      case Fact.NodeStarted f -> NodeLifecycleReducer.onNodeStarted(draft, f);
-      case Fact.NodeStartRefused f ->
-          NodeLifecycleReducer.onNodeFailed(draft, f.node(), f.explanation());
-      case Fact.NodeDied f -> NodeLifecycleReducer.onNodeFailed(draft, f.node(), f.explanation());
-      case Fact.NodeStopped f ->
-          NodeLifecycleReducer.onNodeEnded(draft, f.node(), NodeStatus.STOPPED);
-      case Fact.NodeKilled f ->
-          NodeLifecycleReducer.onNodeEnded(draft, f.node(), NodeStatus.KILLED);
-      case Fact.NodeRemoved f -> NodeLifecycleReducer.onNodeRemoved(draft, f.node());
-      case Fact.QuorumRecovered f -> NodeLifecycleReducer.onQuorumRecovered(draft, f);
-      case Fact.HistoryRestarted f -> {
-        NodeLifecycleReducer.onHistoryRestarted(draft, f);
-        onExternalFact(f);
-      }
-      case Fact.MembersSetUp _, Fact.KeysObserved _, Fact.SpaceAlarm _, Fact.StoreAlarm _ ->
-          onExternalFact(record.fact());
-      case Fact.NodeFrozen f ->
-          draft.nodes.update(f.node(), card -> card.status = NodeStatus.FROZEN);
-      case Fact.NodeUnfrozen f ->
-          draft.nodes.update(f.node(), card -> card.status = NodeStatus.RUNNING);
-      case Fact.NodeAnswering f ->
-          setSurroundings(draft.run.surroundings().withResponsive(f.node(), f.answers()));
-      case Fact.RoleChanged f -> RaftReducer.onRoleChanged(draft, f);
-      case Fact.TermAdvanced f -> draft.nodes.update(f.node(), card -> card.term = f.term());
-      case Fact.LeaderElected f -> RaftReducer.onLeaderElected(draft, f);
-      case Fact.LeaderReady f -> RaftReducer.onLeaderReady(draft, f);
-      case Fact.SteppedDown f -> RaftReducer.onSteppedDown(draft, f.node(), f.term());
-      case Fact.LogCompacted f -> RaftReducer.onLogCompacted(draft, f);
-      case Fact.NodesHosted f -> setSurroundings(draft.run.surroundings().with(f));
-      case Fact.ProcessFigures f -> setSurroundings(draft.run.surroundings().with(f));
-      case Fact.HostClock f -> setSurroundings(draft.run.surroundings().with(f));
-      case Fact.Certificates f -> setSurroundings(draft.run.surroundings().with(f));
-      case Fact.Slots f -> draft.logs = draft.logs.with(draft.logs.slots().with(f.row()));
-      case Fact.SlotsTakenOver f -> draft.logs = draft.logs.with(draft.logs.slots().with(f));
-      case Fact.LogEntries f -> draft.logs = LogsReducer.onEntriesFetched(draft.logs, f);
-      case Fact.DiskLatency f ->
-          setSurroundings(draft.run.surroundings().withSlowDisk(f.node(), f.slow()));
-      case Fact.DiskSpace f -> draft.logs = LogsReducer.onDiskSpace(draft.logs, f);
-      case Fact.VoteRefused f -> draft.addMark(TimelineMark.Kind.VOTE_REFUSED, f.node());
-      case Fact.RepairWaiting f ->
-          draft.detection = DetectionReducer.onRepairWaiting(draft.detection, f);
-      case Fact.StateReceived _ -> {
-        // It appears only in the event log.
-      }
-      case Fact.RecordWithheld f -> draft.addMark(TimelineMark.Kind.DAMAGE, f.node());
-      case Fact.ConfigurationChanged f -> RaftReducer.onConfigurationChanged(draft, f);
-      case Fact.MessageUnanswered f -> VotesReducer.onNoResponse(draft, f);
-      case Fact.MessagesInFlight f -> draft.links = LinksReducer.onMessagesInFlight(draft.links, f);
-      case Fact.MessageActedOn f -> draft.addMark(TimelineMark.Kind.MESSAGE, f.message().from());
-      case Fact.LinkCut f ->
-          draft.links = LinksReducer.withCut(draft.links, new Link(f.from(), f.to()), true);
-      case Fact.LinkHealed f ->
-          draft.links = LinksReducer.withCut(draft.links, new Link(f.from(), f.to()), false);
-      case Fact.LinkDisturbed f -> draft.links = LinksReducer.onLinkDisturbed(draft.links, f);
-      case Fact.ScrubProgress f ->
-          draft.detection = DetectionReducer.onScanProgress(draft.detection, f);
-      case Fact.NodeScrubbed f -> {
-        draft.detection = DetectionReducer.onScanCompleted(draft.detection, f, draft.at);
-        draft.ledger = FaultLedgerReducer.onScanCompleted(draft.ledger, f, draft.at);
-      }
-      case Fact.DamageFound f -> {
-        draft.detection = DetectionReducer.onDamageFound(draft.detection, f, draft.at);
-        draft.addMark(TimelineMark.Kind.DAMAGE, f.node());
-      }
-      case Fact.NodeQuarantined f -> NodeLifecycleReducer.onNodeQuarantined(draft, f);
-      case Fact.JournalRecords f ->
-          draft.detection = DetectionReducer.onJournalRecords(draft.detection, f);
-      case Fact.ReplicasAgree f -> {
-        draft.detection = DetectionReducer.onReplicasAgree(draft.detection, f, draft.at);
-        draft.ledger = FaultLedgerReducer.onReplicasAgree(draft.ledger, f, draft.at);
-      }
-      case Fact.ReplicasDiffer f -> {
-        draft.detection = DetectionReducer.onReplicasDiffer(draft.detection, f, draft.at);
-        f.suspects().forEach(node -> draft.addMark(TimelineMark.Kind.DAMAGE, node));
-      }
-      case Fact.KeysDiffer f -> draft.detection = DetectionReducer.onKeysDiffer(draft.detection, f);
-      case Fact.RepairChanged f -> {
-        draft.detection = DetectionReducer.onRepairChanged(draft.detection, f, draft.at);
-        draft.ledger = FaultLedgerReducer.onRepairChanged(draft.ledger, f);
-        draft.addMark(TimelineMark.Kind.REPAIR, f.node());
-      }
-      case Fact.BackupWritten f ->
-          draft.detection =
-              DetectionReducer.onBackupWritten(draft.detection, f, draft.at, isCausedByRestore());
-      case Fact.BackupChecked f ->
-          draft.detection = DetectionReducer.onBackupChecked(draft.detection, f);
-      case Fact.BackupRestored _, Fact.HistoryResumed _ -> {}
-      case Fact.CommandRequested f -> onCommandRequested(f);
-      case Fact.CommandCompleted f -> {
-        draft.commands = FaultLedgerReducer.onCommandCompleted(draft.commands, f.id(), f.outcome());
-        draft.members = MembersReducer.onCommandCompleted(draft.members, f.id());
-      }
-      case Fact.FaultChanged f -> {
-        draft.detection = DetectionReducer.onFaultChanged(draft.detection, f);
-        draft.ledger = FaultLedgerReducer.onFaultChanged(draft.ledger, f, draft.at, draft.cause);
-        draft.timeline =
-            TimelineReducer.onFaultChanged(
-                draft.timeline, f, draft.cause, draft.at, draft.sequence);
-      }
-      case Fact.FaultsBlocked f ->
-          draft.ledger = FaultLedgerReducer.withLockReason(draft.ledger, f.reason());
-      case Fact.FaultsRearmed _ ->
-          draft.ledger = FaultLedgerReducer.withLockReason(draft.ledger, null);
-      case Fact.SwitchChanged f -> onSwitchChanged(f);
-      case Fact.DegradeSwitchChanged f ->
-          draft.degradation = DegradationReducer.onSwitchChanged(draft.degradation, f, draft.at);
-      case Fact.ServiceLevelChanged f ->
-          draft.degradation =
-              DegradationReducer.onServiceLevelChanged(draft.degradation, f, draft.at);
-      case Fact.TreatmentsChanged f ->
-          draft.degradation =
-              DegradationReducer.onHandlingChanged(draft.degradation, f, draft.sequence, draft.at);
-      case Fact.HealthMeasured f ->
-          draft.degradation =
-              DegradationReducer.withHealth(draft.degradation, f.health(), draft.at);
-      case Fact.BreakerChanged f ->
-          draft.degradation = DegradationReducer.withBreaker(draft.degradation, f.breaker());
-      case Fact.GatewayFigures f -> onGatewayFigures(f);
-      case Fact.PolicyActivated f ->
-          draft.degradation = DegradationReducer.onPolicyActivated(draft.degradation, f, draft.at);
-      case Fact.PolicyFaulted f ->
-          draft.degradation = DegradationReducer.onPolicyFaulted(draft.degradation, f, draft.at);
-      case Fact.PolicyRecovered _ ->
-          draft.degradation = DegradationReducer.onPolicyRecovered(draft.degradation);
-      case Fact.ToleranceChanged f ->
-          draft.degradation =
-              DegradationReducer.withTolerance(draft.degradation, f.level(), draft.at);
-      case Fact.WorkloadChanged f -> {
-        draft.workload = f.settings();
-        draft.run = draft.run.withClientRequests(f.settings().enabled());
-      }
-      case Fact.OperationsNotKnown _, Fact.OperationHistory _, Fact.OperationsJudged _ -> {}
-      case Fact.FirstWriteAcknowledged _ -> draft.run = draft.run.withClientsServed();
-      case Fact.ServiceUnavailable f -> {
-        draft.downSinceMicros = f.sinceMicros();
-        draft.timeline =
-            TimelineReducer.markUnavailable(draft.timeline, f.sinceMicros(), draft.sequence);
-      }
-      case Fact.ServiceAvailable _ -> {
-        draft.downSinceMicros = null;
-        draft.run = draft.run.withClientsServed();
-        draft.timeline = TimelineReducer.markAvailable(draft.timeline, draft.at, draft.sequence);
-      }
-    }
   }
 
   /** Checks the safety properties with this fact. */
@@ -319,7 +100,9 @@ final class ReducerStep {
     }
   }
 
-  /** Frequent facts that affect neither leadership nor links nor the status of the service. */
+  /**
+   * Frequent facts affect neither leadership nor links nor the status of the service by themselves.
+   */
   private static boolean isStructural(Fact fact) {
     return !(fact instanceof Fact.Level
         || fact instanceof Fact.OperationHistory
@@ -333,224 +116,7 @@ final class ReducerStep {
     draft.addMark(kind, node);
   }
 
-  void addEvent(ClusterEvent occurrence) {
-    draft.addEvent(occurrence);
-  }
-
-  private void setSurroundings(SurroundingsView next) {
-    draft.run = draft.run.with(next);
-    draft.structureChanged = true;
-  }
-
-  private void onExternalFact(Fact fact) {
-    setSurroundings(draft.run.surroundings().with(draft.run.surroundings().external().next(fact)));
-  }
-
-  // Detection
-
-  private void recordReportFrom(String observer) {
-    for (NodeView node : draft.nodes.views()) {
-      if (node.node().value().equals(observer)) {
-        draft.reachability = draft.reachability.withReportFrom(node.node(), draft.at);
-      }
-    }
-  }
-
-  /** A trainee does not see cut links or frozen nodes, but can see which nodes do not respond. */
-  private void updateReachability(Fact.Suspicions f) {
-    Reachability before = draft.reachability;
-    Set<NodeId> running = new HashSet<>();
-    for (NodeView node : draft.nodes.views()) {
-      if (node.canParticipate()) {
-        running.add(node.node());
-      }
-    }
-    running.retainAll(draft.members.voters());
-    draft.reachability =
-        before.next(
-            f.links(),
-            running,
-            Quorum.of(draft.members.voters().size()),
-            knownLeader(),
-            draft.run.electionTimeoutMs(),
-            draft.at);
-    draft.structureChanged |=
-        before.isComplete() != draft.reachability.isComplete()
-            || !before.unreachable().equals(draft.reachability.unreachable())
-            || draft.nodes.views().stream().anyMatch(node -> node.silent() != isSilent(node));
-  }
-
-  private boolean isSilent(NodeView node) {
-    return draft.reachability.isSilent(node.node(), draft.run.electionTimeoutMs())
-        || draft.run.surroundings().isUnresponsive(node.node());
-  }
-
-  /**
-   * A newly suspected node gets a mark, for comparison with the time when Raft asks for pre-votes.
-   */
-  private void onSuspicions(Fact.Suspicions f) {
-    Set<NodeId> before = draft.detection.suspectedNodes();
-    draft.detection = DetectionReducer.onSuspicions(draft.detection, f);
-    for (NodeId node : draft.detection.suspectedNodes()) {
-      if (!before.contains(node)) {
-        draft.addMark(TimelineMark.Kind.SUSPECTED, node);
-      }
-    }
-    draft.buffers = draft.buffers.suspicion(f, draft.at);
-    draft.trends = ClientsReducer.withSuspicionTrend(draft.trends, draft.buffers);
-    if (draft.ledger.hidden()) {
-      updateReachability(f);
-    }
-  }
-
-  // Commands and clients
-
-  private void onCommandRequested(Fact.CommandRequested f) {
-    draft.commands = draft.commands.plus(new CommandView(f.id(), f.command(), draft.at, null));
-    draft.members = MembersReducer.onCommandRequested(draft.members, f.id(), f.command(), draft.at);
-    if (!(f.command() instanceof LogbookCommand)) {
-      draft.addMark(TimelineMark.Kind.COMMAND, null);
-    } else if (f.command() instanceof LogbookCommand.WriteNote) {
-      draft.addMark(TimelineMark.Kind.NOTE, null);
-    } else if (f.command() instanceof LogbookCommand.Housekeeping(boolean begins)) {
-      draft.run = draft.run.withHousekeeping(begins);
-    }
-  }
-
-  private void onSwitchChanged(Fact.SwitchChanged f) {
-    if (f.name() == SwitchName.AUTO_REPAIR && !f.on()) {
-      draft.detection = DetectionReducer.withoutWaits(draft.detection);
-    }
-    Set<SwitchName> next = new HashSet<>(draft.switchesOn);
-    if (f.on()) {
-      next.add(f.name());
-    } else {
-      next.remove(f.name());
-    }
-    draft.switchesOn = Set.copyOf(next);
-  }
-
-  private void onGatewayFigures(Fact.GatewayFigures f) {
-    draft.degradation = DegradationReducer.onGatewayFigures(draft.degradation, f, draft.at);
-    draft.buffers = draft.buffers.plusFigures(f, draft.at);
-    draft.trends = ClientsReducer.withAdmissionTrends(draft.trends, draft.buffers);
-  }
-
-  /** A sleep is a gap in the trends, and no part of an outage. */
-  private void onMachinePaused(Fact.MachinePaused f) {
-    draft.run = draft.run.withPause(draft.at, f);
-    if (f.pausedMs() >= Fact.MachinePaused.SLEEP_MS) {
-      long micros = f.pausedMs() * 1_000;
-      draft.timeline =
-          TimelineReducer.markPaused(draft.timeline, draft.at, draft.at + micros, draft.sequence);
-      draft.buffers = draft.buffers.plusGap(draft.at + micros / 2);
-      if (draft.downSinceMicros != null) {
-        draft.downSinceMicros += micros;
-      }
-    }
-  }
-
-  /** Without requests, nothing could end an outage, so the nodes alone decide the status. */
-  private boolean isIdle() {
-    return !draft.workload.enabled() && draft.client.inFlight() == 0;
-  }
-
-  private void onClientOperations(Fact.ClientOperations f) {
-    draft.structureChanged |= draft.downSinceMicros != null && !draft.workload.enabled();
-    draft.client = ClientsReducer.onOperations(draft.client, f);
-    if (draft.run.unserved() && f.acknowledgedReads() + f.acknowledgedWrites() > 0) {
-      draft.run = draft.run.withClientsServed();
-      draft.structureChanged = true;
-    }
-    draft.buffers = draft.buffers.plusOperations(draft.client, draft.at);
-    draft.trends = ClientsReducer.withOperationTrends(draft.trends, draft.buffers);
-    draft.timeline = TimelineReducer.onOperations(draft.timeline, f, draft.at, draft.sequence);
-  }
-
-  // Dependent values
-
-  private void updateDerivedState() {
-    for (NodeView node : draft.nodes.views()) {
-      if (node.status() != NodeStatus.RUNNING
-          && draft.run.surroundings().silent().contains(node.node())) {
-        setSurroundings(
-            draft.run.surroundings().withResponsive(node.node(), true)); // that process has ended
-      }
-      boolean unreachable =
-          draft.reachability.unreachable().contains(node.node())
-              || draft.run.surroundings().isUnresponsive(node.node());
-      boolean silent = isSilent(node);
-      if (silent != node.silent()) {
-        draft.nodes.update(node.node(), card -> card.silent = silent);
-      }
-      if (unreachable != node.unreachable()) {
-        draft.nodes.update(node.node(), card -> card.unreachable = unreachable);
-      }
-    }
-    Set<NodeId> running = runningNodes();
-    Set<Link> cut = draft.run.surroundings().unusableLinks(draft.links.cut());
-    draft.members = MembersReducer.updateCurrent(draft.members, knownLeader(), running, cut);
-    Topology topology = new Topology(draft.members.voters(), running, cut);
-    long highestTerm = draft.elected == null ? 0 : draft.elected.term();
-    for (NodeView node : draft.nodes.views()) {
-      boolean alive = node.status().isUp() || node.status() == NodeStatus.FROZEN;
-      boolean cutOff = topology.isCutOff(node.node());
-      boolean partlyCut = !cutOff && topology.isPartlyCut(node.node());
-      boolean stale = alive && node.role() == Role.LEADER && node.term() < highestTerm;
-      if (cutOff != node.cutOff()
-          || partlyCut != node.partlyCut()
-          || stale != node.staleLeader()
-          || (stale && node.ready())) {
-        NodeViewBuilder card = draft.nodes.builderFor(node.node());
-        card.cutOff = cutOff;
-        card.partlyCut = partlyCut;
-        card.staleLeader = stale;
-        card.ready = card.ready && !stale;
-      }
-    }
-    draft.service =
-        LeaderResolver.service(
-            draft.nodes.views(),
-            topology,
-            draft.elected,
-            draft.run.phase() == Phase.RUNNING && !draft.run.unserved(),
-            draft.degradation.isDegraded(),
-            draft.run.surroundings().external().refusesWrites(),
-            !draft.ledger.hidden() || draft.reachability.isComplete(),
-            isIdle() ? null : draft.downSinceMicros);
-    draft.timeline =
-        draft.run.phase() == Phase.STOPPED
-            ? TimelineReducer.onRunEnded(draft.timeline, draft.at, draft.sequence)
-            : TimelineReducer.updateLanes(
-                draft.timeline,
-                LeaderResolver.moments(draft.nodes.views()),
-                LeaderResolver.leadership(draft.service, draft.elected),
-                draft.at,
-                draft.sequence);
-  }
-
-  private @Nullable NodeId knownLeader() {
-    return draft.elected == null || draft.elected.over() ? null : draft.elected.node();
-  }
-
-  private void updateDigestMatches() {
-    for (NodeView node : draft.nodes.views()) {
-      long index = draft.digests.index();
-      String digest = draft.digests.digestOf(node.node());
-      if (node.digestIndex() != index || !Objects.equals(node.digest(), digest)) {
-        NodeViewBuilder card = draft.nodes.builderFor(node.node());
-        card.digestIndex = index;
-        card.digest = digest;
-      }
-    }
-  }
-
-  private Set<NodeId> runningNodes() {
-    NodeSet running = NodeSet.NONE;
-    for (NodeView node : draft.nodes.views()) {
-      running =
-          node.canCountTowardQuorum(draft.run.algorithm()) ? running.plus(node.node()) : running;
-    }
-    return running;
+  void addEvent(ClusterEvent event) {
+    draft.addEvent(event);
   }
 }

@@ -22,6 +22,7 @@ import io.lifeboat.console.application.state.RecordView;
 import io.lifeboat.console.application.state.RunView;
 import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.SurroundingsView;
 import io.lifeboat.console.application.state.TrendView;
 import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
@@ -118,6 +119,22 @@ final class StateBuilder {
 
   void addMark(TimelineMark.Kind kind, @Nullable NodeId node) {
     timeline = TimelineReducer.addMark(timeline, new TimelineMark(at, sequence, kind, node));
+  }
+
+  void setSurroundings(SurroundingsView next) {
+    run = run.with(next);
+    structureChanged = true;
+  }
+
+  @Nullable NodeId knownLeader() {
+    return elected == null || elected.over() ? null : elected.node();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
+  void setTrends(Buffers next) {
+    boolean isSameAdmission = next.admission() == buffers.admission();
+    trends = next.view(isSameAdmission ? trends.admission() : next.admission().trends());
+    buffers = next;
   }
 
   ConsoleReducer result() {
