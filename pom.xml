@@ -95,6 +95,8 @@
     <logback.version>1.5.38</logback.version>
     <jspecify.version>1.0.0</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
+    <jmustache.version>1.16</jmustache.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <controlsfx.version>11.2.4</controlsfx.version>
     <atlantafx.version>2.1.0</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
@@ -240,6 +242,16 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.samskivert</groupId>
+        <artifactId>jmustache</artifactId>
+        <version>${jmustache.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>${java-diff-utils.version}</version>
       </dependency>
 
       <!-- Every JavaFX module is pinned: libraries drag in older ones, and nearest-wins would mix versions. -->

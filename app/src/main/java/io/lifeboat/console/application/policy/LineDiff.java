@@ -1,18 +1,19 @@
 package io.lifeboat.console.application.policy;
 
+import com.github.difflib.DiffUtils;
+import com.github.difflib.patch.AbstractDelta;
+import com.github.difflib.patch.DeltaType;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Computes a line diff of two texts. It skips their common prefix and suffix, and finds the longest
- * common subsequence of the rest (Wagner and Fischer, 1974).
- */
+/** Compares two texts line by line. */
 public final class LineDiff {
-  /**
-   * If the table would be larger, everything between the common prefix and suffix counts as
-   * replaced.
-   */
-  private static final long MOST_CELLS = 1_000_000;
+  /** The search takes quadratic time, so a longer changed part counts as replaced as a whole. */
+  private static final int MAX_SEARCHED_LINES = 4_000;
+
+  private final List<Line> lines = new ArrayList<>();
+  private int oldNumber;
+  private int newNumber;
 
   private LineDiff() {}
 
@@ -44,16 +45,17 @@ public final class LineDiff {
         && a.get(a.size() - 1 - tail).equals(b.get(b.size() - 1 - tail))) {
       tail++;
     }
-    List<Line> lines = new ArrayList<>();
-    for (int i = 0; i < head; i++) {
-      lines.add(new Line(Change.SAME, i + 1, i + 1, a.get(i)));
+    List<String> oldMiddle = a.subList(head, a.size() - tail);
+    List<String> newMiddle = b.subList(head, b.size() - tail);
+    LineDiff diff = new LineDiff();
+    diff.keep(a.subList(0, head));
+    if (oldMiddle.size() + newMiddle.size() > MAX_SEARCHED_LINES) {
+      diff.replace(oldMiddle, newMiddle);
+    } else {
+      DiffUtils.diff(oldMiddle, newMiddle, true).getDeltas().forEach(diff::add);
     }
-    diffMiddle(a, b, head, tail, lines);
-    for (int i = tail; i > 0; i--) {
-      int left = a.size() - i;
-      lines.add(new Line(Change.SAME, left + 1, b.size() - i + 1, a.get(left)));
-    }
-    return List.copyOf(lines);
+    diff.keep(a.subList(a.size() - tail, a.size()));
+    return List.copyOf(diff.lines);
   }
 
   /** Whether any line differs. */
@@ -61,44 +63,20 @@ public final class LineDiff {
     return lines.stream().anyMatch(line -> line.change() != Change.SAME);
   }
 
-  private static void diffMiddle(
-      List<String> a, List<String> b, int head, int tail, List<Line> out) {
-    int rows = a.size() - head - tail;
-    int columns = b.size() - head - tail;
-    int[][] common =
-        (long) rows * columns > MOST_CELLS
-            ? new int[0][0]
-            : lcsLengths(a.subList(head, head + rows), b.subList(head, head + columns));
-    int i = 0;
-    int j = 0;
-    while (i < rows || j < columns) {
-      boolean both = i < rows && j < columns;
-      if (both && common.length > 0 && a.get(head + i).equals(b.get(head + j))) {
-        out.add(new Line(Change.SAME, head + i + 1, head + j + 1, a.get(head + i)));
-        i++;
-        j++;
-      } else if (i < rows
-          && (j == columns || common.length == 0 || common[i + 1][j] >= common[i][j + 1])) {
-        out.add(new Line(Change.REMOVED, head + i + 1, 0, a.get(head + i)));
-        i++;
-      } else {
-        out.add(new Line(Change.ADDED, 0, head + j + 1, b.get(head + j)));
-        j++;
-      }
+  private void add(AbstractDelta<String> delta) {
+    if (delta.getType() == DeltaType.EQUAL) {
+      keep(delta.getSource().getLines());
+    } else {
+      replace(delta.getSource().getLines(), delta.getTarget().getLines());
     }
   }
 
-  /** The length of the longest common subsequence from each pair of lines onwards. */
-  private static int[][] lcsLengths(List<String> a, List<String> b) {
-    int[][] common = new int[a.size() + 1][b.size() + 1];
-    for (int i = a.size() - 1; i >= 0; i--) {
-      for (int j = b.size() - 1; j >= 0; j--) {
-        common[i][j] =
-            a.get(i).equals(b.get(j))
-                ? common[i + 1][j + 1] + 1
-                : Math.max(common[i + 1][j], common[i][j + 1]);
-      }
-    }
-    return common;
+  private void keep(List<String> texts) {
+    texts.forEach(text -> lines.add(new Line(Change.SAME, ++oldNumber, ++newNumber, text)));
+  }
+
+  private void replace(List<String> removed, List<String> added) {
+    removed.forEach(text -> lines.add(new Line(Change.REMOVED, ++oldNumber, 0, text)));
+    added.forEach(text -> lines.add(new Line(Change.ADDED, 0, ++newNumber, text)));
   }
 }
