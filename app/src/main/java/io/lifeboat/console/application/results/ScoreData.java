@@ -1,17 +1,18 @@
 package io.lifeboat.console.application.results;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.cluster.text.JsonMappers;
-import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.text.CsvSeparator;
+import io.lifeboat.console.application.text.CsvWriter;
+import io.lifeboat.console.application.text.CsvWriter.Unquoted;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.text.TextEscaper;
 import io.lifeboat.console.application.training.drill.DrillResult;
 import io.lifeboat.console.application.training.drill.DrillScore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a table of scores as data, with stable English names. */
@@ -25,7 +26,7 @@ final class ScoreData {
           "end", "gaps", "team", "file", "passed");
 
   /** Excel rounds longer numbers. */
-  private static final int MOST_DIGITS = 15;
+  private static final int MAX_DIGITS = 15;
 
   private ScoreData() {}
 
@@ -52,44 +53,36 @@ final class ScoreData {
 
   record Problem(String file, String kind, String text) {
     static Problem of(FileProblem problem, Messages messages) {
-      String kind = problem.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+      String kind = kebabCase(problem.kind());
       return new Problem(problem.file(), kind, messages.format(problem.text()));
     }
   }
 
   static String toCsv(ScoreTable table, Messages messages, CsvSeparator separator) {
-    // Excel needs the byte order mark to recognise UTF-8.
-    StringBuilder out = new StringBuilder("\uFEFF").append(separator.row(COLUMNS.stream()));
+    CsvWriter csv = new CsvWriter(separator);
+    csv.addRow(COLUMNS.stream().map(Unquoted::new).toArray());
     for (Attempt attempt : table.attempts()) {
       DrillResult result = attempt.result();
       DrillScore score = attempt.score();
       String seed = String.valueOf(score.seed());
-      Stream<Object> cells =
-          Stream.of(
-              text(attempt.names()),
-              text(score.drill()),
-              text(attempt.title(messages)),
-              result.date(),
-              seed.length() > MOST_DIGITS ? text(seed) : seed,
-              score.points(),
-              score.of(),
-              score.percent(),
-              result.durationMicros() / MICROS_PER_SECOND,
-              result.hints(),
-              score.end() == null ? "unfinished" : score.end().name().toLowerCase(Locale.ROOT),
-              result.hasGaps(),
-              score.attendance().isTeam(),
-              TextEscaper.csv(attempt.file()),
-              score.passed());
-      out.append(separator.row(cells));
+      csv.addRow(
+          CsvWriter.asText(attempt.names()),
+          CsvWriter.asText(score.drill()),
+          CsvWriter.asText(attempt.title(messages)),
+          new Unquoted(result.date()),
+          seed.length() > MAX_DIGITS ? CsvWriter.asText(seed) : score.seed(),
+          score.points(),
+          score.of(),
+          score.percent(),
+          result.durationMicros() / MICROS_PER_SECOND,
+          result.hints(),
+          new Unquoted(
+              score.end() == null ? "unfinished" : score.end().name().toLowerCase(Locale.ROOT)),
+          result.hasGaps(),
+          score.attendance().isTeam(),
+          attempt.file(),
+          score.passed());
     }
-    return out.toString();
-  }
-
-  /** Excel would turn "=1+1" into a formula, "007" into 7 and "1-2" into a date, even in quotes. */
-  private static String text(String value) {
-    String line = PlainLine.of(value);
-    return TextEscaper.csv(
-        line.isEmpty() || Character.isLetter(line.codePointAt(0)) ? line : "'" + line);
+    return CsvWriter.BYTE_ORDER_MARK + csv;
   }
 }

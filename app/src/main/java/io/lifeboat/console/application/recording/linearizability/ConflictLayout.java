@@ -61,6 +61,11 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
     return new Builder(conflict, words, messages).build(faults);
   }
 
+  /** The width of the longest name of a client. */
+  public int nameWidth() {
+    return lanes.stream().mapToInt(lane -> displayWidth(lane.client())).max().orElse(0);
+  }
+
   /** The number of columns for a text. Chinese characters need two. */
   public static int displayWidth(String text) {
     return text.codePoints()

@@ -26,11 +26,7 @@ public final class ConflictText {
       return lines;
     }
     String faults = messages.get(LinearizabilityMsg.FAULTS);
-    int names =
-        layout.lanes().stream()
-            .mapToInt(lane -> ConflictLayout.displayWidth(lane.client()))
-            .max()
-            .orElse(0);
+    int names = layout.nameWidth();
     names = layout.bands().isEmpty() ? names : Math.max(names, ConflictLayout.displayWidth(faults));
     for (Lane lane : layout.lanes()) {
       Row row = new Row(lane.client(), names);

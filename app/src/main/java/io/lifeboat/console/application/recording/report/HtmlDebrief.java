@@ -1,54 +1,46 @@
 package io.lifeboat.console.application.recording.report;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.console.application.recording.report.DrillReport.Entry;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
+import io.lifeboat.console.application.text.HtmlTable;
+import io.lifeboat.console.application.text.HtmlTable.Cell;
 import io.lifeboat.console.application.text.IncidentMsg;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.ResultMsg;
-import io.lifeboat.console.application.text.TextEscaper;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.text.Translated;
+import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.application.training.drill.DrillResult;
 import io.lifeboat.console.application.training.drill.DrillScore;
+import io.lifeboat.console.application.training.drill.DrillTask;
 import io.lifeboat.console.application.training.drill.Lesson;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.application.training.drill.TraineeNames;
 import io.lifeboat.console.application.training.incident.Incident;
 import io.lifeboat.console.application.training.incident.IncidentParser;
 import io.lifeboat.console.application.training.incident.OriginalTimes;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-/** Writes the debrief of a drill, which is printed on separate pages. All text is escaped. */
-final class HtmlDebrief {
-  static final String STYLE =
-      """
-      .debrief{margin-bottom:3em;padding-bottom:2em;border-bottom:4px double #3a3a3a;\
-      overflow-wrap:anywhere}
-      .debrief header{display:flex;justify-content:space-between;align-items:flex-start;gap:2em}
-      .debrief h1{line-height:1.2}.debrief h2{margin-top:1.3em}.debrief header p{margin:.1em 0}
-      .debrief small{display:block;color:#4d4d4d;font-size:.92em}
-      .debrief .who{font-size:1.25em;font-weight:600}
-      .debrief .warning{color:#b34a00;font-weight:700}
-      .debrief .result{flex:none;border:2px solid #3a3a3a;padding:.5em 1.2em;text-align:center}
-      .debrief .result b{display:block;font-size:2.2em;line-height:1.2}
-      .lesson{border-left:4px solid #8a8a8a;padding:0 0 0 .8em;margin:.7em 0;break-inside:avoid}
-      .lesson.missed{border-color:#b34a00}.lesson.done{border-color:#005b91}.lesson p{margin:0}
-      .debrief td:first-child{overflow-wrap:normal}.points td:first-child{white-space:nowrap}
-      .points .total td{font-weight:700;border-top:2px solid #3a3a3a;border-bottom:0}
-      .times{columns:2;margin-top:.4em;break-inside:avoid}
-      .debrief .owner{display:none}
-      .happened th+th{width:46%}.happened .strong{font-weight:600}
-      .happened .good{color:#005b91}.happened .bad{color:#b34a00}
-      details>summary{font-size:1.15em;font-weight:600;cursor:pointer;margin-bottom:1em}
-      @media print{@page{size:A4}.debrief{border:0;margin:0;padding:0;\
-      font-size:9pt;line-height:1.25}.debrief .owner{display:table-row}.debrief h2{margin-top:.9em}\
-      details{break-before:page}details:not([open]){display:none}}
-      """;
-
+/** The debrief of a drill, which is printed on separate pages of a report. */
+record HtmlDebrief(
+    Header header,
+    MessageKey lessonsHeading,
+    List<Advice> lessons,
+    @Nullable Story incident,
+    @Nullable Solution solution,
+    Score score,
+    Happened happened,
+    List<Text> observed) {
   /** With more rows, the longest debrief would need a third page. */
   private static final int MAX_ROWS = 28;
 
@@ -66,21 +58,43 @@ final class HtmlDebrief {
           DrillReport.Kind.ACKNOWLEDGEMENT,
           DrillReport.Kind.LEADER);
 
-  private final DrillReport report;
-  private final DrillScore score;
-  private final Drill drill;
-  private final Messages messages;
-  private final StringBuilder out = new StringBuilder();
+  record Header(
+      MessageKey caption,
+      Translated heading,
+      List<Cell> lines,
+      MessageKey scoreName,
+      Text percent,
+      Text points) {}
 
-  private HtmlDebrief(DrillReport report, Messages messages) {
-    this.report = report;
-    this.score = report.result().score();
-    this.drill = report.debrief().drill();
-    this.messages = messages;
-  }
+  record Advice(String style, Text heading, Text text, String source) {}
 
-  static String of(DrillReport report, Messages messages) {
-    return new HtmlDebrief(report, messages).render();
+  record Story(
+      MessageKey heading, Text origin, List<Incident.Section> story, Incident.Source source) {}
+
+  record Solution(MessageKey heading, MessageKey about, List<String> commands) {}
+
+  record Score(MessageKey heading, List<ScoreLine> lines, MessageKey total, List<Text> times) {}
+
+  record ScoreLine(Text name, Object text, List<?> notes, Text points) {}
+
+  record Happened(MessageKey heading, HtmlTable table, List<Text> notes) {}
+
+  static HtmlDebrief of(DrillReport report, Messages messages) {
+    Debrief debrief = report.debrief();
+    Drill drill = debrief.drill();
+    List<Lesson> lessons = Lesson.of(debrief);
+    boolean lostPoints = lessons.stream().anyMatch(each -> each.kind() == Lesson.Kind.MISSED);
+    return new HtmlDebrief(
+        header(report, messages),
+        lostPoints ? ReportMsg.DEBRIEF_IMPROVE : ReportMsg.DEBRIEF_REMEMBER,
+        lessons.stream().map(each -> advice(each, drill, messages)).toList(),
+        IncidentParser.of(drill).map(HtmlDebrief::story).orElse(null),
+        drill.solution().isEmpty()
+            ? null
+            : new Solution(DrillMsg.TAB_COMMANDS, DrillMsg.COMMANDS_ABOUT, debrief.solution()),
+        score(report.result().score(), debrief),
+        happened(report.timeline()),
+        debrief.observed());
   }
 
   /** The title of the page, which browsers print and suggest as the name of a PDF. */
@@ -90,32 +104,13 @@ final class HtmlDebrief {
     return names.isEmpty() ? drill : names + " – " + drill;
   }
 
-  private String render() {
-    out.append("<section class=\"debrief\">\n");
-    appendHeader();
-    appendLessons();
-    IncidentParser.of(drill).ifPresent(this::appendIncident);
-    if (!drill.solution().isEmpty()) {
-      out.append(tag("h2", messages.get(DrillMsg.TAB_COMMANDS)))
-          .append(tag("p", messages.get(DrillMsg.COMMANDS_ABOUT)));
-      report
-          .debrief()
-          .solution()
-          .forEach(line -> out.append("<div>").append(tag("code", line)).append("</div>\n"));
-    }
-    appendScore();
-    appendTimeline();
-    report.debrief().observed().forEach(each -> out.append(tag("div", messages.format(each))));
-    return out.append("</section>\n").toString();
-  }
-
-  private void appendHeader() {
+  private static Header header(DrillReport report, Messages messages) {
     DrillResult result = report.result();
-    out.append("<header><div>\n").append(tag("small", messages.get(ReportMsg.DEBRIEF)));
-    out.append(tag("h1", drill.title().in(messages.language())));
+    DrillScore score = result.score();
+    List<Cell> lines = new ArrayList<>();
     String names = TraineeNames.of(score.attendance());
     if (!names.isEmpty()) {
-      out.append(tag("p", "who", names));
+      lines.add(new Cell("who", names));
     }
     String facts =
         messages.get(
@@ -123,136 +118,83 @@ final class HtmlDebrief {
             ElapsedTimeFormatter.minutes(result.durationMicros()),
             String.valueOf(score.seed()),
             score.drill());
-    out.append(tag("p", result.date().isEmpty() ? facts : result.date() + " · " + facts));
-    out.append(
-        score.end() == null
-            ? tag("p", "warning", messages.get(ReportMsg.DEBRIEF_UNFINISHED))
-            : tag("p", messages.format(DrillFormatter.endReason(score.end()))));
-    if (score.end() != null) {
-      out.append(tag("p", "who", messages.format(DrillFormatter.verdict(score))));
+    lines.add(new Cell("", result.date().isEmpty() ? facts : result.date() + " · " + facts));
+    if (score.end() == null) {
+      lines.add(new Cell("warning", ReportMsg.DEBRIEF_UNFINISHED));
+    } else {
+      lines.add(new Cell("", DrillFormatter.endReason(score.end())));
+      lines.add(new Cell("who", DrillFormatter.verdict(score)));
     }
     if (result.hasGaps()) {
-      out.append(tag("p", "warning", messages.get(ReportMsg.DEBRIEF_GAPS)));
+      lines.add(new Cell("warning", ReportMsg.DEBRIEF_GAPS));
     }
-    out.append("</div><div class=\"result\">");
-    out.append(
-        tag(
-            "small",
-            messages.get(
-                score.attendance().isTeam()
-                    ? ReportMsg.DEBRIEF_TEAM_SCORE
-                    : ReportMsg.DEBRIEF_SCORE)));
-    out.append(tag("b", messages.get(ResultMsg.SCORE_PERCENT, score.percent())));
-    out.append(tag("span", points(score.points(), score.of()))).append("</div></header>\n");
+    return new Header(
+        ReportMsg.DEBRIEF,
+        report.debrief().drill().title(),
+        lines,
+        score.attendance().isTeam() ? ReportMsg.DEBRIEF_TEAM_SCORE : ReportMsg.DEBRIEF_SCORE,
+        Text.of(ResultMsg.SCORE_PERCENT, score.percent()),
+        ReportFormatter.points(score.points(), score.of()));
   }
 
-  private void appendLessons() {
-    List<Lesson> lessons = Lesson.of(report.debrief());
-    boolean lostPoints = lessons.stream().anyMatch(each -> each.kind() == Lesson.Kind.MISSED);
-    out.append(
-        tag(
-            "h2",
-            messages.get(lostPoints ? ReportMsg.DEBRIEF_IMPROVE : ReportMsg.DEBRIEF_REMEMBER)));
-    for (Lesson lesson : lessons) {
-      out.append("<div class=\"lesson ")
-          .append(lesson.kind().name().toLowerCase(Locale.ROOT))
-          .append("\">");
-      out.append(tag("b", messages.format(lesson.heading())));
-      out.append(tag("p", messages.format(lesson.words().apply(messages.language()))));
-      if (lesson.kind() == Lesson.Kind.RULE) {
-        out.append(tag("small", drill.rule().section()));
-      }
-      out.append("</div>\n");
-    }
+  private static Advice advice(Lesson lesson, Drill drill, Messages messages) {
+    String source = lesson.kind() == Lesson.Kind.RULE ? drill.rule().section() : "";
+    Text text = lesson.words().apply(messages.language());
+    return new Advice(kebabCase(lesson.kind()), lesson.heading(), text, source);
   }
 
-  private void appendIncident(Incident incident) {
-    out.append(tag("h2", messages.get(IncidentMsg.TAB)))
-        .append(tag("small", messages.format(incident.origin())));
-    for (Incident.Section section : incident.story()) {
-      out.append("<p>").append(tag("b", messages.get(section.heading()))).append(" · ");
-      out.append(TextEscaper.html(section.words().in(messages.language()))).append("</p>\n");
-    }
-    out.append(tag("small", incident.source().title() + " · " + incident.source().url()));
+  private static Story story(Incident incident) {
+    return new Story(IncidentMsg.TAB, incident.origin(), incident.story(), incident.source());
   }
 
-  private void appendScore() {
-    out.append(tag("h2", messages.get(ReportMsg.DEBRIEF_SCORE)))
-        .append("<table class=\"points\">\n");
-    for (DrillScore.Line line : score.lines()) {
-      out.append("<tr>").append(tag("td", messages.format(DrillFormatter.lineTitle(line, drill))));
-      out.append("<td>");
-      String why = messages.format(line.why().capitalised());
-      report.debrief().tasks().stream()
-          .filter(
-              each ->
-                  line.kind() == DrillScore.Kind.TASK && each.task().id().equals(line.subject()))
-          .findFirst()
-          .ifPresentOrElse(task -> appendTask(task, why), () -> out.append(TextEscaper.html(why)));
-      out.append("</td>")
-          .append(tag("td", "n", points(line.points(), line.of())))
-          .append("</tr>\n");
-    }
-    out.append("<tr class=\"total\">").append(tag("td", messages.get(ReportMsg.DEBRIEF_TOTAL)));
-    out.append("<td></td>").append(tag("td", "n", points(score.points(), score.of())));
-    out.append("</tr>\n</table>\n<div class=\"times\">");
-    OriginalTimes.withComparison(drill, score.times())
-        .forEach(line -> out.append(tag("small", messages.format(line))));
-    out.append("</div>\n");
+  private static Score score(DrillScore score, Debrief debrief) {
+    return new Score(
+        ReportMsg.DEBRIEF_SCORE,
+        score.lines().stream().map(line -> scoreLine(line, debrief)).toList(),
+        ReportMsg.DEBRIEF_TOTAL,
+        OriginalTimes.withComparison(debrief.drill(), score.times()));
   }
 
   /** The lessons cover only the two costliest lines, so each missed task has its advice here. */
-  private void appendTask(TaskState task, String why) {
-    out.append(TextEscaper.html(task.task().cue().words().in(messages.language())));
-    out.append(tag("small", why));
-    if (task.stage() == TaskState.Stage.MISSED) {
-      out.append(tag("small", task.task().notMet().in(messages.language())));
+  private static ScoreLine scoreLine(DrillScore.Line line, Debrief debrief) {
+    Text name = DrillFormatter.lineTitle(line, debrief.drill());
+    Text why = line.why().capitalised();
+    Text points = ReportFormatter.points(line.points(), line.of());
+    for (TaskState state : debrief.tasks()) {
+      DrillTask task = state.task();
+      if (line.kind() == DrillScore.Kind.TASK && task.id().equals(line.subject())) {
+        boolean isMissed = state.stage() == TaskState.Stage.MISSED;
+        List<?> notes = isMissed ? List.of(why, task.notMet()) : List.of(why);
+        return new ScoreLine(name, task.cue().words(), notes, points);
+      }
     }
+    return new ScoreLine(name, why, List.of(), points);
   }
 
-  private void appendTimeline() {
-    out.append("<div class=\"timeline\">")
-        .append(tag("h2", messages.get(ReportMsg.DEBRIEF_HAPPENED)));
-    // The head is repeated on the second page, which must not get mixed up in a class.
-    out.append("<table class=\"happened\">\n<thead><tr class=\"owner\"><td colspan=\"3\">");
-    out.append(tag("small", title(report, messages))).append("</td></tr><tr>");
-    out.append(tag("th", messages.get(ReportMsg.COLUMN_AT)));
-    out.append(tag("th", messages.get(DrillMsg.BAND_TRUTH)));
-    out.append(tag("th", messages.get(DrillMsg.BAND_SEEN))).append("</tr></thead>\n");
-    report.timeline().stream()
+  private static Happened happened(List<Entry> timeline) {
+    HtmlTable table =
+        HtmlReport.table(3, ReportMsg.COLUMN_AT, DrillMsg.BAND_TRUTH, DrillMsg.BAND_SEEN);
+    timeline.stream()
         .sorted(Comparator.comparingInt(entry -> BY_IMPORTANCE.indexOf(entry.kind())))
         .limit(MAX_ROWS)
         .sorted(Comparator.comparingLong(Entry::atMicros))
-        .forEach(this::appendEntry);
-    int omitted = report.timeline().size() - MAX_ROWS;
-    out.append("</table>\n").append(tag("small", messages.get(ReportMsg.DEBRIEF_CLOCK)));
-    if (omitted > 0) {
-      out.append(tag("small", messages.get(ReportMsg.DEBRIEF_LEFT_OUT, omitted)));
+        .forEach(entry -> addRow(table, entry));
+    List<Text> notes = new ArrayList<>(List.of(Text.of(ReportMsg.DEBRIEF_CLOCK)));
+    if (timeline.size() > MAX_ROWS) {
+      notes.add(Text.of(ReportMsg.DEBRIEF_LEFT_OUT, timeline.size() - MAX_ROWS));
     }
-    out.append("</div>\n");
+    return new Happened(ReportMsg.DEBRIEF_HAPPENED, table, notes);
   }
 
-  private void appendEntry(Entry entry) {
+  private static void addRow(HtmlTable table, Entry entry) {
     Boolean good = entry.good();
     String style = entry.kind() == DrillReport.Kind.MALFUNCTION ? "strong" : "";
     if (good != null) {
       style = good ? "strong good" : "strong bad";
     }
-    String cell = tag("td", style, messages.format(entry.text()));
-    out.append("<tr>").append(tag("td", "t", ElapsedTimeFormatter.minutes(entry.elapsedMicros())));
-    out.append(entry.kind().isSeen() ? "<td></td>" + cell : cell + "<td></td>").append("</tr>\n");
-  }
-
-  private String points(int points, int of) {
-    return messages.get(of == 0 ? DrillMsg.POINTS : DrillMsg.POINTS_OF, points, of);
-  }
-
-  private static String tag(String name, String text) {
-    return tag(name, "", text);
-  }
-
-  private static String tag(String name, String style, String text) {
-    String start = style.isEmpty() ? name : name + " class=\"" + style + "\"";
-    return "<" + start + ">" + TextEscaper.html(text) + "</" + name + ">";
+    Cell cell = new Cell(style, entry.text());
+    boolean isSeen = entry.kind().isSeen();
+    String time = ElapsedTimeFormatter.minutes(entry.elapsedMicros());
+    table.addRow("", time, isSeen ? "" : cell, isSeen ? cell : "");
   }
 }

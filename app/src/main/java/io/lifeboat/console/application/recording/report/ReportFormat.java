@@ -2,6 +2,7 @@ package io.lifeboat.console.application.recording.report;
 
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.text.CsvSeparator;
+import io.lifeboat.console.application.text.CsvWriter;
 import io.lifeboat.console.application.text.Messages;
 
 /** The formats of a report. */
@@ -18,9 +19,9 @@ public enum ReportFormat {
     this.kind = kind;
   }
 
-  /** The start of the file. Excel needs a byte order mark to recognise UTF-8. */
+  /** What a file starts with, but standard output does not. */
   public String filePrefix() {
-    return this == CSV ? "\uFEFF" : "";
+    return this == CSV ? CsvWriter.BYTE_ORDER_MARK : "";
   }
 
   /** The kind of file that it may replace. */
@@ -43,8 +44,8 @@ public enum ReportFormat {
     Messages messages = language.forEngine(report.last().run().engine());
     return switch (this) {
       case HTML -> HtmlReport.of(report, messages);
-      case JSON -> DataReport.toJson(report, messages);
-      case CSV -> DataReport.toCsv(report, messages, separator);
+      case JSON -> JsonReport.of(report, messages);
+      case CSV -> CsvReport.of(report, messages, separator);
     };
   }
 }

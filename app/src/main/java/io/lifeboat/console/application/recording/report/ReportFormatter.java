@@ -16,12 +16,14 @@ import io.lifeboat.console.application.state.SafetyView.Verdict;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.Lesson;
 import java.text.NumberFormat;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,10 +51,6 @@ final class ReportFormatter {
 
   String format(Text text) {
     return messages.format(text);
-  }
-
-  String language() {
-    return messages.language().tag();
   }
 
   /** "0:01:04.080" since the run started. */
@@ -224,6 +222,14 @@ final class ReportFormatter {
             ? get(ReportMsg.NOBODY)
             : failover.leader() + " (" + failover.term() + ")";
     return failover.lost() + " (" + failover.lostTerm() + ") → " + next;
+  }
+
+  static Text points(int points, int of) {
+    return Text.of(of == 0 ? DrillMsg.POINTS : DrillMsg.POINTS_OF, points, of);
+  }
+
+  String describe(Lesson lesson) {
+    return format(lesson.words().apply(messages.language()));
   }
 
   String actorName(Actor actor) {

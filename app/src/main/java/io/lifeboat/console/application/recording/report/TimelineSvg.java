@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.recording.report;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
@@ -13,10 +15,12 @@ import io.lifeboat.console.application.state.timeline.NodeLanes;
 import io.lifeboat.console.application.state.timeline.RoleBand;
 import io.lifeboat.console.application.state.timeline.TimelineView;
 import io.lifeboat.console.application.text.ReportMsg;
-import io.lifeboat.console.application.text.TextEscaper;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Draws the timeline of a run as SVG: a lane for each node, one for clients, and as many as
@@ -30,17 +34,50 @@ final class TimelineSvg {
   private static final int TOP = 24;
   private static final int LANE = 26;
   private static final int BAND = 16;
-  private static final int MOST_FAULT_ROWS = 12;
+  private static final int MAX_FAULT_ROWS = 12;
   private static final long[] STEPS_MS = {
     100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000, 120_000, 300_000, 600_000,
     1_800_000, 3_600_000
   };
-  private static final int MOST_TICKS = 10;
+  private static final int MAX_TICKS = 10;
+  private static final List<Sample> LEGEND =
+      List.of(
+          new Sample("leader", ReportMsg.LEGEND_LEADER),
+          new Sample("follower", ReportMsg.LEGEND_FOLLOWER),
+          new Sample("candidate", ReportMsg.LEGEND_CANDIDATE),
+          new Sample("down", ReportMsg.LEGEND_DOWN),
+          new Sample("cut", ReportMsg.LEGEND_CUT, 8, 4),
+          new Sample("served", ReportMsg.LEGEND_SERVED),
+          new Sample("unavailable", ReportMsg.LEGEND_UNAVAILABLE),
+          new Sample("refused", ReportMsg.LEGEND_REFUSED),
+          new Sample("fault", ReportMsg.LEGEND_FAULT));
 
   private final ReportFormatter words;
   private final TimelineView timeline;
   private final long end;
-  private final StringBuilder out = new StringBuilder();
+  private final List<Row> lanes = new ArrayList<>();
+
+  record Drawing(
+      ReportMsg heading, int height, List<Label> ticks, List<Row> lanes, List<Sample> legend) {}
+
+  record Label(String style, double x, String text) {}
+
+  record Band(
+      String style,
+      double x,
+      int y,
+      double width,
+      int height,
+      String title,
+      @Nullable Label label) {}
+
+  record Row(Object name, int baseline, List<Band> bands) {}
+
+  record Sample(String style, ReportMsg name, int y, int height) {
+    Sample(String style, ReportMsg name) {
+      this(style, name, 1, 12);
+    }
+  }
 
   TimelineSvg(ReportFormatter words, RunReport report) {
     this.words = words;
@@ -48,63 +85,31 @@ final class TimelineSvg {
     this.end = Math.max(1, report.lengthMicros());
   }
 
-  String draw() {
+  Drawing draw() {
+    timeline.nodes().forEach(this::drawNodeLane);
+    addLane(ReportMsg.LANE_CLIENTS);
+    for (Interval<ClientAvailability> clients : intervals(timeline.clients())) {
+      drawBand(clients, kebabCase(clients.value()), kebabCase(clients.value()), null);
+    }
     List<List<FaultSpan>> faults = faultRows();
-    int lanes = timeline.nodes().size() + 1 + faults.size();
-    int height = TOP + lanes * LANE + 6;
-    out.append(
-        String.format(
-            Locale.ROOT,
-            "<svg viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">%n",
-            WIDTH,
-            height,
-            TextEscaper.html(words.get(ReportMsg.TIMELINE))));
-    out.append(
-        """
-        <defs><pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse"\
-         patternTransform="rotate(45)"><line x1="0" y1="0" x2="0" y2="6" class="hatch"/></pattern></defs>
-        """);
-    drawTicks(height);
-    int y = TOP;
-    for (NodeLanes node : timeline.nodes()) {
-      drawNodeLane(node, y);
-      y += LANE;
-    }
-    drawLabel(words.get(ReportMsg.LANE_CLIENTS), y);
-    drawClientLane(y);
-    y += LANE;
     for (int i = 0; i < faults.size(); i++) {
-      drawLabel(i == 0 ? words.get(ReportMsg.LANE_FAULTS) : "", y);
-      for (FaultSpan fault : faults.get(i)) {
-        drawFault(fault, y);
-      }
-      y += LANE;
+      addLane(i == 0 ? ReportMsg.LANE_FAULTS : "");
+      faults.get(i).forEach(this::drawFault);
     }
-    return out.append("</svg>\n").toString();
+    return new Drawing(ReportMsg.TIMELINE, TOP + lanes.size() * LANE + 6, ticks(), lanes, LEGEND);
   }
 
-  private void drawTicks(int height) {
-    long step = STEPS_MS[STEPS_MS.length - 1];
-    for (long each : STEPS_MS) {
-      if (end / 1_000 / each <= MOST_TICKS) {
-        step = each;
-        break;
-      }
-    }
+  private List<Label> ticks() {
+    long step =
+        Arrays.stream(STEPS_MS)
+            .filter(each -> end / 1_000 / each <= MAX_TICKS)
+            .findFirst()
+            .orElse(STEPS_MS[STEPS_MS.length - 1]);
+    List<Label> ticks = new ArrayList<>();
     for (long at = 0; at <= end / 1_000; at += step) {
-      double x = x(at * 1_000);
-      out.append(
-          String.format(
-              Locale.ROOT,
-              "<line class=\"tick\" x1=\"%.1f\" y1=\"%d\" x2=\"%.1f\" y2=\"%d\"/>"
-                  + "<text class=\"time\" x=\"%.1f\" y=\"13\">%s</text>%n",
-              x,
-              TOP - 5,
-              x,
-              height,
-              x,
-              tickLabel(at, step)));
+      ticks.add(new Label("time", x(at * 1_000), tickLabel(at, step)));
     }
+    return ticks;
   }
 
   private static String tickLabel(long ms, long stepMs) {
@@ -113,54 +118,44 @@ final class TimelineSvg {
         : String.format(Locale.ROOT, "%d:%02d", ms / 60_000, ms / 1_000 % 60);
   }
 
-  private void drawNodeLane(NodeLanes node, int y) {
-    drawLabel(node.node().toString(), y);
-    for (Interval<RoleBand> band : intervals(node.roles())) {
-      RoleBand role = band.value();
-      String name =
-          role.stale()
-              ? "stale"
-              : role.role() == Role.CANDIDATE ? "candidate" : roleStyleClass(role.role());
-      drawBand(band, y, BAND, name, words.format(Wording.of(role.role())) + " " + role.term());
-      if (role.role() == Role.LEADER && x(band.endMicros(end)) - x(band.fromMicros()) > 30) {
-        drawText(x(band.fromMicros()) + 4, y + 12, "onDark", "L " + role.term());
-      }
-    }
+  private void drawNodeLane(NodeLanes node) {
+    addLane(node.node());
+    intervals(node.roles()).forEach(this::drawRole);
     for (Interval<NodeStatus> status : intervals(node.statuses())) {
       if (status.value() != NodeStatus.RUNNING && status.value() != NodeStatus.STARTING) {
-        drawBand(status, y, BAND, "down", status.value().name().toLowerCase(Locale.ROOT));
+        drawBand(status, "down", kebabCase(status.value()), null);
       }
     }
     for (Interval<IsolationSpan> cut : intervals(node.cuts())) {
+      String style = cut.value() == IsolationSpan.FULLY ? "cut" : "partly";
       String title = words.get(ReportMsg.LEGEND_CUT);
-      drawBand(cut, y + BAND, 4, cut.value() == IsolationSpan.FULLY ? "cut" : "partly", title);
+      drawRectangle(cut.fromMicros(), cut.endMicros(end), BAND, 4, style, title, null);
     }
   }
 
-  private static String roleStyleClass(Role role) {
-    return role == Role.LEADER ? "leader" : "follower";
+  private void drawRole(Interval<RoleBand> band) {
+    RoleBand role = band.value();
+    String style =
+        switch (role.role()) {
+          case LEADER -> "leader";
+          case CANDIDATE -> "candidate";
+          case FOLLOWER, PROMOTABLE, PASSIVE, INACTIVE -> "follower";
+        };
+    double x = x(band.fromMicros());
+    boolean hasLabel = role.role() == Role.LEADER && x(band.endMicros(end)) - x > 30;
+    drawBand(
+        band,
+        role.stale() ? "stale" : style,
+        words.format(Wording.of(role.role())) + " " + role.term(),
+        hasLabel ? new Label("onDark", x + 4, "L " + role.term()) : null);
   }
 
-  private void drawClientLane(int y) {
-    for (Interval<ClientAvailability> got : intervals(timeline.clients())) {
-      String name =
-          switch (got.value()) {
-            case SERVED -> "served";
-            case REFUSED -> "refused";
-            case UNAVAILABLE -> "unavailable";
-            case IDLE -> "idle";
-            case PAUSED -> "paused";
-          };
-      drawBand(got, y, BAND, name, name);
-    }
-  }
-
-  private void drawFault(FaultSpan fault, int y) {
-    Long to = fault.toMicros();
+  private void drawFault(FaultSpan fault) {
+    long to = Objects.requireNonNullElse(fault.toMicros(), end);
     String title =
         fault.id() + " " + words.format(FaultKindNames.noun(fault.kind(), fault.targets()));
-    drawRectangle(fault.fromMicros(), to == null ? end : to, y, BAND, "fault", title);
-    drawText(x(fault.fromMicros()) + 4, y + 12, "faultName", title);
+    Label label = new Label("faultName", x(fault.fromMicros()) + 4, title);
+    drawRectangle(fault.fromMicros(), to, 0, BAND, "fault", title, label);
   }
 
   /** Faults that do not overlap share a lane. */
@@ -176,7 +171,7 @@ final class TimelineSvg {
       }
       if (fits != null) {
         fits.add(fault);
-      } else if (rows.size() < MOST_FAULT_ROWS) {
+      } else if (rows.size() < MAX_FAULT_ROWS) {
         rows.add(new ArrayList<>(List.of(fault)));
       }
     }
@@ -187,39 +182,30 @@ final class TimelineSvg {
     return lane.within(0, Long.MAX_VALUE);
   }
 
-  private void drawBand(Interval<?> interval, int y, int height, String name, String title) {
-    drawRectangle(interval.fromMicros(), interval.endMicros(end), y, height, name, title);
+  private void addLane(Object name) {
+    lanes.add(new Row(name, TOP + lanes.size() * LANE + 12, new ArrayList<>()));
   }
 
-  private void drawRectangle(long from, long to, int y, int height, String name, String title) {
-    out.append(
-        String.format(
-            Locale.ROOT,
-            "<rect class=\"%s\" x=\"%.1f\" y=\"%d\" width=\"%.1f\" height=\"%d\"><title>%s %s – %s"
-                + "</title></rect>%n",
-            name,
-            x(from),
-            y,
-            Math.max(0.7, x(to) - x(from)),
-            height,
-            TextEscaper.html(title),
-            ReportFormatter.timestamp(from),
-            ReportFormatter.timestamp(to)));
+  private void drawBand(Interval<?> interval, String style, String title, @Nullable Label label) {
+    drawRectangle(interval.fromMicros(), interval.endMicros(end), 0, BAND, style, title, label);
   }
 
-  private void drawLabel(String name, int y) {
-    drawText(4, y + 12, "lane", name);
-  }
-
-  private void drawText(double x, int y, String name, String text) {
-    out.append(
-        String.format(
-            Locale.ROOT,
-            "<text class=\"%s\" x=\"%.1f\" y=\"%d\">%s</text>%n",
-            name,
-            x,
-            y,
-            TextEscaper.html(text)));
+  /** Draws into the last lane, this far below its top. */
+  private void drawRectangle(
+      long from,
+      long to,
+      int below,
+      int height,
+      String style,
+      String title,
+      @Nullable Label label) {
+    int y = TOP + (lanes.size() - 1) * LANE + below;
+    double width = Math.max(0.7, x(to) - x(from));
+    String times = ReportFormatter.timestamp(from) + " – " + ReportFormatter.timestamp(to);
+    lanes
+        .getLast()
+        .bands
+        .add(new Band(style, x(from), y, width, height, title + " " + times, label));
   }
 
   private double x(long micros) {

@@ -8,11 +8,14 @@ import static io.lifeboat.console.application.training.drill.DrillRecordings.wri
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillRecordings;
 import io.lifeboat.console.application.training.drill.DrillRun;
+import io.lifeboat.console.application.training.incident.BuiltInIncidents;
+import io.lifeboat.console.application.training.incident.Incident;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -113,5 +116,18 @@ class DrillReportTest {
             "\"drill-score\",\"\",,\"67 of 70 points (95 %)\"",
             "drill-lesson",
             "drill-malfunction");
+  }
+
+  @Test
+  void debriefHasSolutionOfTerminalDrill() throws IOException {
+    assertThat(html(DrillRecordings.abandoned("etcd-nospace", "Ann"))).contains("<div><code>");
+  }
+
+  @Test
+  void debriefHasStoryAndSourceOfIncident() throws IOException {
+    Incident incident = BuiltInIncidents.all().getFirst();
+    DrillRun run = DrillRun.begun(incident.id(), incident.drill().text(), 7).end(DrillEnd.GIVEN_UP);
+
+    assertThat(html(run)).contains("</b> · ", incident.source().url());
   }
 }

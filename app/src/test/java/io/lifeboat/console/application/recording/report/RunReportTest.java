@@ -103,12 +103,11 @@ class RunReportTest {
   @Test
   void jsonAndCsvMatchGoldenFiles() throws IOException {
     RunReport report = RunReader.read(file);
-    Golden.compare(
-        "reports", "night-shift.json", DataReport.toJson(report, ENGLISH).lines().toList());
+    Golden.compare("reports", "night-shift.json", JsonReport.of(report, ENGLISH).lines().toList());
     Golden.compare(
         "reports",
         "night-shift.csv",
-        DataReport.toCsv(report, ENGLISH, CsvSeparator.COMMA).lines().toList());
+        CsvReport.of(report, ENGLISH, CsvSeparator.COMMA).lines().toList());
   }
 
   @Test
@@ -119,7 +118,7 @@ class RunReportTest {
         true);
     RunReport report = RunReader.read(file);
 
-    assertThat(DataReport.toJson(report, ENGLISH).replaceAll("\\s", ""))
+    assertThat(JsonReport.of(report, ENGLISH).replaceAll("\\s", ""))
         .contains("\"nodes\":[\"n1\",\"n2\",\"n3\"]");
     assertThat(HtmlReport.of(report, ENGLISH)).contains("3 nodes").doesNotContain("4 nodes");
   }
@@ -139,7 +138,7 @@ class RunReportTest {
     assertThat(report.repairs()).hasSize(1);
     assertThat(report.service().unavailable()).isEqualTo(1);
     assertThat(report.service().availability()).isBetween(0.1, 0.9);
-    JsonNode json = JsonMapper.builder().build().readTree(DataReport.toJson(report, ENGLISH));
+    JsonNode json = JsonMapper.builder().build().readTree(JsonReport.of(report, ENGLISH));
     assertThat(
             json.path("repairs").get(0).path("endedMs").asDouble()
                 - json.path("repairs").get(0).path("startedMs").asDouble())
@@ -162,7 +161,7 @@ class RunReportTest {
     RunReport report = RunReader.read(file);
     String page = HtmlReport.of(report, ENGLISH);
     assertThat(page).doesNotContain("<script", "<img", "\u202E").contains("&lt;script&gt;");
-    assertThat(DataReport.toCsv(report, ENGLISH, CsvSeparator.COMMA).lines())
+    assertThat(CsvReport.of(report, ENGLISH, CsvSeparator.COMMA).lines())
         .allMatch(line -> line.matches("(\"at_ms\"|[0-9.]+).*"))
         .noneMatch(line -> line.contains(",\"="));
     String svg =
