@@ -26,7 +26,7 @@ public final class Agent {
    */
   private static final long ABANDONED_MINUTES = 30;
 
-  private final LineChannel out = LineChannel.ofStandardOutput();
+  private final LineQueue out = LineQueue.ofStandardOutput();
   private final DataDirectory data;
   private final Machine machine;
   private final Map<Long, Machine.StartedProcess> processes = new ConcurrentHashMap<>();

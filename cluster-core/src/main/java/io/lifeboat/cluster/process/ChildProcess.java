@@ -17,7 +17,7 @@ public final class ChildProcess {
   private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
   private static final int MAX_ERROR_CHARS = 300;
   private final Process process;
-  private final LineChannel input;
+  private final LineQueue input;
   private final CompletableFuture<Exit> exit = new CompletableFuture<>();
   private volatile String lastError = "";
 
@@ -56,7 +56,7 @@ public final class ChildProcess {
   public ChildProcess(String name, List<String> command, Consumer<String> output)
       throws IOException {
     process = new ProcessBuilder(command).start();
-    input = new LineChannel(name, process.getOutputStream());
+    input = new LineQueue(name, process.getOutputStream());
     CompletableFuture<?> errors =
         read(name + "-log", process.getErrorStream(), line -> logErrorLine(name, line));
     CompletableFuture<?> lines =
@@ -94,7 +94,7 @@ public final class ChildProcess {
     }
   }
 
-  public LineChannel input() {
+  public LineQueue input() {
     return input;
   }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The channel from a node's process to the console. Facts are timestamped on the console's clock.
  */
 final class ConsoleChannel implements FactSink {
-  private final LineChannel out = LineChannel.ofStandardOutput();
+  private final LineQueue out = LineQueue.ofStandardOutput();
   private volatile long originNanos;
   private long sequence;
   private long lastMicros;

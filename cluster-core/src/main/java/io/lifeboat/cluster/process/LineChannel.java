@@ -1,132 +1,95 @@
 package io.lifeboat.cluster.process;
 
-import java.io.BufferedWriter;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
-import java.io.PrintStream;
-import java.io.Reader;
-import java.io.Writer;
+import java.net.ProtocolException;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lines of text over two streams. Sending never blocks, even when the other process is suspended.
+ * Lines of UTF-8 text over two streams. Processes, classes, exercises and the terminal send each
+ * message as one line. Calls block; a sender that must not block uses a {@link LineQueue}.
  */
 public final class LineChannel {
   private static final Logger LOG = LoggerFactory.getLogger(LineChannel.class);
-  private static final int MOST_CHARS = 8 * 1024 * 1024;
-  private static final int MOST_WAITING = 16_384;
-  private static final long MOST_WAITING_CHARS = 16L * 1024 * 1024;
+  private static final int MAX_LINE_BYTES = 8 * 1024 * 1024;
 
-  /** No message is empty, so this can mark the end. */
-  private static final String END = "";
+  private final InputStream in;
+  private final OutputStream out;
+  private final byte[] buffer = new byte[8_192];
+  private int position;
+  private int limit;
 
-  private final BlockingQueue<String> waiting = new LinkedBlockingQueue<>(MOST_WAITING + 1);
-  private final AtomicLong waitingChars = new AtomicLong();
-  private final CompletableFuture<Void> ended = new CompletableFuture<>();
-
-  public LineChannel(String name, OutputStream out) {
-    Thread.ofPlatform().daemon().name(name + "-out").start(() -> write(out));
+  public LineChannel(InputStream in, OutputStream out) {
+    this.in = in;
+    this.out = out;
   }
 
-  /** Reserves standard output for lines. Anything else that is printed goes to standard error. */
-  public static LineChannel ofStandardOutput() {
-    System.setOut(
-        new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8));
-    return new LineChannel("standard", new FileOutputStream(FileDescriptor.out));
+  public static LineChannel of(SocketChannel socket) {
+    return new LineChannel(Channels.newInputStream(socket), Channels.newOutputStream(socket));
+  }
+
+  /** Writes a line. If the stream is buffered, its owner flushes it. */
+  public void send(String line) throws IOException {
+    out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
   /**
-   * Queues a line. Returns false if it is dropped because the queue is full or the stream has
-   * ended.
+   * Waits for the next line.
+   *
+   * @throws EOFException if the stream ends first; an incomplete line is dropped
+   * @throws ProtocolException if the line is too long
    */
-  public synchronized boolean send(String line) {
-    if (line.isEmpty()
-        || ended.isDone()
-        || waiting.size() >= MOST_WAITING
-        || waitingChars.get() > MOST_WAITING_CHARS) {
-      return false;
-    }
-    waitingChars.addAndGet(line.length());
-    return waiting.offer(line);
-  }
-
-  /** Waits until few lines are queued, so that a long answer does not displace others. */
-  public synchronized void awaitCapacity() throws InterruptedException {
-    while (!ended.isDone()
-        && (waitingChars.get() > MOST_WAITING_CHARS / 8 || waiting.size() > MOST_WAITING / 8)) {
-      wait();
-    }
-  }
-
-  /** Closes the stream after the queued lines are sent. */
-  public CompletableFuture<Void> close() {
-    var _ = waiting.offer(END);
-    return ended;
-  }
-
-  private void write(OutputStream stream) {
-    try (Writer out = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8))) {
-      for (String line = waiting.take(); !line.equals(END); line = waiting.take()) {
-        out.append(line).append('\n');
-        waitingChars.addAndGet(-line.length());
-        if (waiting.isEmpty()) {
-          out.flush();
-          signalDrained();
-        }
+  public String receive(int maxBytes) throws IOException {
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    while (true) {
+      fillBuffer();
+      int start = position;
+      while (position < limit && buffer[position] != '\n') {
+        position++;
       }
-    } catch (IOException e) {
-      LOG.debug("The other end has gone: {}", e.toString());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      ended.complete(null);
-      signalDrained();
+      line.write(buffer, start, position - start);
+      if (line.size() > maxBytes) {
+        throw new ProtocolException("a line of more than " + maxBytes + " bytes");
+      }
+      if (position < limit) {
+        position++;
+        return line.toString(StandardCharsets.UTF_8);
+      }
     }
   }
 
-  private synchronized void signalDrained() {
-    notifyAll();
+  private void fillBuffer() throws IOException {
+    if (position == limit) {
+      int count = in.read(buffer);
+      if (count < 0) {
+        throw new EOFException();
+      }
+      position = 0;
+      limit = count;
+    }
   }
 
-  /**
-   * Reads on the calling thread until the stream ends or a line is too long. An incomplete last
-   * line is dropped.
-   */
+  /** Reads on the calling thread until the stream ends or a line is too long, and closes it. */
   public static void read(InputStream stream, Consumer<String> lines) {
-    StringBuilder line = new StringBuilder();
-    char[] buffer = new char[8_192];
-    try (Reader in = new InputStreamReader(stream, StandardCharsets.UTF_8)) {
-      for (int count = in.read(buffer);
-          count >= 0 && line.length() <= MOST_CHARS;
-          count = in.read(buffer)) {
-        int from = 0;
-        for (int i = 0; i < count; i++) {
-          if (buffer[i] == '\n') {
-            dispatchLine(line.append(buffer, from, i - from).toString(), lines);
-            line.setLength(0);
-            from = i + 1;
-          }
-        }
-        line.append(buffer, from, count - from);
+    try (stream) {
+      LineChannel channel = new LineChannel(stream, OutputStream.nullOutputStream());
+      while (true) {
+        dispatch(channel.receive(MAX_LINE_BYTES), lines);
       }
     } catch (IOException e) {
       LOG.debug("The other end has gone: {}", e.toString());
     }
   }
 
-  private static void dispatchLine(String line, Consumer<String> lines) {
+  private static void dispatch(String line, Consumer<String> lines) {
     try {
       lines.accept(line);
     } catch (RuntimeException e) {

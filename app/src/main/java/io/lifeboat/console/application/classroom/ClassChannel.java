@@ -1,17 +1,14 @@
 package io.lifeboat.console.application.classroom;
 
+import io.lifeboat.cluster.process.LineChannel;
 import io.lifeboat.cluster.security.Credentials;
 import io.lifeboat.cluster.security.Identity;
 import io.lifeboat.cluster.security.TlsEngines;
 import io.lifeboat.cluster.text.JsonMappers;
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.ProtocolException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,14 +26,14 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ClassChannel implements AutoCloseable {
   /** Fits a drill of the largest size, in which JSON doubles some characters. */
-  static final int MOST_BYTES = 1024 * 1024;
+  static final int MAX_BYTES = 1024 * 1024;
 
   private static final Logger log = LoggerFactory.getLogger(ClassChannel.class);
-  private static final JsonMapper MAPPER = JsonMappers.strict(MOST_BYTES).build();
+  private static final JsonMapper MAPPER = JsonMappers.strict(MAX_BYTES).build();
 
   private final Socket plain;
   private final SSLSocket secure;
-  private final InputStream in;
+  private final LineChannel lines;
   private final Duration patience;
 
   ClassChannel(Socket plain, TlsEngines tls, boolean connects, Duration patience)
@@ -45,7 +42,7 @@ final class ClassChannel implements AutoCloseable {
     this.patience = patience;
     plain.setTcpNoDelay(true);
     secure = tls.createSocket(plain, connects);
-    in = secure.getInputStream();
+    lines = new LineChannel(secure.getInputStream(), secure.getOutputStream());
   }
 
   /** A key for one class. Only its fingerprint is checked, so a wrong clock does no harm. */
@@ -71,13 +68,13 @@ final class ClassChannel implements AutoCloseable {
   void sendLine(String line) throws IOException {
     withDeadline(
         () -> {
-          secure.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+          lines.send(line);
           return line;
         });
   }
 
-  ClassMessage receive(int mostBytes) throws IOException {
-    byte[] line = withDeadline(() -> readLine(mostBytes));
+  ClassMessage receive(int maxBytes) throws IOException {
+    String line = withDeadline(() -> lines.receive(maxBytes));
     try {
       ClassMessage message = MAPPER.readValue(line, ClassMessage.class);
       if (message == null) {
@@ -87,24 +84,6 @@ final class ClassChannel implements AutoCloseable {
     } catch (JacksonException e) {
       throw new IOException("not a message of a class", e);
     }
-  }
-
-  /** Nothing follows a message before it is answered, so its end is the end of a read. */
-  private byte[] readLine(int mostBytes) throws IOException {
-    ByteArrayOutputStream line = new ByteArrayOutputStream();
-    byte[] buffer = new byte[8_192];
-    int count;
-    do {
-      count = in.read(buffer);
-      if (count < 0) {
-        throw new EOFException();
-      }
-      line.write(buffer, 0, count);
-      if (line.size() > mostBytes) {
-        throw new ProtocolException("a message of more than " + mostBytes + " bytes");
-      }
-    } while (buffer[count - 1] != '\n');
-    return line.toByteArray();
   }
 
   private interface Step<T> {

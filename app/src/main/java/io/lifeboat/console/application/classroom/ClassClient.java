@@ -132,9 +132,8 @@ public final class ClassClient implements AutoCloseable {
     session.setTrainee(name);
     attempt = new ClassAttempt(round, session, stopRecording);
     if (recording != null) {
-      var _ =
-          newRecordings.offer(
-              new RecordingOutbox.Entry(recording.toAbsolutePath().toString(), round));
+      enqueue(
+          newRecordings, new RecordingOutbox.Entry(recording.toAbsolutePath().toString(), round));
     }
   }
 
@@ -143,13 +142,19 @@ public final class ClassClient implements AutoCloseable {
     ClassAttempt last = attempt;
     if (last != null) {
       attempt = null;
-      var _ = newResults.offer(last.progress().left());
+      enqueue(newResults, last.progress().left());
     }
   }
 
   /** Reports that a round's drill could not be started. */
   public synchronized void fail(int round) {
-    var _ = newResults.offer(TraineeProgress.at(round, TraineeProgress.Stage.FAILED));
+    enqueue(newResults, TraineeProgress.at(round, TraineeProgress.Stage.FAILED));
+  }
+
+  private static <T> void enqueue(BlockingQueue<T> queue, T item) {
+    if (!queue.offer(item)) {
+      log.warn("The instructor will not get {}, because too much is waiting", item);
+    }
   }
 
   private void run() {
@@ -188,7 +193,7 @@ public final class ClassClient implements AutoCloseable {
     }
     channel.send(
         new ClassMessage.Hello(ClassMessage.VERSION, line.secret(), outbox.ticket(), askedName));
-    ClassMessage answer = channel.receive(ClassChannel.MOST_BYTES);
+    ClassMessage answer = channel.receive(ClassChannel.MAX_BYTES);
     if (answer instanceof ClassMessage.Welcome welcome) {
       outbox.save();
       name = PlainLine.abbreviate(welcome.name());
@@ -214,7 +219,7 @@ public final class ClassClient implements AutoCloseable {
       ClassMessage.Chunk chunk = outbox.next();
       uploaded = chunk == null;
       channel.send(new ClassMessage.Report(round, now, chunk, chunk == null));
-      ClassMessage answer = channel.receive(ClassChannel.MOST_BYTES);
+      ClassMessage answer = channel.receive(ClassChannel.MAX_BYTES);
       if (!(answer instanceof ClassMessage.Orders orders)) {
         return refusal(answer);
       }

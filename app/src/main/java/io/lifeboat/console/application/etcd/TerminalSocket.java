@@ -8,22 +8,20 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.history.FactJson;
+import io.lifeboat.cluster.process.LineChannel;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.console.application.engine.EngineAdapter;
-import io.lifeboat.console.application.files.OwnerOnly;
+import io.lifeboat.console.application.files.SocketFile;
 import io.lifeboat.console.application.state.ConsoleState;
+import java.io.EOFException;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channels;
-import java.nio.channels.ServerSocketChannel;
+import java.net.ProtocolException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -41,15 +39,13 @@ import tools.jackson.databind.json.JsonMapper;
 public final class TerminalSocket implements EngineAdapter.Terminal {
   private static final Logger log = LoggerFactory.getLogger(TerminalSocket.class);
   private static final JsonMapper MAPPER = FactJson.with();
-  private static final int MOST_BYTES = 64 * 1024;
-  private static final int MOST_CALLERS = 16;
+  private static final int MAX_BYTES = 64 * 1024;
+  private static final int MAX_CALLERS = 16;
   private static final long LIMIT_SECONDS = 120;
 
-  private final Path file;
-  private final ServerSocketChannel server;
+  private final SocketFile server;
   private final Cluster cluster;
   private final Supplier<ConsoleState> latest;
-  private final Semaphore callers = new Semaphore(MOST_CALLERS);
 
   /**
    * @param command null to ask only for the environment
@@ -71,20 +67,12 @@ public final class TerminalSocket implements EngineAdapter.Terminal {
       throws IOException {
     this.cluster = cluster;
     this.latest = latest;
-    Path folder = Files.createDirectories(folderIn(data));
-    OwnerOnly.restrict(folder);
     for (Path old : newestFirst(data)) {
-      try (SocketChannel other = connect(old)) {
-        if (other == null) {
-          Files.deleteIfExists(old);
-        }
-      }
+      SocketFile.deleteIfAbandoned(old);
     }
-    file = folder.resolve(Long.toString(System.currentTimeMillis(), Character.MAX_RADIX));
-    server =
-        ServerSocketChannel.open(StandardProtocolFamily.UNIX)
-            .bind(UnixDomainSocketAddress.of(file));
-    Thread.ofPlatform().daemon().name("terminal-socket").start(this::accept);
+    String name = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
+    server = new SocketFile(folderIn(data).resolve(name));
+    server.serve("terminal-socket", MAX_CALLERS, socket -> serve(LineChannel.of(socket)));
   }
 
   private static Path folderIn(Path data) {
@@ -101,21 +89,14 @@ public final class TerminalSocket implements EngineAdapter.Terminal {
     }
   }
 
-  private static @Nullable SocketChannel connect(Path file) {
-    try {
-      return SocketChannel.open(UnixDomainSocketAddress.of(file));
-    } catch (IOException e) {
-      log.trace("No console listens at {}", file, e);
-      return null;
-    }
-  }
-
   /** Asks the newest etcd cluster of this user's consoles; empty if there is none. */
   public static Optional<Answer> ask(Path data, @Nullable Command command) throws IOException {
     for (Path file : newestFirst(data)) {
-      try (SocketChannel channel = connect(file)) {
-        if (channel != null) {
-          write(channel, new Request(command));
+      try (SocketChannel socket = SocketFile.connect(file)) {
+        if (socket != null) {
+          LineChannel channel = LineChannel.of(socket);
+          channel.send(MAPPER.writeValueAsString(new Request(command)));
+          socket.shutdownOutput();
           return Optional.of(read(channel, Answer.class));
         }
       }
@@ -123,43 +104,22 @@ public final class TerminalSocket implements EngineAdapter.Terminal {
     return Optional.empty();
   }
 
-  private static void write(SocketChannel channel, Object message) throws IOException {
-    Channels.newOutputStream(channel).write(MAPPER.writeValueAsBytes(message));
-    channel.shutdownOutput();
-  }
-
-  private static <T> T read(SocketChannel channel, Class<T> type) throws IOException {
+  private static <T> T read(LineChannel channel, Class<T> type) throws IOException {
     try {
-      return MAPPER.readValue(Channels.newInputStream(channel).readNBytes(MOST_BYTES), type);
-    } catch (JacksonException e) {
+      return MAPPER.readValue(channel.receive(MAX_BYTES), type);
+    } catch (EOFException | ProtocolException | JacksonException e) {
       throw new ExplainedIOException(Explanation.NO_ANSWER.of(), e);
     }
   }
 
-  private void accept() {
+  private void serve(LineChannel channel) {
     try {
-      while (true) {
-        SocketChannel channel = server.accept();
-        if (callers.tryAcquire()) {
-          Thread.ofVirtual().name("terminal-request").start(() -> serve(channel));
-        } else {
-          channel.close();
-        }
-      }
-    } catch (IOException e) {
-      log.debug("The terminal's socket is closed: {}", e.toString());
-    }
-  }
-
-  private void serve(SocketChannel channel) {
-    try (channel) {
       Command command = read(channel, Request.class).command();
       Outcome outcome = command == null ? null : submit(command);
-      write(channel, new Answer(EtcdEnvironment.of(latest.get()).orElse(null), outcome));
+      Answer answer = new Answer(EtcdEnvironment.of(latest.get()).orElse(null), outcome);
+      channel.send(MAPPER.writeValueAsString(answer));
     } catch (IOException e) {
       log.debug("A terminal has not been answered: {}", e.toString());
-    } finally {
-      callers.release();
     }
   }
 
@@ -183,11 +143,6 @@ public final class TerminalSocket implements EngineAdapter.Terminal {
 
   @Override
   public void close() {
-    try {
-      server.close();
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      log.warn("{} was not removed", file, e);
-    }
+    server.close();
   }
 }

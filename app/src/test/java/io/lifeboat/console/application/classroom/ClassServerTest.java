@@ -144,7 +144,7 @@ class ClassServerTest {
       assertThatThrownBy(
               () -> {
                 eve.channel.sendLine(line);
-                eve.channel.receive(ClassChannel.MOST_BYTES);
+                eve.channel.receive(ClassChannel.MAX_BYTES);
               })
           .isInstanceOf(IOException.class);
 

@@ -32,7 +32,7 @@ final class ScriptedSeat implements AutoCloseable {
 
   ClassMessage ask(ClassMessage message) throws IOException {
     channel.send(message);
-    return channel.receive(ClassChannel.MOST_BYTES);
+    return channel.receive(ClassChannel.MAX_BYTES);
   }
 
   ClassMessage report(@Nullable TraineeProgress progress) throws IOException {

@@ -10,7 +10,8 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.process.LineChannel;
-import io.lifeboat.console.application.files.OwnerOnly;
+import io.lifeboat.cluster.process.LineQueue;
+import io.lifeboat.console.application.files.SocketFile;
 import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.DrillSession;
 import io.lifeboat.console.application.training.drill.DrillView;
@@ -18,12 +19,8 @@ import io.lifeboat.console.application.training.instructor.ExerciseStatus;
 import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
 import io.lifeboat.console.application.training.instructor.Team;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -46,12 +43,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class ExerciseSocket implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ExerciseSocket.class);
-  private static final int MOST_TRAINEES = 16;
+  private static final int MAX_TRAINEES = 16;
   private static final long STANDING_MS = 250;
   private static final long FAREWELL_MS = 2_000;
   private static final long POLL_NANOS = 20_000_000;
-  private final Path file;
-  private final ServerSocketChannel server;
+  private final SocketFile server;
   private final InstructorLedExercise exercise;
   private final Cluster cluster;
   private final @Nullable DrillSession drill;
@@ -65,13 +61,13 @@ public final class ExerciseSocket implements AutoCloseable {
   /** One connection. It has a window and a member once the trainee is introduced. */
   private static final class Trainee {
     final SocketChannel channel;
-    final LineChannel out;
+    final LineQueue out;
     volatile @Nullable UUID window;
     volatile Team.@Nullable Member member;
 
     Trainee(SocketChannel channel) {
       this.channel = channel;
-      out = new LineChannel("trainee", Channels.newOutputStream(channel));
+      out = new LineQueue("trainee", Channels.newOutputStream(channel));
     }
 
     /** A trainee who cannot keep up is disconnected and rejoins. */
@@ -98,50 +94,24 @@ public final class ExerciseSocket implements AutoCloseable {
   /** Opens the socket. Call this before the cluster starts. */
   public ExerciseSocket(Path file, InstructorLedExercise exercise, @Nullable DrillSession drill)
       throws IOException {
-    this.file = file;
     this.exercise = exercise;
     this.cluster = exercise.traineeCluster();
     this.drill = drill;
-    Path folder = Files.createDirectories(Objects.requireNonNull(file.getParent()));
-    OwnerOnly.restrict(folder);
-    try (SocketChannel other = Relay.connect(file)) {
-      if (other != null) {
-        throw new IOException("another exercise uses " + file);
-      }
-    }
-    Files.deleteIfExists(file);
-    server =
-        ServerSocketChannel.open(StandardProtocolFamily.UNIX)
-            .bind(UnixDomainSocketAddress.of(file));
+    server = new SocketFile(file);
     cluster.subscribe(this::onFact);
     // A cover must arrive before the facts that it hides.
     exercise.addListener(this::broadcastStatus);
     timer.scheduleWithFixedDelay(
         this::broadcastStatus, STANDING_MS, STANDING_MS, TimeUnit.MILLISECONDS);
-    Thread.ofPlatform().daemon().name("exercise-socket").start(this::accept);
+    server.serve("exercise-socket", MAX_TRAINEES, this::serve);
   }
 
-  private void accept() {
-    try {
-      while (true) {
-        Trainee trainee = new Trainee(server.accept());
-        if (trainees.size() < MOST_TRAINEES) {
-          trainees.add(trainee);
-          Thread.ofPlatform().daemon().name("trainee-in").start(() -> serve(trainee));
-        } else {
-          trainee.out.close();
-        }
-      }
-    } catch (IOException e) {
-      log.debug("The exercise has ended: {}", e.toString());
-    }
-  }
-
-  private void serve(Trainee trainee) {
+  private void serve(SocketChannel channel) {
+    Trainee trainee = new Trainee(channel);
+    trainees.add(trainee);
     trainee.send(JoinJson.write(new JoinMessage.Welcome(JoinMessage.VERSION)));
-    LineChannel.read(Channels.newInputStream(trainee.channel), line -> receive(trainee, line));
+    LineChannel.read(Channels.newInputStream(channel), line -> receive(trainee, line));
     trainees.remove(trainee);
-    trainee.disconnect();
     trainee.out.close();
     Team.Member member = trainee.member;
     if (member != null && server.isOpen()) {
@@ -250,12 +220,7 @@ public final class ExerciseSocket implements AutoCloseable {
       broadcastStatus();
       broadcast(JoinJson.write(new JoinMessage.Closing(continues)));
       timer.shutdown();
-      try {
-        server.close();
-        Files.deleteIfExists(file);
-      } catch (IOException e) {
-        log.warn("{} was not removed", file, e);
-      }
+      server.close();
     }
   }
 

@@ -1,17 +1,16 @@
 package io.lifeboat.console.application.training.join;
 
+import io.lifeboat.console.application.files.SocketFile;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,21 +25,12 @@ public final class Relay {
 
   private Relay() {}
 
-  static @Nullable SocketChannel connect(Path file) {
-    try {
-      return SocketChannel.open(UnixDomainSocketAddress.of(file));
-    } catch (IOException e) {
-      log.trace("No exercise listens at {}", file, e);
-      return null;
-    }
-  }
-
   /** Returns when one side has ended; false when there is no exercise. */
   public static boolean run(Path file) {
-    SocketChannel found = connect(file);
+    SocketChannel found = SocketFile.connect(file);
     for (long left = PATIENCE.dividedBy(RETRY); found == null && left > 0; left--) {
       LockSupport.parkNanos(RETRY.toNanos());
-      found = connect(file);
+      found = SocketFile.connect(file);
     }
     if (found == null) {
       return false;

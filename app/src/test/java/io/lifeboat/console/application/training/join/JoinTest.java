@@ -10,7 +10,9 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.process.LineChannel;
+import io.lifeboat.cluster.process.LineQueue;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.files.SocketFile;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.BuiltInDrills;
@@ -48,8 +50,8 @@ class JoinTest {
         DrillSession session = DrillSession.of(cluster, drill, 7);
         var _ = new ExerciseSocket(file, new InstructorLedExercise(cluster), session)) {
       cluster.start().toCompletableFuture().join();
-      try (SocketChannel channel = Relay.connect(file)) {
-        LineChannel out = new LineChannel("test", Channels.newOutputStream(channel));
+      try (SocketChannel channel = SocketFile.connect(file)) {
+        LineQueue out = new LineQueue("test", Channels.newOutputStream(channel));
         Thread.ofPlatform()
             .daemon()
             .start(
