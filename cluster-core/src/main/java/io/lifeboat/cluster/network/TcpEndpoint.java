@@ -18,11 +18,9 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -41,7 +39,10 @@ import org.slf4j.LoggerFactory;
 final class TcpEndpoint implements MessagingService {
   private static final Logger log = LoggerFactory.getLogger(TcpEndpoint.class);
   private static final long SWEEP_NANOS = 250_000_000L;
-  private static final int MOST_CONNECTIONS = 128;
+  private static final int MAX_CONNECTIONS = 128;
+
+  /** While this many connections wait for the node's thread, no further one is opened. */
+  static final int MAX_SCHEDULED = 2 * MAX_CONNECTIONS;
 
   /**
    * How long a refusal is remembered. A handshake costs milliseconds, so a refused one is not
@@ -60,7 +61,7 @@ final class TcpEndpoint implements MessagingService {
   private final Map<Integer, TcpConnection> peers = new ConcurrentHashMap<>();
   private final PendingRequests pending = new PendingRequests();
   private final AtomicLong ids = new AtomicLong();
-  private final Queue<TcpConnection> news = new ConcurrentLinkedQueue<>();
+  private final Set<TcpConnection> scheduled = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Set<TcpConnection> connections = ConcurrentHashMap.newKeySet();
   private final Map<Integer, TcpConnection> callers = new HashMap<>();
@@ -222,6 +223,9 @@ final class TcpEndpoint implements MessagingService {
       if (closed) {
         throw new ConnectException("this endpoint is closed");
       }
+      if (scheduled.size() >= MAX_SCHEDULED) {
+        throw new ConnectException("this endpoint does not keep up");
+      }
       Refusal last = refusals.get(to.port());
       if (last != null && System.nanoTime() - last.atNanos() < REFUSED_NANOS) {
         throw new RefusedException(last.reason());
@@ -265,7 +269,7 @@ final class TcpEndpoint implements MessagingService {
 
   /** Asks the node's thread to handle a connection: it is new, broken, or has more to write. */
   private void schedule(TcpConnection connection) {
-    news.add(connection);
+    scheduled.add(connection);
     selector.wakeup();
   }
 
@@ -321,7 +325,8 @@ final class TcpEndpoint implements MessagingService {
     try {
       while (!closed) {
         selector.select(this::onKeyReady, pending.waitMs());
-        for (TcpConnection next = news.poll(); next != null; next = news.poll()) {
+        for (TcpConnection next : scheduled) {
+          scheduled.remove(next);
           serve(next, true);
         }
         pending.expire();
@@ -345,12 +350,12 @@ final class TcpEndpoint implements MessagingService {
   private void accept() {
     try {
       SocketChannel channel = server.accept();
-      if (channel != null && connections.size() >= MOST_CONNECTIONS) {
+      if (channel != null && connections.size() >= MAX_CONNECTIONS) {
         channel.close();
       } else if (channel != null) {
         TcpConnection accepted = TcpConnection.accept(channel, secret);
         registerConnection(accepted);
-        news.add(accepted);
+        scheduled.add(accepted);
       }
     } catch (IOException e) {
       log.warn("The endpoint at port {} could not take a connection", address.port(), e);

@@ -10,6 +10,9 @@ final class FactReorderBuffer {
   /** Longer than a fact usually takes from another process. */
   static final long HOLD_MICROS = 25_000;
 
+  /** With more facts than this, the earliest one leaves without waiting. */
+  static final int MAX_HELD = 65_536;
+
   private final PriorityQueue<FactRecord> held =
       new PriorityQueue<>(
           Comparator.comparingLong(FactRecord::atMicros).thenComparingLong(FactRecord::sequence));
@@ -29,7 +32,8 @@ final class FactReorderBuffer {
    * predecessor.
    */
   @Nullable FactRecord next(long nowMicros) {
-    if (held.isEmpty() || held.element().atMicros() > nowMicros - HOLD_MICROS) {
+    if (held.isEmpty()
+        || (held.size() <= MAX_HELD && held.element().atMicros() > nowMicros - HOLD_MICROS)) {
       return null;
     }
     FactRecord fact = held.remove();

@@ -14,16 +14,17 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reports client operations as facts, and checks on a separate thread whether they are
- * linearizable. At most {@value #WAITING} reports may wait. If checking is slower than the
+ * linearizable. At most {@value #MAX_WAITING} reports may wait. If checking is slower than the
  * operations, it stops, and the verdict is not known.
  */
 final class OperationChecker implements AutoCloseable {
   private static final String OBSERVER = NodeId.CLIENT.value();
-  private static final int WAITING = 30;
+  private static final int MAX_WAITING = 30;
 
   /** Generous limits, because a busy processor alone must not make the verdict unknown. */
   static final CheckLimits LIMITS =
@@ -34,12 +35,13 @@ final class OperationChecker implements AutoCloseable {
   private final ExecutorService thread;
   private final AtomicInteger waiting = new AtomicInteger();
 
+  private final AtomicLong notFollowed = new AtomicLong();
+  private volatile boolean fellBehind;
+
   // Confined to the thread.
   private final LinearizabilityMonitor monitor =
       new LinearizabilityMonitor(LIMITS, StartingValue.ABSENT);
-  private long notFollowed;
   private long untilMicros;
-  private boolean fellBehind;
   private Fact.@Nullable OperationsJudged last;
 
   OperationChecker(FactSink facts, OperationRecorder recorder) {
@@ -57,11 +59,19 @@ final class OperationChecker implements AutoCloseable {
 
   private void report(Fact.OperationHistory history) {
     facts.offer(OBSERVER, history);
-    boolean hasRoom = waiting.incrementAndGet() <= WAITING;
+    notFollowed.addAndGet(history.notFollowed());
+    if (waiting.get() >= MAX_WAITING) {
+      fellBehind = true;
+      return;
+    }
+    waiting.incrementAndGet();
+    boolean followsGap = fellBehind;
     trySubmit(
         () -> {
-          fellBehind |= !hasRoom;
-          addHistory(history);
+          if (!followsGap) {
+            monitor.add(history.operations(), history.completeUntilMicros());
+            untilMicros = history.completeUntilMicros();
+          }
           if (waiting.decrementAndGet() == 0) {
             publishVerdict();
           }
@@ -78,14 +88,6 @@ final class OperationChecker implements AutoCloseable {
     }
   }
 
-  private void addHistory(Fact.OperationHistory history) {
-    notFollowed += history.notFollowed();
-    if (!fellBehind) {
-      monitor.add(history.operations(), history.completeUntilMicros());
-      untilMicros = history.completeUntilMicros();
-    }
-  }
-
   /** The first contradiction is reported once and stays for the run. */
   private void publishVerdict() {
     boolean isBroken = last != null && last.conflict() != null;
@@ -96,7 +98,8 @@ final class OperationChecker implements AutoCloseable {
   }
 
   private Fact.OperationsJudged currentVerdict() {
-    return LinearizabilityFacts.asFact(monitor.result(), notFollowed, fellBehind, untilMicros);
+    return LinearizabilityFacts.asFact(
+        monitor.result(), notFollowed.get(), fellBehind, untilMicros);
   }
 
   /** Checks all operations that have ended. */

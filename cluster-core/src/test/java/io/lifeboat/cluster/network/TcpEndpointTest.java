@@ -8,6 +8,8 @@ import io.atomix.cluster.messaging.MessagingException;
 import io.atomix.utils.net.Address;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -177,5 +179,43 @@ class TcpEndpointTest {
     assertThatThrownBy(() -> result(answer))
         .isInstanceOf(ExecutionException.class)
         .hasCauseInstanceOf(why);
+  }
+
+  @Test
+  void blockedEndpointRefusesNewConnectionsAndLosesNothing() throws Exception {
+    CompletableFuture<Void> blocked = new CompletableFuture<>();
+    CompletableFuture<byte[]> released = new CompletableFuture<>();
+    one.registerHandler(
+        TYPE,
+        (from, asked) -> {
+          blocked.complete(null);
+          return CompletableFuture.completedFuture(released.join());
+        });
+    var _ = two.sendAndReceive(one.address(), TYPE, new byte[0], true, PATIENCE);
+    blocked.join();
+    echo(two);
+    List<ServerSocket> peers = new ArrayList<>();
+    List<CompletableFuture<byte[]>> answers = new ArrayList<>();
+    try {
+      // Any number of messages to one peer take one place.
+      IntStream.range(0, 1_000).forEach(number -> answers.add(ask(new byte[] {1})));
+      CompletableFuture<Void> sent;
+      do {
+        peers.add(new ServerSocket(0, 1, InetAddress.getByName(one.address().host())));
+        Address peer = Address.from(one.address().host(), peers.getLast().getLocalPort());
+        sent = one.sendAsync(peer, TYPE, new byte[0], true);
+      } while (!sent.isCompletedExceptionally() && peers.size() <= TcpEndpoint.MAX_SCHEDULED);
+
+      assertThat(peers).hasSize(TcpEndpoint.MAX_SCHEDULED);
+      assertThat(sent.exceptionNow()).hasMessageContaining("does not keep up");
+    } finally {
+      released.complete(new byte[0]);
+      for (ServerSocket peer : peers) {
+        peer.close();
+      }
+    }
+    for (CompletableFuture<byte[]> answer : answers) {
+      assertThat(result(answer)).containsExactly(1);
+    }
   }
 }

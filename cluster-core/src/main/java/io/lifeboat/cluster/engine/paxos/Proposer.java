@@ -224,7 +224,7 @@ final class Proposer {
       outbox.refuseRead(id);
       return;
     }
-    leading.reads.add(id);
+    leading.reads.add(id, outbox);
     answerReads(leading);
   }
 

@@ -14,6 +14,8 @@ import java.util.Map;
  * heartbeat.
  */
 final class ReadConfirmation {
+  static final int MAX_WAITING = 16_384;
+
   private final int members;
   private final Deque<PendingRead> waiting = new ArrayDeque<>();
   private final Map<NodeId, Long> followed = new HashMap<>();
@@ -34,8 +36,13 @@ final class ReadConfirmation {
     return sent;
   }
 
-  void add(long read) {
-    waiting.add(new PendingRead(read, sent + 1));
+  /** Refuses the read if too many are waiting, as at a leader that is cut off. */
+  void add(long read, Outbox outbox) {
+    if (waiting.size() < MAX_WAITING) {
+      waiting.add(new PendingRead(read, sent + 1));
+    } else {
+      outbox.refuseRead(read);
+    }
   }
 
   void onHeartbeatResponse(NodeId by, long heartbeat) {

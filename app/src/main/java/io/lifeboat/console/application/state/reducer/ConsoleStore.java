@@ -8,7 +8,6 @@ import io.lifeboat.console.application.state.alarm.AlarmAction;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,10 +20,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConsoleStore implements AutoCloseable {
   /** More facts than a busy cluster reports in a second. */
-  private static final int LEVELS_BOUND = 8_192;
+  private static final int MAX_LEVELS = 8_192;
 
-  private static final int OCCURRENCES_BOUND = 262_144;
-  private static final int ACTIONS_BOUND = 256;
+  private static final int MAX_EVENTS = 262_144;
+  private static final int MAX_ACTIONS = 256;
+  private static final int MAX_NOTES = 16;
   private static final long CLOSE_LIMIT_MS = 2_000;
   private static final long NANOS_PER_MICRO = 1_000;
 
@@ -39,8 +39,8 @@ public final class ConsoleStore implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ConsoleStore.class);
 
   private final FactInbox inbox;
-  private final BlockingQueue<AlarmAction> actions = new ArrayBlockingQueue<>(ACTIONS_BOUND);
-  private final Queue<HistoryNote> notes = new ConcurrentLinkedQueue<>();
+  private final BlockingQueue<AlarmAction> actions = new ArrayBlockingQueue<>(MAX_ACTIONS);
+  private final Queue<HistoryNote> notes = new ArrayBlockingQueue<>(MAX_NOTES);
   private final FactClock clock;
   private final AutoCloseable subscription;
   private final Consumer<ConsoleState> listener;
@@ -89,7 +89,7 @@ public final class ConsoleStore implements AutoCloseable {
 
   private static ConsoleStore of(
       Cluster cluster, ConsoleReducer first, FactClock clock, Consumer<ConsoleState> listener) {
-    FactInbox inbox = new FactInbox(LEVELS_BOUND, OCCURRENCES_BOUND);
+    FactInbox inbox = new FactInbox(MAX_LEVELS, MAX_EVENTS);
     ConsoleStore store = new ConsoleStore(cluster, first, inbox, clock, listener);
     store.thread.start();
     return store;
@@ -117,9 +117,14 @@ public final class ConsoleStore implements AutoCloseable {
     return taken;
   }
 
-  /** Shows a note of the run's recording in the event log. Thread-safe. */
+  /**
+   * Shows a note of the run's recording in the event log, or a gap if too many are waiting.
+   * Thread-safe.
+   */
   public void show(HistoryNote note) {
-    notes.add(note);
+    if (!notes.offer(note)) {
+      inbox.countDropped();
+    }
     inbox.wake();
   }
 

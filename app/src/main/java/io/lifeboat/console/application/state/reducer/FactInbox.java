@@ -97,6 +97,16 @@ final class FactInbox {
     }
   }
 
+  /** Counts something else that the reader has missed. */
+  void countDropped() {
+    lock.lock();
+    try {
+      dropped++;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Wakes the reader even though no fact has arrived. */
   void wake() {
     lock.lock();

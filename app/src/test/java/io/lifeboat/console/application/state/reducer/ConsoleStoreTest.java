@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.FakeCluster;
 import io.lifeboat.console.application.state.ClusterEvent;
@@ -15,6 +16,7 @@ import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -91,5 +93,34 @@ class ConsoleStoreTest {
   @SuppressWarnings("NullAway")
   private static NodeId nobody() {
     return null;
+  }
+
+  @Test
+  void showsOverflowOfNotesAsGap() {
+    FakeCluster cluster = new FakeCluster();
+    CompletableFuture<Void> blocked = new CompletableFuture<>();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    try (ConsoleStore store =
+        ConsoleStore.of(
+            cluster,
+            state -> {
+              blocked.complete(null);
+              released.join();
+            })) {
+      cluster.tell(Facts.healthy(3).records());
+      blocked.join();
+
+      for (int i = 0; i < 100; i++) {
+        store.show(new HistoryNote(HistoryNote.Kind.CLOSED, 0));
+      }
+      released.complete(null);
+
+      await()
+          .atMost(LIMIT)
+          .until(
+              () ->
+                  store.latest().events().stream()
+                      .anyMatch(event -> event.title().arguments().contains(84L)));
+    }
   }
 }
