@@ -8,7 +8,6 @@ import static io.lifeboat.console.application.training.drill.DrillRecordings.wri
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.LogbookCommand;
-import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -126,7 +125,7 @@ class DrillReportTest {
   @Test
   void debriefHasStoryAndSourceOfIncident() throws IOException {
     Incident incident = BuiltInIncidents.all().getFirst();
-    DrillRun run = DrillRun.begun(incident.id(), incident.drill().text(), 7).end(DrillEnd.GIVEN_UP);
+    DrillRun run = DrillRecordings.abandoned(incident.drill(), "Ann");
 
     assertThat(html(run)).contains("</b> · ", incident.source().url());
   }

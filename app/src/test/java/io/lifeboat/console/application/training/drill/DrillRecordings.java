@@ -66,7 +66,11 @@ public final class DrillRecordings {
 
   /** A shipped drill that is ended at once. */
   public static DrillRun abandoned(String drill, String name) {
-    return DrillRun.begun(drill, BuiltInDrills.load(drill).text(), 7)
+    return abandoned(BuiltInDrills.load(drill), name);
+  }
+
+  public static DrillRun abandoned(Drill drill, String name) {
+    return DrillRun.begun(drill.id(), drill.text(), 7)
         .trainee(new LogbookCommand.Attend(name, true))
         .end(DrillEnd.GIVEN_UP);
   }
