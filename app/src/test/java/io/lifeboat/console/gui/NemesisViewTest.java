@@ -52,7 +52,7 @@ class NemesisViewTest extends GuiTest {
     click("links-of-n2");
     await("the action by name", () -> textOf("inject").equals("Delay links of n2"));
     await("its preview", () -> textOf("fault-preview").contains("200 ms ± 50 ms delay"));
-    number("number-delay", "450");
+    number("number-delayMs", "450");
     await("the preview follows", () -> textOf("fault-preview").contains("450 ms ± 50 ms delay"));
     reveal("kind-append");
     click("kind-append");
@@ -80,13 +80,13 @@ class NemesisViewTest extends GuiTest {
     click("family-links");
     choose("fault-type", "Lose messages");
     click("links-of-n1");
-    number("number-loss", "120");
+    number("number-lossPercent", "120");
 
     await(
         "what is wrong",
         () -> textOf("fault-preview").equals("Loss: enter a number from 0 to 100."));
     assertThat(find("inject").isDisabled()).isTrue();
-    number("number-loss", "12,5");
+    number("number-lossPercent", "12,5");
     await("possible", () -> !find("inject").isDisabled());
   }
 

@@ -145,6 +145,8 @@ public enum Explanation implements Template {
   DISK_LIMITED("the system refuses the writes of {0} to its files"),
   DISK_WIPED("all files of {0} were deleted"),
   DISK_WRITE_TOOK("a write to the disk of {0} took {1#} ms"),
+  OUT_OF_RANGE("{0} is not in the range from {1} to {2}"),
+  BELOW_MINIMUM("{0} is below its minimum of {1}"),
   DISK_DELAY_RANGE("the delay must be between 1 ms and one minute"),
   MEMORY_LEAKING("{0} leaks memory"),
   CLOCK_AHEAD("the wall clock of {0} is off by {1} s"),

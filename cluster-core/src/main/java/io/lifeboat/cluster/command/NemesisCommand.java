@@ -2,6 +2,7 @@ package io.lifeboat.cluster.command;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Link;
@@ -10,13 +11,15 @@ import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Faults, and the commands that revert them. A fault with a {@code durationMs} of 0 stays until it
- * is reverted; with any other duration it reverts itself afterwards.
+ * Faults, and the commands that revert them. {@link CommandKind} describes each. A fault with a
+ * {@code durationMs} of 0 stays until it is reverted; with any other duration it reverts itself
+ * afterwards.
  */
 public sealed interface NemesisCommand extends Command {
   @Override
@@ -135,7 +138,11 @@ public sealed interface NemesisCommand extends Command {
   @JsonTypeName("catch-message")
   record CatchMessage(
       NodeId from, NodeId to, MessageKind kind, MessageAction action, long durationMs)
-      implements Inject {}
+      implements Inject {
+    /** A message that has not been held cannot be released. */
+    public static final List<MessageAction> ACTIONS =
+        List.of(MessageAction.DROP, MessageAction.HOLD, MessageAction.DUPLICATE);
+  }
 
   /**
    * Drops, holds, releases or duplicates one message that is in flight.
@@ -182,7 +189,10 @@ public sealed interface NemesisCommand extends Command {
 
   /** Adds load to the workload at this rate. */
   @JsonTypeName("load-burst")
-  record LoadBurst(int operationsPerSecond, long durationMs) implements Inject {}
+  record LoadBurst(int operationsPerSecond, long durationMs) implements Inject {
+    /** Also the limit of overlapping bursts together. */
+    public static final int MAX_RATE = 5_000;
+  }
 
   /**
    * Limits the cluster to {@value #CAPACITY} requests a second, and offers this multiple of it in
@@ -198,15 +208,15 @@ public sealed interface NemesisCommand extends Command {
     public int requestsPerSecond() {
       return (int) Math.round(factor * CAPACITY);
     }
-
-    public boolean hasValidFactor() {
-      return factor >= MIN_FACTOR && factor <= MAX_FACTOR;
-    }
   }
 
   /** Delays all messages to and from the client. */
   @JsonTypeName("slow-client")
-  record SlowClient(int delayMs, int jitterMs, long durationMs) implements Inject {}
+  record SlowClient(int delayMs, int jitterMs, long durationMs) implements Inject {
+    public LinkEffect effect() {
+      return LinkEffect.NONE.withDelay(delayMs, jitterMs, DelayShape.UNIFORM);
+    }
+  }
 
   /**
    * Kills the next node that is added, as soon as it votes. The kill is a fault like {@link
@@ -224,7 +234,7 @@ public sealed interface NemesisCommand extends Command {
    *
    * @param index the index of the damaged record, where one record is damaged; 0 lets the seed
    *     choose
-   * @param bits how many bits are flipped, where bits are flipped
+   * @param bits how many bits are flipped, where bits are flipped; 0 counts as 1
    * @param evenIfLast whether fewer than a majority of sound copies may remain
    */
   @JsonTypeName("damage-files")

@@ -117,7 +117,7 @@ public sealed interface OperatorCommand extends Command {
   /**
    * Reads entries of a node's log. They are reported as a fact {@code log-entries}.
    *
-   * @param count 1 to 200
+   * @param count at most 200 are read
    */
   @JsonTypeName("inspect-log")
   record InspectLog(NodeId node, long fromIndex, int count) implements OperatorCommand {

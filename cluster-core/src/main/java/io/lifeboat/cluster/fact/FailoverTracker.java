@@ -298,32 +298,7 @@ public final class FailoverTracker {
       case ISOLATE -> FailoverCause.ISOLATE;
       case PARTITION, BRIDGE, MAJORITIES_RING -> FailoverCause.PARTITION;
       case LINKS -> FailoverCause.LINK_FAULT;
-      case KILL,
-          FREEZE,
-          HOLD,
-          MESSAGE,
-          STEP_DOWN,
-          FORCE_ELECTION,
-          SPLIT_VOTE,
-          FLAP_LEADER,
-          LOAD_BURST,
-          OVERLOAD,
-          SLOW_CLIENT,
-          HOT_KEY,
-          FILES,
-          STATE,
-          WRONG_APPLY,
-          WIPED_DISK,
-          SLOW_DISK,
-          MEMORY,
-          DISK,
-          CLOCK,
-          CERTIFICATE,
-          KEY,
-          STRANGER,
-          CONNECTIONS,
-          QUOTA ->
-          null;
+      default -> null;
     };
   }
 

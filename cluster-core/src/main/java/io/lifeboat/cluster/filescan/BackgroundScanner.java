@@ -58,8 +58,6 @@ public final class BackgroundScanner implements AutoCloseable {
   /** The pause after a large scan is a second for each megabyte, so the cost does not grow. */
   private static final long PAUSE_MICROS_PER_BYTE = 1;
 
-  private static final int MAX_RECORDS = 50;
-
   private final ClusterContext context;
   private final ScanFindings scans;
   private final Predicate<SwitchName> isOn;
@@ -334,9 +332,6 @@ public final class BackgroundScanner implements AutoCloseable {
 
   public CompletableFuture<Outcome> inspect(
       CommandId id, NodeHandle handle, OperatorCommand.InspectRecords command) {
-    if (command.count() < 1 || command.count() > MAX_RECORDS || command.fromIndex() < 1) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.RECORD_RANGE, MAX_RECORDS);
-    }
     CompletableFuture<Outcome> refused = refusal(handle);
     if (refused != null) {
       return refused;

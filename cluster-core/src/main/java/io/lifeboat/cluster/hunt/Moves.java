@@ -16,16 +16,22 @@ import static io.lifeboat.cluster.hunt.Move.Family.REPAIRS;
 import static io.lifeboat.cluster.hunt.Move.Family.SURROUNDINGS;
 import static io.lifeboat.cluster.hunt.Move.Family.SWITCHES;
 
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description;
+import io.lifeboat.cluster.command.Description.Precondition;
+import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FileDamage;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.scenario.EventKind;
+import io.lifeboat.cluster.scenario.StepKinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -62,230 +68,179 @@ final class Moves {
 
   private Moves() {}
 
+  /** A seed's plan depends on this order. */
   private static List<Move> all() {
     List<Move> moves = new ArrayList<>();
-    addNodeMoves(moves);
-    addLinkMoves(moves);
-    addDataMoves(moves);
-    addServiceMoves(moves);
+    Stream.of(nodeMoves(), environmentMoves(), linkMoves(), dataMoves(), serviceMoves())
+        .forEach(moves::addAll);
+    for (CommandKind kind : CommandKind.values()) {
+      if (kind.description().isFault()
+          && StepKinds.names().contains(kind.word())
+          && moves.stream().noneMatch(move -> move.word().equals(kind.word()))) {
+        moves.add(defaultMove(kind));
+      }
+    }
     return List.copyOf(moves);
   }
 
-  private static void addNodeMoves(List<Move> moves) {
-    moves.add(new Move("add-node", MEMBERS, 1, JOIN, Moves::add));
-    moves.add(new Move("remove-node", MEMBERS, 5, CHANGE, Moves::remove));
-    moves.add(new Move("replace-node", MEMBERS, 5, JOIN, Moves::replace));
-    moves.add(new Move("kill-new-member", MEMBERS, 2, JOIN, Moves::killNewMember));
-    moves.add(
-        new Move("recover-quorum", RECOVERIES, 1, NOTHING, d -> MajorityLoss.draw(d, () -> {})));
-    moves.add(
-        new Move(
-            "start-with-flags",
-            CRASHES,
-            2,
-            List.of(EventKind.NODE_STARTED),
-            Moves::startWithFlags));
-    moves.add(
-        timedTargetedMove(
-            "kill", CRASHES, 4, List.of(EventKind.NODE_STARTED, EventKind.VOTE_GRANTED)));
-    moves.add(timedTargetedMove("freeze", CRASHES, 2, ELECTION));
-    moves.add(
-        new Move(
-            "restart",
-            CRASHES,
-            2,
-            List.of(EventKind.NODE_STARTED),
-            d -> d.addStep("restart", TARGET, d.pickTarget(), "pauseMs", d.randomMs(0, 200))));
-    moves.add(simpleMove("rolling-restart", CRASHES, 1, ELECTION));
-    moves.add(
-        new Move(
-            "step-down", ELECTIONS, 2, ELECTION, d -> d.addStep("step-down", TARGET, d.leader())));
-    for (String word : List.of("force-election", "transfer-leadership")) {
-      moves.add(
-          new Move(word, ELECTIONS, 3, ELECTION, d -> d.addStep(word, TARGET, d.pickFollower())));
-    }
-    moves.add(timedMove("split-vote", ELECTIONS, ELECTION));
-    moves.add(
-        new Move(
-            "flap-leader",
-            ELECTIONS,
-            1,
-            ELECTION,
-            d ->
-                d.addStep(
-                    "flap-leader",
-                    "periodMs",
-                    200 + d.randomMs(0, 200),
-                    DURATION,
-                    d.randomDuration())));
-    for (Hazard hazard : Hazard.values()) {
-      moves.add(hazardMove(hazard));
-    }
-    moves.add(
-        new Move(
-            "slow-disk",
-            SURROUNDINGS,
-            2,
-            ELECTION,
-            d ->
-                d.addStep(
-                    "slow-disk",
-                    TARGET,
-                    d.pickTarget(),
-                    "delayMs",
-                    d.randomMs(10, 200),
-                    DURATION,
-                    d.randomDuration())));
-    moves.add(simpleMove("renew-certificates", SURROUNDINGS, 1, NOTHING));
+  private static List<Move> nodeMoves() {
+    List<EventKind> start = List.of(EventKind.NODE_STARTED);
+    return List.of(
+        new Move("add-node", MEMBERS, 1, JOIN, Moves::add),
+        new Move("remove-node", MEMBERS, 5, CHANGE, Moves::remove),
+        new Move("replace-node", MEMBERS, 5, JOIN, Moves::replace),
+        new Move("kill-new-member", MEMBERS, 2, JOIN, Moves::killNewMember),
+        new Move("recover-quorum", RECOVERIES, 1, NOTHING, d -> MajorityLoss.draw(d, () -> {})),
+        new Move("start-with-flags", CRASHES, 2, start, Moves::startWithFlags),
+        move(CommandKind.KILL, CRASHES, 4, List.of(EventKind.NODE_STARTED, EventKind.VOTE_GRANTED)),
+        move(CommandKind.FREEZE, CRASHES, 2, ELECTION),
+        move(CommandKind.RESTART, CRASHES, 2, start, d -> d.randomMs(0, 200)),
+        move(CommandKind.ROLLING_RESTART, CRASHES, 1, ELECTION),
+        electionMove("step-down", 2, PlanDraft::leader),
+        electionMove("force-election", 3, PlanDraft::pickFollower),
+        electionMove("transfer-leadership", 3, PlanDraft::pickFollower),
+        move(CommandKind.SPLIT_VOTE, ELECTIONS, 1, ELECTION),
+        move(CommandKind.FLAP_LEADER, ELECTIONS, 1, ELECTION, d -> 200 + d.randomMs(0, 200)));
   }
 
-  private static void addLinkMoves(List<Move> moves) {
-    moves.add(timedTargetedMove("isolate", PARTITIONS, 2, ELECTION));
-    moves.add(timedTargetedMove("bridge", PARTITIONS, 1, ELECTION));
-    moves.add(timedMove("majorities-ring", PARTITIONS, ELECTION));
-    moves.add(new Move("partition", PARTITIONS, 3, ELECTION, Moves::partition));
-    moves.add(new Move("heal-all", PARTITIONS, 1, NOTHING, Moves::healAndRearm));
-    moves.add(
-        new Move("cut-links", MESSAGES, 8, ELECTION, d -> addMessageKindFault(d, "cut-links")));
-    moves.add(
-        new Move(
-            "hold-messages", MESSAGES, 3, ELECTION, d -> addMessageKindFault(d, "hold-messages")));
-    moves.add(new Move("disturb-links", MESSAGES, 2, NOTHING, Moves::disturb));
-    moves.add(new Move("catch-message", MESSAGES, 1, NOTHING, Moves::catchMessage));
+  private static List<Move> environmentMoves() {
+    return List.of(
+        move(CommandKind.LOSE_HOST, SURROUNDINGS, 1, ELECTION),
+        move(CommandKind.EXHAUST_MEMORY, SURROUNDINGS, 1, ELECTION),
+        move(CommandKind.FILL_DISK, SURROUNDINGS, 1, ELECTION),
+        move(CommandKind.SKEW_CLOCK, SURROUNDINGS, 1, ELECTION),
+        move(CommandKind.EXPIRE_CERTIFICATE, SURROUNDINGS, 1, ELECTION, _ -> 0),
+        move(CommandKind.REPLACE_KEY, SURROUNDINGS, 1, ELECTION),
+        move(CommandKind.STRANGER, SURROUNDINGS, 1, ELECTION),
+        new Move("refuse-connections", SURROUNDINGS, 1, ELECTION, Moves::refuseConnections),
+        move(CommandKind.SMALL_QUOTA, SURROUNDINGS, 1, ELECTION),
+        new Move("corrupt-store", SURROUNDINGS, 1, REPAIR, Moves::corruptStore),
+        move(CommandKind.SLOW_DISK, SURROUNDINGS, 2, ELECTION, d -> d.randomMs(10, 200)),
+        move(CommandKind.RENEW_CERTIFICATES, SURROUNDINGS, 1, NOTHING));
   }
 
-  private static void addDataMoves(List<Move> moves) {
-    moves.add(
+  private static List<Move> linkMoves() {
+    return List.of(
+        move(CommandKind.ISOLATE, PARTITIONS, 2, ELECTION),
+        move(CommandKind.BRIDGE, PARTITIONS, 1, ELECTION),
+        move(CommandKind.MAJORITIES_RING, PARTITIONS, 1, ELECTION),
+        new Move("partition", PARTITIONS, 3, ELECTION, Moves::partition),
+        new Move("heal-all", PARTITIONS, 1, NOTHING, Moves::healAndRearm),
+        new Move("cut-links", MESSAGES, 8, ELECTION, d -> addMessageKindFault(d, "cut-links")),
+        new Move(
+            "hold-messages", MESSAGES, 3, ELECTION, d -> addMessageKindFault(d, "hold-messages")),
+        new Move("disturb-links", MESSAGES, 2, NOTHING, Moves::disturb),
+        new Move("catch-message", MESSAGES, 1, NOTHING, Moves::catchMessage));
+  }
+
+  private static List<Move> dataMoves() {
+    return List.of(
         new Move(
             "damage-files",
             DAMAGE,
             4,
             List.of(EventKind.DAMAGE_FOUND, EventKind.REPAIR_STARTED),
-            d -> damage(d, d.dice.chance(55) ? d.leader() : d.pickFollower())));
-    moves.add(
+            d -> damage(d, d.dice.chance(55) ? d.leader() : d.pickFollower())),
         new Move(
             "wipe-disk",
             DAMAGE,
             1,
             List.of(EventKind.DAMAGE_FOUND, EventKind.NODE_STARTED),
-            d -> wipe(d, d.dice.chance(30) ? d.knownLeader() : d.pickFollower())));
-    moves.add(
+            d -> wipe(d, d.dice.chance(30) ? d.knownLeader() : d.pickFollower())),
         new Move(
             "compact",
             COMPACTION,
             1,
             List.of(EventKind.LOG_COMPACTED, EventKind.SNAPSHOT_SENT),
-            d -> d.addStep("compact", TARGET, d.dice.chance(50) ? "all" : d.pickTarget())));
-    moves.add(new Move("rebuild", REPAIRS, 4, REPAIR, Moves::rebuild));
-    moves.add(targetedMove("scrub", REPAIRS, 1, NOTHING));
-    moves.add(simpleMove("compare", REPAIRS, 1, NOTHING));
-    moves.add(new Move("repair-records", REPAIRS, 1, NOTHING, Moves::repairRecords));
-    moves.add(new Move("change-state", MEMORY, 1, REPAIR, Moves::changeState));
-    moves.add(new Move("apply-wrongly", MEMORY, 3, REPAIR, Moves::applyWrongly));
-    moves.add(simpleMove("back-up", BACKUPS, 1, NOTHING));
-    moves.add(backupMove("verify-backup", 1, NOTHING));
-    moves.add(backupMove("restore", 6, List.of(EventKind.RESTORE_STARTED)));
+            d -> d.addStep("compact", TARGET, d.dice.chance(50) ? "all" : d.pickTarget())),
+        new Move("rebuild", REPAIRS, 4, REPAIR, Moves::rebuild),
+        move(CommandKind.SCRUB, REPAIRS, 1, NOTHING),
+        move(CommandKind.COMPARE, REPAIRS, 1, NOTHING),
+        new Move("repair-records", REPAIRS, 1, NOTHING, Moves::repairRecords),
+        new Move("change-state", MEMORY, 1, REPAIR, Moves::changeState),
+        new Move("apply-wrongly", MEMORY, 3, REPAIR, Moves::applyWrongly),
+        move(CommandKind.BACK_UP, BACKUPS, 1, NOTHING),
+        backupMove("verify-backup", 1, NOTHING),
+        backupMove("restore", 6, List.of(EventKind.RESTORE_STARTED)));
   }
 
-  private static void addServiceMoves(List<Move> moves) {
-    moves.add(
+  private static List<Move> serviceMoves() {
+    return List.of(
+        loadMove("load-burst", Moves::burst),
+        loadMove("overload", d -> d.addStep("overload", DURATION, d.randomMs(50, 200))),
+        move(CommandKind.HOT_KEY, LOAD, 1, NOTHING, d -> d.dice.between(50, 100)),
+        move(CommandKind.SLOW_CLIENT, LOAD, 1, NOTHING, d -> d.randomMs(10, 100)),
+        loadMove("workload", Moves::changeWorkload),
+        loadMove("client-write", Moves::write),
+        loadMove("client-read", d -> d.addStep("client-read", "key", key(d))),
         loadMove(
-            "load-burst",
-            d ->
-                d.addStep(
-                    "load-burst",
-                    "operationsPerSecond",
-                    d.dice.between(100, 400),
-                    DURATION,
-                    d.randomMs(50, 200))));
-    moves.add(loadMove("overload", d -> d.addStep("overload", DURATION, d.randomMs(50, 200))));
-    moves.add(
-        loadMove(
-            "hot-key",
-            d ->
-                d.addStep(
-                    "hot-key", "percent", d.dice.between(50, 100), DURATION, d.randomDuration())));
-    moves.add(
-        loadMove(
-            "slow-client",
-            d ->
-                d.addStep(
-                    "slow-client", "delayMs", d.randomMs(10, 100), DURATION, d.randomDuration())));
-    moves.add(
-        loadMove(
-            "workload",
-            d ->
-                d.addStep(
-                    "workload",
-                    "enabled",
-                    d.dice.chance(60),
-                    "writePercent",
-                    d.dice.between(10, 100))));
-    moves.add(loadMove("client-write", Moves::write));
-    moves.add(loadMove("client-read", d -> d.addStep("client-read", "key", key(d))));
-    moves.add(
-        loadMove(
-            "local-read", d -> d.addStep("local-read", "node", d.pickFollower(), "key", key(d))));
-    List<SwitchName> free =
-        Stream.of(SwitchName.values()).filter(name -> !Guards.includes(name)).toList();
-    moves.add(
-        settingMove(
-            "switch",
-            d -> d.addStep("switch", "name", d.dice.oneOf(free), "on", d.dice.chance(70))));
-    moves.add(
-        settingMove(
-            "set-tolerance",
-            d ->
-                d.addStep(
-                    "set-tolerance", "level", d.dice.oneOf(List.of("low", "medium", "high")))));
-    moves.add(
-        settingMove(
-            "force-switch",
-            d ->
-                d.addStep(
-                    "force-switch",
-                    "name",
-                    d.dice.oneOf(List.of(DegradeSwitch.values())),
-                    "position",
-                    d.dice.chance(75) ? "forced-on" : "forced-off",
-                    DURATION,
-                    d.randomDuration())));
-    moves.add(
-        settingMove(
-            "choose-level",
-            d ->
-                d.addStep(
-                    "choose-level",
-                    "level",
-                    d.dice.oneOf(List.of(ServiceLevel.values())),
-                    DURATION,
-                    d.randomDuration())));
+            "local-read", d -> d.addStep("local-read", "node", d.pickFollower(), "key", key(d))),
+        settingMove("switch", Moves::setSwitch),
+        settingMove("set-tolerance", Moves::setTolerance),
+        settingMove("force-switch", Moves::forceSwitch),
+        settingMove("choose-level", Moves::chooseLevel));
   }
 
   // Shapes that several moves share
 
-  private static Move simpleMove(
-      String word, Move.Family family, int weight, List<EventKind> causes) {
-    return new Move(word, family, weight, causes, d -> d.addStep(word));
+  /** The step as it is described: with a target and a duration if it takes them. */
+  private static Move move(
+      CommandKind kind, Move.Family family, int weight, List<EventKind> causes) {
+    return new Move(kind.word(), family, weight, causes, d -> addStep(d, kind, List.of(), _ -> 0));
   }
 
-  private static Move targetedMove(
-      String word, Move.Family family, int weight, List<EventKind> causes) {
-    return new Move(word, family, weight, causes, d -> d.addStep(word, TARGET, d.pickTarget()));
-  }
-
-  private static Move timedMove(String word, Move.Family family, List<EventKind> causes) {
-    return new Move(word, family, 1, causes, d -> d.addStep(word, DURATION, d.randomDuration()));
-  }
-
-  private static Move timedTargetedMove(
-      String word, Move.Family family, int weight, List<EventKind> causes) {
+  /** The same, and draws the value of its first parameter. */
+  private static Move move(
+      CommandKind kind,
+      Move.Family family,
+      int weight,
+      List<EventKind> causes,
+      ToIntFunction<PlanDraft> value) {
+    List<Parameter> first = kind.description().parameters().subList(0, 1);
     return new Move(
-        word,
+        kind.word(),
         family,
         weight,
         causes,
-        d -> d.addStep(word, TARGET, d.pickTarget(), DURATION, d.randomDuration()));
+        d -> addStep(d, kind, first, _ -> value.applyAsInt(d)));
+  }
+
+  /** The move of a fault that is not listed above. Its numbers are at most the usual ones. */
+  static Move defaultMove(CommandKind kind) {
+    Description description = kind.description();
+    return new Move(
+        kind.word(),
+        description.requires(Precondition.INTACT_MAJORITY) ? DAMAGE : SURROUNDINGS,
+        1,
+        ELECTION,
+        d -> addStep(d, kind, description.parameters(), each -> drawUpToUsual(d, each)));
+  }
+
+  private static Number drawUpToUsual(PlanDraft d, Parameter parameter) {
+    if (parameter.isWhole()) {
+      return d.dice.between((int) parameter.min(), (int) parameter.usual());
+    }
+    return d.dice.oneOf(List.of(parameter.min(), parameter.usual()));
+  }
+
+  private static void addStep(
+      PlanDraft d,
+      CommandKind kind,
+      List<Parameter> parameters,
+      Function<Parameter, Number> value) {
+    List<Object> fields = new ArrayList<>();
+    if (kind.description().targets().isNode()) {
+      fields.addAll(List.of(TARGET, d.pickTarget()));
+    }
+    parameters.forEach(each -> fields.addAll(List.of(each.name(), value.apply(each))));
+    if (kind.description().hasDuration()) {
+      fields.addAll(List.of(DURATION, d.randomDuration()));
+    }
+    d.addStep(kind.word(), fields.toArray());
+  }
+
+  private static Move electionMove(String word, int weight, Function<PlanDraft, String> node) {
+    return new Move(word, ELECTIONS, weight, ELECTION, d -> d.addStep(word, TARGET, node.apply(d)));
   }
 
   private static Move loadMove(String word, Consumer<PlanDraft> draw) {
@@ -294,31 +249,6 @@ final class Moves {
 
   private static Move settingMove(String word, Consumer<PlanDraft> draw) {
     return new Move(word, SWITCHES, 1, NOTHING, draw);
-  }
-
-  private static Move hazardMove(Hazard hazard) {
-    if (hazard == Hazard.REFUSE_CONNECTIONS) {
-      return new Move(hazard.word(), SURROUNDINGS, 1, ELECTION, Moves::refuseConnections);
-    }
-    if (hazard == Hazard.CORRUPT_STORE) {
-      return new Move(hazard.word(), SURROUNDINGS, 1, REPAIR, Moves::corruptStore);
-    }
-    return hazard == Hazard.EXPIRE_CERTIFICATE
-        ? new Move(
-            hazard.word(),
-            SURROUNDINGS,
-            1,
-            ELECTION,
-            d ->
-                d.addStep(
-                    hazard.word(),
-                    TARGET,
-                    d.pickTarget(),
-                    "seconds",
-                    0,
-                    DURATION,
-                    d.randomDuration()))
-        : timedTargetedMove(hazard.word(), SURROUNDINGS, 1, ELECTION);
   }
 
   private static Move backupMove(String word, int weight, List<EventKind> causes) {
@@ -489,7 +419,7 @@ final class Moves {
   /** Nothing but a rebuild ends it. */
   private static void corruptStore(PlanDraft d) {
     String node = d.pickFollower();
-    d.addStep(Hazard.CORRUPT_STORE.word(), TARGET, node);
+    d.addStep("corrupt-store", TARGET, node);
     d.await(EventKind.STEPS_ENDED);
     d.addStep("rebuild", TARGET, node);
   }
@@ -534,6 +464,38 @@ final class Moves {
     d.addStep("kill", TARGET, node, DURATION, d.randomMs(200, 300));
     d.advanceTime(50, 100);
     d.addStep("repair-records", TARGET, node);
+  }
+
+  // Load and switches
+
+  private static void burst(PlanDraft d) {
+    int rate = d.dice.between(100, 400);
+    d.addStep("load-burst", "operationsPerSecond", rate, DURATION, d.randomMs(50, 200));
+  }
+
+  private static void changeWorkload(PlanDraft d) {
+    d.addStep("workload", "enabled", d.dice.chance(60), "writePercent", d.dice.between(10, 100));
+  }
+
+  private static void setSwitch(PlanDraft d) {
+    List<SwitchName> free =
+        Stream.of(SwitchName.values()).filter(name -> !Guards.includes(name)).toList();
+    d.addStep("switch", "name", d.dice.oneOf(free), "on", d.dice.chance(70));
+  }
+
+  private static void setTolerance(PlanDraft d) {
+    d.addStep("set-tolerance", "level", d.dice.oneOf(List.of("low", "medium", "high")));
+  }
+
+  private static void forceSwitch(PlanDraft d) {
+    DegradeSwitch name = d.dice.oneOf(List.of(DegradeSwitch.values()));
+    String position = d.dice.chance(75) ? "forced-on" : "forced-off";
+    d.addStep("force-switch", "name", name, "position", position, DURATION, d.randomDuration());
+  }
+
+  private static void chooseLevel(PlanDraft d) {
+    ServiceLevel level = d.dice.oneOf(List.of(ServiceLevel.values()));
+    d.addStep("choose-level", "level", level, DURATION, d.randomDuration());
   }
 
   static void write(PlanDraft d) {

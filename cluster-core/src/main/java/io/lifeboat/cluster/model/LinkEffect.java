@@ -38,15 +38,15 @@ public record LinkEffect(
   public static final LinkEffect CUT =
       new LinkEffect(true, 0, 0, DelayShape.UNIFORM, 0, 0, 0, 0, 0);
 
-  private static final int LONGEST_MS = 60_000;
+  public static final int MAX_DELAY_MS = 60_000;
 
   public LinkEffect {
-    requireRange("delayMs", delayMs, LONGEST_MS);
-    requireRange("jitterMs", jitterMs, LONGEST_MS);
+    requireRange("delayMs", delayMs, MAX_DELAY_MS);
+    requireRange("jitterMs", jitterMs, MAX_DELAY_MS);
     requireRange("lossPercent", lossPercent, 100);
     requireRange("duplicatePercent", duplicatePercent, 100);
     requireRange("reorderPercent", reorderPercent, 100);
-    requireRange("reorderMs", reorderMs, LONGEST_MS);
+    requireRange("reorderMs", reorderMs, MAX_DELAY_MS);
     requireRange("bytesPerSecond", bytesPerSecond, Integer.MAX_VALUE);
     if (reorderPercent > 0 && reorderMs == 0) {
       throw new IllegalArgumentException(

@@ -98,9 +98,6 @@ public record DiskFaults(
 
   public CompletableFuture<Outcome> slowDown(
       CommandId id, NodeHandle handle, NemesisCommand.SlowDisk command) {
-    if (command.delayMs() < 1 || command.delayMs() > NemesisCommand.SlowDisk.LONGEST_DELAY_MS) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.DISK_DELAY_RANGE);
-    }
     if (!handle.isRunning()) {
       return Outcomes.unavailable(handle);
     }

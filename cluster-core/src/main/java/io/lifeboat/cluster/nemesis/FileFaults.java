@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * record. The record is always a committed one, so that the damage matters.
  */
 public final class FileFaults {
-  private static final int MAX_BITS = 64;
 
   private final ClusterContext context;
   private final FaultLifecycle faults;
@@ -41,9 +40,6 @@ public final class FileFaults {
 
   public CompletableFuture<Outcome> damage(
       CommandId id, NodeHandle handle, NemesisCommand.DamageFiles command) {
-    if (command.index() < 0 || command.bits() > MAX_BITS || command.bits() < 0) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.DAMAGE_RANGE);
-    }
     if (handle.isRemoved() || handle.isStarting()) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.NO_FILES_TO_DAMAGE, handle.node());
     }

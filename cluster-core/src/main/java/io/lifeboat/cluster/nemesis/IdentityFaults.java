@@ -33,9 +33,6 @@ public record IdentityFaults(
     if (hazard.needsSecurity() && !security.isEnabled()) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.NEEDS_SECURITY);
     }
-    if (seconds < hazard.leastSeconds() || seconds > Hazard.MOST_SECONDS) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.SECONDS_OUT_OF_RANGE);
-    }
     if (faults.isActive(node, hazard.fault())) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, node);
     }

@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** Faults that change the leader without touching processes. Runs on the conductor's thread. */
 public final class LeadershipFaults {
   private static final int LEAST_VOTERS = 3;
-  private static final long SHORTEST_PERIOD_MS = 200;
 
   private final ClusterContext context;
   private final FaultLifecycle faults;
@@ -175,10 +174,6 @@ public final class LeadershipFaults {
   // Flapping
 
   public CompletableFuture<Outcome> flap(CommandId id, long periodMs, long durationMs) {
-    if (periodMs < SHORTEST_PERIOD_MS) {
-      return Outcomes.fail(
-          FailReason.BAD_ARGUMENT, Explanation.PERIOD_TOO_SHORT, SHORTEST_PERIOD_MS);
-    }
     if (!faults.faultsOfKind(FaultKind.FLAP_LEADER).isEmpty()) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_FLAPPING);
     }

@@ -6,7 +6,6 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.Link;
@@ -102,8 +101,6 @@ public final class LinkFaults {
   }
 
   public CompletableFuture<Outcome> slowClient(CommandId id, NemesisCommand.SlowClient command) {
-    LinkEffect slow =
-        LinkEffect.NONE.withDelay(command.delayMs(), command.jitterMs(), DelayShape.UNIFORM);
     Set<NodeId> nodes = new HashSet<>(context.network.endpoints());
     nodes.remove(NodeId.CLIENT);
     return disturb(
@@ -111,7 +108,7 @@ public final class LinkFaults {
         FaultKind.SLOW_CLIENT,
         List.of(NodeId.CLIENT),
         LinkShapes.between(Set.of(NodeId.CLIENT), nodes),
-        slow,
+        command.effect(),
         command.durationMs());
   }
 

@@ -2,7 +2,6 @@ package io.lifeboat.cluster.nemesis;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.gateway.Gateway;
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * applies. An overload replaces the previous one.
  */
 public final class LoadFaults {
-  private static final int HIGHEST_RATE = 5_000;
 
   private final FaultLifecycle faults;
   private final WorkloadGenerator workload;
@@ -39,9 +37,6 @@ public final class LoadFaults {
   }
 
   public CompletableFuture<Outcome> burst(CommandId id, NemesisCommand.LoadBurst command) {
-    if (command.operationsPerSecond() < 1 || command.operationsPerSecond() > HIGHEST_RATE) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.BURST_RATE, HIGHEST_RATE);
-    }
     return injectLoad(
         id,
         FaultKind.LOAD_BURST,
@@ -51,9 +46,6 @@ public final class LoadFaults {
   }
 
   public CompletableFuture<Outcome> overload(CommandId id, NemesisCommand.Overload command) {
-    if (!command.hasValidFactor()) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.OVERLOAD_FACTOR);
-    }
     // The earlier one is not reverted, because that would lift the limit for a moment.
     for (ActiveFault earlier : faults.faultsOfKind(FaultKind.OVERLOAD)) {
       strains.remove(earlier.id());
@@ -68,9 +60,6 @@ public final class LoadFaults {
   }
 
   public CompletableFuture<Outcome> hotKey(CommandId id, NemesisCommand.HotKey command) {
-    if (command.percent() < 1 || command.percent() > 100) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.HOT_KEY_SHARE);
-    }
     return injectLoad(
         id,
         FaultKind.HOT_KEY,
@@ -93,7 +82,8 @@ public final class LoadFaults {
     int hot = strains.values().stream().mapToInt(ExtraLoad::hotPercent).max().orElse(0);
     int overload = strains.values().stream().mapToInt(ExtraLoad::overloadPerSecond).sum();
     gateway.limitCapacity(overload > 0 ? NemesisCommand.Overload.CAPACITY : 0);
-    workload.setExtraLoad(new ExtraLoad(Math.min(extra, HIGHEST_RATE), hot, overload));
+    workload.setExtraLoad(
+        new ExtraLoad(Math.min(extra, NemesisCommand.LoadBurst.MAX_RATE), hot, overload));
   }
 
   private final class LoadInjection implements FaultLifecycle.Injection {

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.LogbookCommand;
@@ -9,6 +10,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.filescan.BackgroundScanner;
@@ -84,6 +86,11 @@ record CommandHandlers(
         NotOffered.by(context.config.engine(), context.config.hosting().placement(), command);
     if (missing.isPresent()) {
       return Outcomes.fail(FailReason.WRONG_STATE, missing.get());
+    }
+    Optional<Parameter> outOfRange = CommandKind.findOutOfRange(command);
+    if (outOfRange.isPresent()) {
+      return CompletableFuture.completedFuture(
+          new Outcome.Fail(FailReason.BAD_ARGUMENT, outOfRange.get().rangeError()));
     }
     return switch (command) {
       case OperatorCommand operator -> handleOperatorCommand(id, operator);

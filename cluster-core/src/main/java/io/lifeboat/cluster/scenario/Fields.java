@@ -119,7 +119,10 @@ public final class Fields {
   }
 
   public long wholeNumber(String name, long least, long most) throws BadScenarioException {
-    Phrase expected = FileError.NUMBER_FROM_TO.of(least, most);
+    Phrase expected =
+        most == Long.MAX_VALUE
+            ? FileError.NUMBER_AT_LEAST.of(least)
+            : FileError.NUMBER_FROM_TO.of(least, most);
     Located value = value(name, expected);
     if (value instanceof Located.Num(Place at, BigDecimal number)) {
       try {
@@ -227,11 +230,20 @@ public final class Fields {
 
   /** An enum constant, written in lower case with hyphens. */
   public <E extends Enum<E>> E constant(String name, Class<E> type) throws BadScenarioException {
+    return constant(name, List.of(type.getEnumConstants()));
+  }
+
+  <E extends Enum<E>> E constant(String name, List<E> allowed) throws BadScenarioException {
+    Map<String, E> words = byWord(allowed);
+    return ScenarioParser.lookUp(words, word(name, words.keySet()));
+  }
+
+  static <E extends Enum<E>> Map<String, E> byWord(List<E> constants) {
     Map<String, E> words = new LinkedHashMap<>();
-    for (E constant : type.getEnumConstants()) {
+    for (E constant : constants) {
       words.put(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'), constant);
     }
-    return ScenarioParser.lookUp(words, word(name, words.keySet()));
+    return words;
   }
 
   /** One of a few words. */

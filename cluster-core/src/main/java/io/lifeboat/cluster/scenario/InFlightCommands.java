@@ -7,7 +7,6 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,13 +20,6 @@ import java.util.stream.Collectors;
  * doing. Not thread-safe.
  */
 final class InFlightCommands {
-  private static final Set<Target.ByRole> ENDED =
-      EnumSet.of(
-          Target.ByRole.KILLED,
-          Target.ByRole.STOPPED,
-          Target.ByRole.ALL_STOPPED,
-          Target.ByRole.QUARANTINED);
-
   /** Stands for any node, because the node of a role is not known in advance. */
   private static final NodeId SOME_NODE = NodeId.of(1);
 
@@ -81,7 +73,7 @@ final class InFlightCommands {
     if (nodesOccupiedBy(command).isEmpty()) {
       return false;
     }
-    boolean forEnded = target.selectors().stream().anyMatch(ENDED::contains);
+    boolean forEnded = target.selectors().stream().anyMatch(Target.DOWN::contains);
     Set<NodeId> named =
         target.selectors().stream()
             .filter(Target.Named.class::isInstance)

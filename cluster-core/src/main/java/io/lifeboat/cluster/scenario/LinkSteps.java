@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
-import static io.lifeboat.cluster.scenario.Target.ByRole.ALL;
+import static io.lifeboat.cluster.command.Arguments.DURATION;
 import static io.lifeboat.cluster.scenario.Target.ByRole.FOLLOWER;
 import static io.lifeboat.cluster.scenario.Target.ByRole.LEADER;
 import static io.lifeboat.cluster.scenario.Target.ByRole.MAJORITY;
@@ -8,181 +8,130 @@ import static io.lifeboat.cluster.scenario.Target.ByRole.MINORITY;
 import static io.lifeboat.cluster.scenario.Target.ByRole.RANDOM;
 import static io.lifeboat.cluster.scenario.Target.ByRole.REST;
 
-import io.lifeboat.cluster.command.Command;
+import com.google.common.collect.Sets;
+import io.lifeboat.cluster.command.Arguments;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.model.DelayShape;
-import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.scenario.StepKinds.Context;
 import io.lifeboat.cluster.scenario.StepKinds.Kind;
 import io.lifeboat.cluster.text.FileError;
-import io.lifeboat.cluster.text.Phrase;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Steps with faults on single links and messages. */
+/** Steps with faults on links and messages. */
 final class LinkSteps {
-  static final int LONGEST_DELAY_MS = 60_000;
-
   private static final String FROM = "from";
   private static final String TO = "to";
   private static final String BOTH = "both";
   private static final String KINDS = "kinds";
-  private static final String DURATION = "durationMs";
-
+  private static final String GROUPS = "groups";
+  private static final String SHAPE = "shape";
+  private static final Description DISTURBANCE = CommandKind.DISTURB_LINKS.description();
   private static final List<String> EFFECTS =
-      List.of(
-          "cut",
-          "delayMs",
-          "jitterMs",
-          "shape",
-          "lossPercent",
-          "duplicatePercent",
-          "reorderPercent",
-          "reorderMs",
-          "bytesPerSecond");
+      Stream.concat(Stream.of("cut", SHAPE), DISTURBANCE.parameters().stream().map(Parameter::name))
+          .toList();
+  private static final Set<Target.ByRole> ENDS = Sets.union(Target.RUNNING, Set.of(REST));
+  private static final Set<Target.ByRole> IN_GROUP_A =
+      EnumSet.of(LEADER, FOLLOWER, RANDOM, MINORITY, MAJORITY);
+  private static final Set<Target.ByRole> IN_GROUP_B = Sets.union(IN_GROUP_A, Set.of(REST));
 
-  private static final Set<Target.ByRole> ENDS =
-      EnumSet.of(LEADER, FOLLOWER, RANDOM, MINORITY, MAJORITY, ALL, REST);
-  private static final Set<Target.ByRole> ONE = EnumSet.of(LEADER, FOLLOWER, RANDOM);
-
-  static final Kind DISTURB =
-      new Kind(fields(List.of(FROM, TO, BOTH, KINDS), EFFECTS), LinkSteps::parseDisturb);
-  static final Kind CUT = new Kind(List.of(FROM, TO, BOTH, KINDS, DURATION), LinkSteps::parseCut);
-  static final Kind HOLD = new Kind(List.of(FROM, TO, BOTH, KINDS, DURATION), LinkSteps::parseHold);
+  static final Kind PARTITION = new Kind(List.of(GROUPS, DURATION), LinkSteps::parsePartition);
+  static final Kind RING =
+      DescribedSteps.of(CommandKind.MAJORITIES_RING).checking(LinkSteps::checkRing);
+  static final Kind DISTURB = new Kind(fields(EFFECTS), LinkSteps::parseDisturb);
+  static final Kind CUT =
+      linkKind(CommandKind.DISTURB_LINKS, Arguments.NONE.with("effect", LinkEffect.CUT));
+  static final Kind HOLD = linkKind(CommandKind.HOLD_MESSAGES, Arguments.NONE);
   static final Kind CATCH =
       new Kind(List.of(FROM, TO, "kind", "action", DURATION), LinkSteps::parseCatchMessage);
 
   private LinkSteps() {}
 
-  private static List<String> fields(List<String> first, List<String> more) {
-    List<String> all = new ArrayList<>(first);
-    all.addAll(more);
-    all.add(DURATION);
-    return List.copyOf(all);
+  private static List<String> fields(List<String> effects) {
+    return Stream.of(List.of(FROM, TO, BOTH, KINDS), effects, List.of(DURATION))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static Kind linkKind(CommandKind command, Arguments effect) {
+    return new Kind(
+        fields(List.of()), (step, context) -> parseLinks(command, effect, false, step, context));
+  }
+
+  private static StepAction parsePartition(Fields step, Context context)
+      throws BadScenarioException {
+    List<Located> groups = step.list(GROUPS, FileError.TWO_GROUPS.of(), 2, 2);
+    TargetParser names = context.endpoints(step);
+    Target groupA = names.read(GROUPS, groups.getFirst(), IN_GROUP_A);
+    Target groupB = names.read(GROUPS, groups.getLast(), IN_GROUP_B);
+    return new StepAction.Partition(groupA, groupB, context.readDuration(step));
+  }
+
+  private static void checkRing(Fields step, Context context) throws BadScenarioException {
+    if (context.nodes < LinkShapes.LEAST_FOR_RING) {
+      throw step.problem(
+          step.place(), FileError.RING_TOO_SMALL.of(LinkShapes.LEAST_FOR_RING, context.nodes));
+    }
   }
 
   private static StepAction parseDisturb(Fields step, Context context) throws BadScenarioException {
-    LinkEffect effect = parseEffect(step);
-    Set<MessageKind> kinds = kinds(step);
-    long duration = StepKinds.parseDuration(step, context);
-    return parseLinkAction(
-        step,
-        context,
-        true,
-        links -> new NemesisCommand.DisturbLinks(links, kinds, effect, duration));
+    if (EFFECTS.stream().noneMatch(step::has)) {
+      throw step.problem(step.place(), FileError.NO_EFFECT.of(), Fields.anyOf(EFFECTS));
+    }
+    Arguments effect =
+        DescribedSteps.readParameters(DISTURBANCE, step, context)
+            .with("cut", step.yesOrNo("cut", false))
+            .with(
+                SHAPE,
+                step.has(SHAPE) ? step.constant(SHAPE, DelayShape.class) : DelayShape.UNIFORM);
+    return parseLinks(CommandKind.DISTURB_LINKS, effect, true, step, context);
   }
 
-  private static StepAction parseCut(Fields step, Context context) throws BadScenarioException {
-    Set<MessageKind> kinds = kinds(step);
-    long duration = StepKinds.parseDuration(step, context);
-    return parseLinkAction(
-        step,
-        context,
-        false,
-        links -> new NemesisCommand.DisturbLinks(links, kinds, LinkEffect.CUT, duration));
-  }
-
-  private static StepAction parseHold(Fields step, Context context) throws BadScenarioException {
-    Set<MessageKind> kinds = kinds(step);
-    long duration = StepKinds.parseDuration(step, context);
-    return parseLinkAction(
-        step, context, false, links -> new NemesisCommand.HoldMessages(links, kinds, duration));
-  }
-
-  private static StepAction parseLinkAction(
-      Fields step, Context context, boolean bothUnlessSaid, Function<Set<Link>, Command> command)
+  private static StepAction parseLinks(
+      CommandKind command, Arguments effect, boolean bothByDefault, Fields step, Context context)
       throws BadScenarioException {
+    Arguments arguments =
+        effect.with(KINDS, kinds(step)).with(DURATION, context.readDuration(step));
     TargetParser names = context.endpoints(step);
-    Target from = names.read(FROM, step.value(FROM, names.describeExpected(ENDS)), ENDS);
-    Target to = step.has(TO) ? names.read(TO, step.value(TO, Phrase.EMPTY), ENDS) : null;
-    return new StepAction.OnLinks(from, to, step.yesOrNo(BOTH, bothUnlessSaid), command);
+    return new StepAction.OnLinks(
+        names.read(FROM, ENDS),
+        step.has(TO) ? names.read(TO, ENDS) : null,
+        step.yesOrNo(BOTH, bothByDefault),
+        links -> command.create(arguments.with("links", links)));
   }
 
   private static StepAction parseCatchMessage(Fields step, Context context)
       throws BadScenarioException {
     TargetParser names = context.endpoints(step);
-    Target from = names.read(FROM, step.value(FROM, names.describeExpected(ONE)), ONE);
-    Target to = names.read(TO, step.value(TO, names.describeExpected(ONE)), ONE);
-    MessageKind kind =
-        MessageKind.valueOf(enumName(step.word("kind", externalNames(MessageKind.values()))));
-    MessageAction action =
-        MessageAction.valueOf(
-            enumName(
-                step.word(
-                    "action",
-                    externalNames(
-                        new MessageAction[] {
-                          MessageAction.DROP, MessageAction.HOLD, MessageAction.DUPLICATE
-                        }))));
-    long duration = StepKinds.parseDuration(step, context);
+    Target from = names.read(FROM, Target.ONE_RUNNING);
+    Target to = names.read(TO, Target.ONE_RUNNING);
+    MessageKind kind = step.constant("kind", MessageKind.class);
+    MessageAction action = step.constant("action", NemesisCommand.CatchMessage.ACTIONS);
+    long duration = context.readDuration(step);
     return new StepAction.OnPair(
         from,
         to,
         (one, other) -> new NemesisCommand.CatchMessage(one, other, kind, action, duration));
   }
 
-  // Effects
-
-  private static LinkEffect parseEffect(Fields step) throws BadScenarioException {
-    if (EFFECTS.stream().noneMatch(step::has)) {
-      throw step.problem(step.place(), FileError.NO_EFFECT.of(), Fields.anyOf(EFFECTS));
-    }
-    boolean reorders = step.has("reorderPercent");
-    return new LinkEffect(
-        step.yesOrNo("cut", false),
-        number(step, "delayMs", LONGEST_DELAY_MS),
-        number(step, "jitterMs", LONGEST_DELAY_MS),
-        shape(step),
-        percent(step, "lossPercent"),
-        percent(step, "duplicatePercent"),
-        percent(step, "reorderPercent"),
-        (int) step.wholeNumber("reorderMs", 1, LONGEST_DELAY_MS, reorders ? 50 : 0),
-        number(step, "bytesPerSecond", Integer.MAX_VALUE));
-  }
-
-  private static int number(Fields step, String name, int most) throws BadScenarioException {
-    return (int) step.wholeNumber(name, 0, most, 0);
-  }
-
-  private static DelayShape shape(Fields step) throws BadScenarioException {
-    return step.has("shape")
-        ? DelayShape.valueOf(enumName(step.word("shape", externalNames(DelayShape.values()))))
-        : DelayShape.UNIFORM;
-  }
-
-  private static double percent(Fields step, String name) throws BadScenarioException {
-    return step.has(name) ? step.number(name, 0, 100) : 0;
-  }
-
   private static Set<MessageKind> kinds(Fields step) throws BadScenarioException {
-    Set<MessageKind> kinds = EnumSet.noneOf(MessageKind.class);
     if (!step.has(KINDS)) {
-      return kinds;
+      return Set.of();
     }
-    for (String word :
-        step.words(
-            KINDS, externalNames(MessageKind.values()), FileError.UNKNOWN_MESSAGE_KIND::of)) {
-      kinds.add(MessageKind.valueOf(enumName(word)));
-    }
-    return kinds;
-  }
-
-  private static List<String> externalNames(Enum<?>[] values) {
-    List<String> words = new ArrayList<>();
-    for (Enum<?> value : values) {
-      words.add(value.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-    }
-    return words;
-  }
-
-  private static String enumName(String word) {
-    return word.toUpperCase(Locale.ROOT).replace('-', '_');
+    Map<String, MessageKind> kinds = Fields.byWord(List.of(MessageKind.values()));
+    return step.words(KINDS, kinds.keySet(), FileError.UNKNOWN_MESSAGE_KIND::of).stream()
+        .map(word -> ScenarioParser.lookUp(kinds, word))
+        .collect(Collectors.toSet());
   }
 }

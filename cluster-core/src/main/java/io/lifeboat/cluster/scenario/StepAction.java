@@ -1,8 +1,7 @@
 package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.Set;
@@ -50,87 +49,30 @@ public sealed interface StepAction {
   /** A command without a target. */
   record Fixed(Command command) implements StepAction {}
 
-  /** The actions on a node. */
+  /** The actions of {@link OnNodes}. A new command needs none, because it uses {@link OnEach}. */
   enum Verb {
-    KILL {
-      @Override
-      public Command command(NodeId node, long durationMs) {
-        return new NemesisCommand.KillNode(node, durationMs);
-      }
-    },
-    FREEZE {
-      @Override
-      public Command command(NodeId node, long durationMs) {
-        return new NemesisCommand.FreezeNode(node, durationMs);
-      }
-    },
-    ISOLATE {
-      @Override
-      public Command command(NodeId node, long durationMs) {
-        return new NemesisCommand.IsolateNode(node, durationMs);
-      }
-    },
-    UNFREEZE {
-      @Override
-      public Command command(NodeId node, long durationMs) {
-        return new NemesisCommand.UnfreezeNode(node);
-      }
-    },
-    REJOIN {
-      @Override
-      public Command command(NodeId node, long durationMs) {
-        return new NemesisCommand.RejoinNode(node);
-      }
-    },
-    START {
-      @Override
-      public Command command(NodeId node, long durationMs) {
-        return new OperatorCommand.StartNode(node);
-      }
-    },
-    STOP {
-      @Override
-      public Command command(NodeId node, long durationMs) {
-        return new OperatorCommand.StopNode(node);
-      }
-    },
-    TRANSFER_LEADERSHIP {
-      @Override
-      public Command command(NodeId node, long durationMs) {
-        return new OperatorCommand.TransferLeadership(node);
-      }
-    },
-    BRIDGE {
-      @Override
-      public Command command(NodeId node, long durationMs) {
-        return new NemesisCommand.BridgeNodes(node, durationMs);
-      }
-    },
-    STEP_DOWN {
-      @Override
-      public Command command(NodeId node, long durationMs) {
-        return new NemesisCommand.StepDown(node);
-      }
-    },
-    FORCE_ELECTION {
-      @Override
-      public Command command(NodeId node, long durationMs) {
-        return new NemesisCommand.ForceElection(node);
-      }
-    },
-    REMOVE {
-      @Override
-      public Command command(NodeId node, long durationMs) {
-        return new OperatorCommand.RemoveNode(node);
-      }
-    },
-    COMPACT {
-      @Override
-      public Command command(NodeId node, long durationMs) {
-        return new OperatorCommand.CompactLog(node);
-      }
-    };
+    KILL(CommandKind.KILL),
+    FREEZE(CommandKind.FREEZE),
+    ISOLATE(CommandKind.ISOLATE),
+    UNFREEZE(CommandKind.UNFREEZE),
+    REJOIN(CommandKind.REJOIN),
+    START(CommandKind.START),
+    STOP(CommandKind.STOP),
+    TRANSFER_LEADERSHIP(CommandKind.TRANSFER_LEADERSHIP),
+    BRIDGE(CommandKind.BRIDGE),
+    STEP_DOWN(CommandKind.STEP_DOWN),
+    FORCE_ELECTION(CommandKind.FORCE_ELECTION),
+    REMOVE(CommandKind.REMOVE_NODE),
+    COMPACT(CommandKind.COMPACT);
 
-    public abstract Command command(NodeId node, long durationMs);
+    final CommandKind kind;
+
+    Verb(CommandKind kind) {
+      this.kind = kind;
+    }
+
+    public Command command(NodeId node, long durationMs) {
+      return kind.createUsual(node, durationMs);
+    }
   }
 }

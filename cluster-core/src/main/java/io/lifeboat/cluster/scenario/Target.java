@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import com.google.common.collect.Sets;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,19 @@ import java.util.stream.Collectors;
  * left.
  */
 public record Target(List<Selector> selectors) {
+  static final Set<ByRole> ONE_RUNNING =
+      Sets.immutableEnumSet(ByRole.LEADER, ByRole.FOLLOWER, ByRole.RANDOM);
+  static final Set<ByRole> RUNNING =
+      Sets.immutableEnumSet(
+          ByRole.LEADER,
+          ByRole.FOLLOWER,
+          ByRole.RANDOM,
+          ByRole.MINORITY,
+          ByRole.MAJORITY,
+          ByRole.ALL);
+  static final Set<ByRole> DOWN =
+      Sets.immutableEnumSet(ByRole.KILLED, ByRole.STOPPED, ByRole.ALL_STOPPED, ByRole.QUARANTINED);
+
   private static final Set<Selector> STATES =
       Set.of(
           ByRole.KILLED,

@@ -34,6 +34,10 @@ final class TargetParser {
     this.withClient = withClient;
   }
 
+  Target read(String field, Set<Target.ByRole> roles) throws BadScenarioException {
+    return read(field, step.value(field, describeExpected(roles)), roles);
+  }
+
   /** A word or a list of words. */
   Target read(String field, Located value, Set<Target.ByRole> roles) throws BadScenarioException {
     List<Located> items =
@@ -50,7 +54,7 @@ final class TargetParser {
     return new Target(selectors);
   }
 
-  Phrase describeExpected(Set<Target.ByRole> roles) {
+  private Phrase describeExpected(Set<Target.ByRole> roles) {
     return Fields.anyOf(validNames(roles));
   }
 

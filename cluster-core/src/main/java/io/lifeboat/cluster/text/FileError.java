@@ -60,6 +60,7 @@ public enum FileError implements Template {
   ONE_NAME_OR("one name or {0}"),
   THREE_NODES_FOR("at least 3 nodes for \"{0}\""),
   NUMBER_FROM_TO("a whole number from {0} to {1}"),
+  NUMBER_AT_LEAST("a whole number of at least {0}"),
   ANY_NUMBER_FROM_TO("a number from {0} to {1}"),
   NUMBER_FOR_BURST("a whole number, for a burst must end"),
   TRUTH("true or false"),

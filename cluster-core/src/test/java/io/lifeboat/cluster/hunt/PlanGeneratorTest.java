@@ -2,12 +2,14 @@ package io.lifeboat.cluster.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.Check;
 import io.lifeboat.cluster.scenario.EventKind;
 import io.lifeboat.cluster.scenario.Scenario;
+import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepKinds;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,6 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class PlanGeneratorTest {
   private static final List<Plan> RAFT =
@@ -41,6 +45,19 @@ class PlanGeneratorTest {
 
     assertThat(words).containsExactlyInAnyOrderElementsOf(StepKinds.names());
     assertThat(events).containsAll(List.of(EventKind.values()));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SLOW_DISK", "WIPE_DISK", "OVERLOAD", "SLOW_CLIENT", "SPLIT_VOTE"})
+  void faultWithoutItsOwnMoveIsDrawnFromItsDescription(CommandKind kind) {
+    for (int seed = 0; seed < 20; seed++) {
+      PlanDraft draft = new PlanDraft(new Dice(seed), 3, false, false, 300);
+      Moves.defaultMove(kind).draw().accept(draft);
+
+      assertThat(RAFT.getFirst().withSteps(draft.steps()).scenario().steps())
+          .extracting(Step::word)
+          .containsExactly(kind.word());
+    }
   }
 
   @Test

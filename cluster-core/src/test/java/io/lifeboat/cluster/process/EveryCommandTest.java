@@ -3,11 +3,16 @@ package io.lifeboat.cluster.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
@@ -58,6 +63,7 @@ class EveryCommandTest {
                 .withAlgorithm(algorithm)
                 .withHosting(new Hosting(placement, List.of())))) {
       run = started;
+      refuseValuesOutOfRange();
       operate();
       disturb();
       damage();
@@ -86,6 +92,28 @@ class EveryCommandTest {
       run.ok(new NemesisCommand.HealAll(""));
       run.ok(new NemesisCommand.RearmFaults());
       run.served();
+    }
+  }
+
+  private void refuseValuesOutOfRange() {
+    for (CommandKind kind : CommandKind.values()) {
+      // A link effect cannot even be created with such a value.
+      List<Parameter> parameters =
+          kind == CommandKind.DISTURB_LINKS ? List.of() : kind.description().parameters();
+      for (Parameter parameter : parameters) {
+        Command command =
+            kind.create(
+                Arguments.NONE
+                    .with(Arguments.NODE, NodeId.of(1))
+                    .with(parameter.name(), (long) parameter.min() - 1));
+        if (NotOffered.by(run.cluster.config().engine(), command).isEmpty()) {
+          assertThat(run.outcome(command))
+              .as("%s", command)
+              .isInstanceOfSatisfying(
+                  Outcome.Fail.class,
+                  fail -> assertThat(fail.reason()).isEqualTo(FailReason.BAD_ARGUMENT));
+        }
+      }
     }
   }
 

@@ -3,6 +3,8 @@ package io.lifeboat.console.application.command;
 import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.console.application.engine.EngineAdapter;
@@ -70,8 +72,12 @@ final class CommandPreview {
     return groups;
   }
 
+  /** The sentence for a restart fits only one node. */
   private static boolean isSimilar(Command one, Command other) {
-    return one.getClass() == other.getClass() && PreviewFormatter.nodeOf(one) != null;
+    CommandKind kind = CommandKind.of(one);
+    return kind == CommandKind.of(other)
+        && kind != CommandKind.RESTART
+        && kind.description().targets() == Targets.NODES;
   }
 
   private static Text describeQuorum(List<Command> commands, ConsoleState state) {

@@ -12,15 +12,12 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
-import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.DegradationMsg;
 import org.jspecify.annotations.Nullable;
 
 /** Checks for degrade switches and service levels. */
 final class DegradationChecks {
   private static final int LONGEST_REASON = 200;
-  private static final long SHORTEST_MS = 1_000;
-  private static final long LONGEST_MS = 24L * 60 * 60 * 1_000;
 
   private DegradationChecks() {}
 
@@ -28,19 +25,17 @@ final class DegradationChecks {
     return switch (command) {
       case ForceSwitch c ->
           checkReason(c.reason())
-              .andThen(() -> checkDuration(c.durationMs()))
               .andThen(() -> CommandCheck.requireChange(wouldChange(c, state)))
               .andThen(() -> checkReplicable(c.local(), state));
       case ChooseLevel c ->
           checkReason(c.reason())
-              .andThen(() -> checkDuration(c.durationMs()))
               .andThen(() -> CommandCheck.requireChange(wouldChange(c, state)))
               .andThen(() -> checkReplicable(c.local(), state));
       case SwitchCommand.ActivatePolicy _ -> ALLOWED;
       case SwitchCommand.SetTolerance c ->
           CommandCheck.requireChange(state.degradation().tolerance() != c.level());
-      case SwitchCommand.SetSwitch _ ->
-          throw new IllegalArgumentException(command + " is checked elsewhere");
+      case SwitchCommand.SetSwitch c ->
+          CommandCheck.requireChange(state.switchesOn().contains(c.name()) != c.on());
     };
   }
 
@@ -48,16 +43,6 @@ final class DegradationChecks {
     return reason.length() <= LONGEST_REASON
         ? ALLOWED
         : refused(FailReason.BAD_ARGUMENT, DegradationMsg.CANNOT_LONG_REASON, LONGEST_REASON);
-  }
-
-  private static Availability checkDuration(@Nullable Long ms) {
-    return ms == null || (ms >= SHORTEST_MS && ms <= LONGEST_MS)
-        ? ALLOWED
-        : refused(
-            FailReason.BAD_ARGUMENT,
-            DegradationMsg.CANNOT_DURATION,
-            DegradationFormatter.formatDuration(SHORTEST_MS),
-            DegradationFormatter.formatDuration(LONGEST_MS));
   }
 
   /**

@@ -23,9 +23,9 @@ final class DegradationPreview {
       case SwitchCommand.ChooseLevel c ->
           withDurationAndScope(describeLevel(c.level()), c.durationMs(), c.local());
       case SwitchCommand.ActivatePolicy c ->
-          Text.of(CommandMsg.PREVIEW_ACTIVATE, DegradationFormatter.of(c.policy()));
+          Text.of(CommandMsg.PREVIEW_ACTIVATE_POLICY, DegradationFormatter.of(c.policy()));
       case SwitchCommand.SetTolerance c ->
-          Text.of(CommandMsg.PREVIEW_TOLERANCE, DegradationFormatter.explain(c.level()));
+          Text.of(CommandMsg.PREVIEW_SET_TOLERANCE, DegradationFormatter.explain(c.level()));
       case SwitchCommand.SetSwitch _ ->
           throw new IllegalArgumentException(command + " is previewed elsewhere");
     };

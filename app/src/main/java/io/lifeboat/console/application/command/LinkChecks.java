@@ -25,8 +25,6 @@ import java.util.Set;
  * shape.
  */
 final class LinkChecks {
-  private static final int LONGEST_DELAY_MS = 60_000;
-
   private LinkChecks() {}
 
   static Availability checkIsolate(NodeId node, ConsoleState state) {
@@ -36,7 +34,7 @@ final class LinkChecks {
         : ALLOWED;
   }
 
-  static Availability checkRejoin(NodeView node) {
+  static Availability requireCutOff(NodeView node) {
     return node.cutOff() || node.partlyCut()
         ? ALLOWED
         : refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOT_ISOLATED, node.node());
@@ -125,9 +123,5 @@ final class LinkChecks {
     return c.action() == MessageAction.HOLD && message.dueMicros() == null
         ? refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_HELD_ALREADY, id)
         : ALLOWED;
-  }
-
-  static Availability checkDelay(int ms) {
-    return CommandCheck.requireInRange(ms, 0, LONGEST_DELAY_MS, FactsMsg.FIELD_DELAY);
   }
 }

@@ -73,7 +73,7 @@ final class MemberChecks {
     }
     return survivor.status() == NodeStatus.QUARANTINED
         ? refused(FailReason.UNSAFE, CommandMsg.CANNOT_RECOVER_DAMAGED, survivor.node())
-        : NodeChecks.requireLog(survivor);
+        : NodeChecks.requireMember(survivor);
   }
 
   private static Availability requireMember(NodeId node, ConsoleState state) {

@@ -32,7 +32,7 @@ final class NodeChecks {
     return refused(FailReason.WRONG_STATE, key, node.node());
   }
 
-  static Availability checkStart(NodeView node) {
+  static Availability requireDown(NodeView node) {
     return switch (node.status()) {
       case NEW, STOPPED, KILLED, QUARANTINED -> ALLOWED;
       case STARTING, RUNNING -> wrongState(FactsMsg.CANNOT_RUNS_ALREADY, node);
@@ -42,7 +42,7 @@ final class NodeChecks {
   }
 
   /** A graceful stop needs the node's threads, so a frozen node cannot do it. */
-  static Availability checkStop(NodeView node) {
+  static Availability requireUp(NodeView node) {
     return switch (node.status()) {
       case STARTING, RUNNING -> ALLOWED;
       case FROZEN -> wrongState(FactsMsg.CANNOT_FROZEN, node);
@@ -54,21 +54,20 @@ final class NodeChecks {
   static Availability requireRunning(NodeView node) {
     return node.status() == NodeStatus.STARTING
         ? wrongState(FactsMsg.CANNOT_STARTING, node)
-        : checkStop(node);
+        : requireUp(node);
   }
 
-  static Availability checkKill(NodeView node) {
-    return node.status() == NodeStatus.FROZEN ? ALLOWED : checkStop(node);
+  static Availability requireAlive(NodeView node) {
+    return node.status() == NodeStatus.FROZEN ? ALLOWED : requireUp(node);
   }
 
-  static Availability checkUnfreeze(NodeView node) {
+  static Availability requireFrozen(NodeView node) {
     return node.status() == NodeStatus.FROZEN
         ? ALLOWED
         : wrongState(FactsMsg.CANNOT_NOT_FROZEN, node);
   }
 
-  /** A journal can be read even when the node is stopped. */
-  static Availability requireLog(NodeView node) {
+  static Availability requireMember(NodeView node) {
     return node.status() == NodeStatus.REMOVED
         ? wrongState(FactsMsg.CANNOT_REMOVED, node)
         : ALLOWED;
@@ -113,13 +112,8 @@ final class NodeChecks {
     return checkCandidacy(node, state);
   }
 
-  static Availability checkStepDown(NodeView node) {
-    return requireRunning(node)
-        .andThen(
-            () ->
-                node.role() == Role.LEADER
-                    ? ALLOWED
-                    : wrongState(FactsMsg.CANNOT_NOT_LEADING, node));
+  static Availability requireLeading(NodeView node) {
+    return node.role() == Role.LEADER ? ALLOWED : wrongState(FactsMsg.CANNOT_NOT_LEADING, node);
   }
 
   /** Only a running voter that does not lead can become a candidate. */

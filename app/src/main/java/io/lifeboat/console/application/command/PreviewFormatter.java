@@ -2,13 +2,17 @@ package io.lifeboat.console.application.command;
 
 import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description;
+import io.lifeboat.cluster.command.Description.Precondition;
+import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.Algorithm;
-import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
@@ -17,73 +21,60 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.narration.CommandKey;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
-import io.lifeboat.console.application.state.narration.HazardTexts;
 import io.lifeboat.console.application.state.narration.LinkFormatter;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.state.narration.SwitchFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
-import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Describes what a command does, without its effect on the quorum. A command without a description
- * is shown by its name.
- */
+/** Describes what a command does, without its effect on the quorum. */
 final class PreviewFormatter {
   private PreviewFormatter() {}
 
-  /** The target of a single-node command, or null for any other command. */
-  static @Nullable NodeId nodeOf(Command command) {
-    return switch (command) {
-      case OperatorCommand.StartNode c -> c.node();
-      case OperatorCommand.StopNode c -> c.node();
-      case OperatorCommand.CompactLog c -> c.node();
-      case NemesisCommand.KillNode c -> c.node();
-      case NemesisCommand.FreezeNode c -> c.node();
-      case NemesisCommand.SlowDisk c -> c.node();
-      case NemesisCommand.UnfreezeNode c -> c.node();
-      case NemesisCommand.IsolateNode c -> c.node();
-      case NemesisCommand.RejoinNode c -> c.node();
-      case NemesisCommand.StepDown c -> c.node();
-      default -> null;
-    };
-  }
-
   /** One or two sentences for commands that do the same to different nodes. */
   static Text describe(List<Command> alike, ConsoleState state) {
-    List<NodeId> nodes = new ArrayList<>();
-    for (Command command : alike) {
-      NodeId node = nodeOf(command);
-      if (node != null) {
-        nodes.add(node);
-      }
-    }
-    return describe(alike.getFirst(), nodes, state);
+    Command first = alike.getFirst();
+    Description description = CommandKind.of(first).description();
+    List<NodeId> nodes =
+        description.targets().isNode()
+            ? alike.stream().map(command -> Arguments.of(command).node()).toList()
+            : List.of();
+    Text what =
+        switch (first) {
+          case OperatorCommand c -> describeOperatorCommand(c, nodes, state);
+          case NemesisCommand c -> describeNemesisCommand(c, nodes, state);
+          case SwitchCommand.SetSwitch c -> Text.of(SwitchFormatter.effect(c.name(), c.on()));
+          case SwitchCommand c -> DegradationPreview.of(c, state);
+          case LogbookCommand c -> LogbookEvents.summarize(c);
+        };
+    return description.requires(Precondition.INTACT_MAJORITY)
+        ? joinSentences(what, DamagePreview.describeIntactCopies(nodes, state))
+        : what;
   }
 
-  private static Text describe(Command command, List<NodeId> nodes, ConsoleState state) {
-    return switch (command) {
-      case OperatorCommand c -> describeOperatorCommand(c, nodes, state);
-      case NemesisCommand c -> describeNemesisCommand(c, nodes, state);
-      case SwitchCommand.SetSwitch c -> Text.of(SwitchFormatter.effect(c.name(), c.on()));
-      case SwitchCommand c -> DegradationPreview.of(c, state);
-      case LogbookCommand c -> LogbookEvents.summarize(c);
-    };
+  /** The preview that needs nothing but the command's own values. */
+  private static Text plain(Command command, List<NodeId> nodes, ConsoleState state) {
+    CommandKind kind = CommandKind.of(command);
+    Text text = new Text(CommandKey.PREVIEW.of(kind), CommandText.arguments(command));
+    if (kind.description().targets() != Targets.NODES) {
+      return text;
+    }
+    return CommandText.withNodes(
+        text, kind.description().isFault() ? nodeNames(nodes, state) : Wording.of(nodes));
   }
 
   private static Text describeOperatorCommand(
       OperatorCommand command, List<NodeId> nodes, ConsoleState state) {
     return switch (command) {
-      case OperatorCommand.StartNode _ -> Text.of(CommandMsg.PREVIEW_START, Wording.of(nodes));
       case OperatorCommand.StartWithFlags c ->
           c.flags().isEmpty()
               ? Text.of(CommandMsg.PREVIEW_START, c.node())
@@ -98,52 +89,39 @@ final class PreviewFormatter {
           withLeader(
               Text.of(
                   CommandMsg.PREVIEW_RESTART,
-                  nodeNames(List.of(c.node()), state),
+                  nodeNames(nodes, state),
                   Duration.ofMillis(c.pauseMs())),
               CommandMsg.PREVIEW_HANDS_OVER,
-              List.of(c.node()),
+              nodes,
               state);
       case OperatorCommand.RollingRestart _ ->
           Text.of(CommandMsg.PREVIEW_ROLLING_RESTART, Wording.of(state.topology().running()));
-      case OperatorCommand.RenewCertificates _ -> Text.of(SurroundingsMsg.PREVIEW_RENEW);
       case OperatorCommand.AddNode c ->
-          withDeadMembers(Text.of(CommandMsg.PREVIEW_ADD, Wording.of(c.node())), state);
+          withDeadMembers(Text.of(CommandMsg.PREVIEW_ADD_NODE, Wording.of(c.node())), state);
       case OperatorCommand.RemoveNode c ->
           withLeader(
-              Text.of(CommandMsg.PREVIEW_REMOVE, c.node()),
+              Text.of(CommandMsg.PREVIEW_REMOVE_NODE, c.node()),
               CommandMsg.PREVIEW_LEADER_LEAVES,
-              List.of(c.node()),
+              nodes,
               state);
       case OperatorCommand.ReplaceNode c ->
           withLeader(
               withDeadMembers(
-                  Text.of(CommandMsg.PREVIEW_REPLACE, c.node(), Wording.of(c.with())), state),
+                  Text.of(CommandMsg.PREVIEW_REPLACE_NODE, c.node(), Wording.of(c.with())), state),
               CommandMsg.PREVIEW_LEADER_LEAVES,
-              List.of(c.node()),
+              nodes,
               state);
       case OperatorCommand.RecoverQuorum c -> SurvivorPreview.of(c.node(), state);
       case OperatorCommand.TransferLeadership c -> describeTransfer(c.node(), state);
-      case OperatorCommand.CompactLog _ -> Text.of(CommandMsg.PREVIEW_COMPACT, Wording.of(nodes));
-      case OperatorCommand.InspectLog c ->
-          Text.of(CommandMsg.PREVIEW_INSPECT, c.node(), c.count(), c.fromIndex());
       case OperatorCommand.SetWorkload(WorkloadSettings to) ->
           to.enabled()
               ? Text.of(CommandMsg.PREVIEW_WORKLOAD_ON, to.operationsPerSecond(), to.writePercent())
               : Text.of(CommandMsg.PREVIEW_WORKLOAD_OFF);
-      case OperatorCommand.ClientWrite c -> Text.of(CommandMsg.PREVIEW_CLIENT_WRITE, c.key());
-      case OperatorCommand.FindKeys c -> Text.of(CommandMsg.PREVIEW_FIND_KEYS, c.prefix());
-      case OperatorCommand.ClientRead c -> Text.of(CommandMsg.PREVIEW_CLIENT_READ, c.key());
-      case OperatorCommand.LocalRead c -> Text.of(CommandMsg.PREVIEW_LOCAL_READ, c.key(), c.node());
-      case OperatorCommand.ScrubNode _,
-          OperatorCommand.CompareReplicas _,
-          OperatorCommand.InspectRecords _,
-          OperatorCommand.RebuildNode _,
-          OperatorCommand.RepairRecords _,
-          OperatorCommand.BackUp _,
-          OperatorCommand.VerifyBackup _,
-          OperatorCommand.RestoreBackup _ ->
-          RecoveryPreview.of(command, state);
-      default -> CommandText.of(command).name();
+      case OperatorCommand.RestoreBackup c when c.name().equals(OperatorCommand.LATEST_BACKUP) ->
+          Text.of(CommandMsg.PREVIEW_RESTORE_LATEST);
+      case OperatorCommand.RestoreBackup c when c.replacesData() ->
+          Text.of(CommandMsg.PREVIEW_RESTORE_OVER, c.name());
+      default -> plain(command, nodes, state);
     };
   }
 
@@ -151,18 +129,8 @@ final class PreviewFormatter {
       NemesisCommand command, List<NodeId> nodes, ConsoleState state) {
     Topology now = state.topology();
     return switch (command) {
-      case NemesisCommand.KillNode _ -> Text.of(CommandMsg.PREVIEW_KILL, nodeNames(nodes, state));
-      case NemesisCommand.FreezeNode _ ->
-          Text.of(CommandMsg.PREVIEW_FREEZE, nodeNames(nodes, state));
-      case NemesisCommand.UnfreezeNode _ ->
-          Text.of(
-              state.ledger().hidden()
-                  ? CommandMsg.PREVIEW_UNFREEZE_UNSEEN
-                  : CommandMsg.PREVIEW_UNFREEZE,
-              Wording.of(nodes));
-      case NemesisCommand.IsolateNode _ ->
-          Text.of(CommandMsg.PREVIEW_ISOLATE, nodeNames(nodes, state));
-      case NemesisCommand.RejoinNode _ -> Text.of(CommandMsg.PREVIEW_REJOIN, Wording.of(nodes));
+      case NemesisCommand.UnfreezeNode _ when state.ledger().hidden() ->
+          Text.of(CommandMsg.PREVIEW_UNFREEZE_UNSEEN, Wording.of(nodes));
       case NemesisCommand.PartitionNodes c ->
           Text.of(CommandMsg.PREVIEW_PARTITION, Wording.of(c.groupA()), Wording.of(c.groupB()));
       case NemesisCommand.BridgeNodes c ->
@@ -173,7 +141,7 @@ final class PreviewFormatter {
               c.bridge());
       case NemesisCommand.MajoritiesRing _ ->
           Text.of(
-              CommandMsg.PREVIEW_RING,
+              CommandMsg.PREVIEW_MAJORITIES_RING,
               LinkShapes.seenInRing(state.members().all().size()),
               state.members().all().size());
       case NemesisCommand.DisturbLinks c ->
@@ -202,12 +170,11 @@ final class PreviewFormatter {
               Wording.of(c.from()),
               Wording.of(c.to()));
       case NemesisCommand.ActOnMessage c -> describeMessageAction(c, state);
-      case NemesisCommand.StepDown _ -> Text.of(CommandMsg.PREVIEW_STEP_DOWN, Wording.of(nodes));
       case NemesisCommand.ForceElection c -> describeForcedElection(c.node(), state);
       case NemesisCommand.SplitVote _ -> describeSplitVote(now, state.service().leader());
       case NemesisCommand.FlapLeader c ->
           Text.of(
-              CommandMsg.PREVIEW_FLAP,
+              CommandMsg.PREVIEW_FLAP_LEADER,
               Duration.ofMillis(c.periodMs()),
               Duration.ofMillis(state.electionTimeoutMs()),
               Duration.ofMillis(2L * state.electionTimeoutMs()));
@@ -217,30 +184,20 @@ final class PreviewFormatter {
       case NemesisCommand.LoadBurst c ->
           state.workload().enabled()
               ? Text.of(
-                  CommandMsg.PREVIEW_BURST,
+                  CommandMsg.PREVIEW_LOAD_BURST,
                   c.operationsPerSecond(),
                   state.workload().operationsPerSecond())
               : Text.of(CommandMsg.PREVIEW_BURST_ALONE, c.operationsPerSecond());
       case NemesisCommand.SlowClient c ->
-          Text.of(
-              CommandMsg.PREVIEW_SLOW_CLIENT,
-              LinkFormatter.of(
-                  LinkEffect.NONE.withDelay(c.delayMs(), c.jitterMs(), DelayShape.UNIFORM)));
-      case NemesisCommand.KillNewMember _ -> Text.of(CommandMsg.PREVIEW_KILL_NEW_MEMBER);
+          Text.of(CommandMsg.PREVIEW_SLOW_CLIENT, LinkFormatter.of(c.effect()));
       case NemesisCommand.HotKey c ->
           Text.of(CommandMsg.PREVIEW_HOT_KEY, c.percent(), state.workload().keys());
-      case NemesisCommand.DamageFiles c -> RecoveryPreview.describeDamage(c, state);
-      case NemesisCommand.SlowDisk c ->
-          Text.of(CommandMsg.PREVIEW_SLOW_DISK, nodeNames(nodes, state), c.delayMs());
-      case NemesisCommand.WipeDisk c -> RecoveryPreview.describeWipe(c.node(), state);
-      case NemesisCommand.ChangeState c -> RecoveryPreview.describeStateChange(c, state);
-      case NemesisCommand.CauseHazard c ->
-          Text.of(HazardTexts.of(c.hazard()).preview(), c.node(), c.seconds());
-      case NemesisCommand.ApplyWrongly c -> RecoveryPreview.describeWrongApply(c.node(), state);
+      case NemesisCommand.DamageFiles c -> DamagePreview.describeDamage(c, state);
+      case NemesisCommand.ChangeState c when c.initial() != null ->
+          new Text(CommandMsg.PREVIEW_CHANGE_KEY, CommandText.arguments(c));
       case NemesisCommand.RevertFault c -> describeRevert(c.fault(), state);
       case NemesisCommand.HealAll _ -> Text.of(CommandMsg.PREVIEW_HEAL_ALL, state.faults().size());
-      case NemesisCommand.RearmFaults _ -> Text.of(CommandMsg.PREVIEW_REARM);
-      default -> CommandText.of(command).name();
+      default -> plain(command, nodes, state);
     };
   }
 
@@ -288,7 +245,7 @@ final class PreviewFormatter {
     NodeId leader = state.service().leader();
     return leader == null
         ? Text.of(FactsMsg.CANNOT_NO_LEADER)
-        : Text.of(CommandMsg.PREVIEW_TRANSFER, leader, to);
+        : Text.of(CommandMsg.PREVIEW_TRANSFER_LEADERSHIP, leader, to);
   }
 
   private static Text describeMessageAction(

@@ -1,11 +1,12 @@
 package io.lifeboat.console.application.command;
 
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
@@ -44,24 +45,7 @@ record QuorumChange(Effect effect, Topology after) {
    */
   static QuorumChange of(Command command, Topology now, ConsoleState state) {
     return switch (command) {
-      case OperatorCommand c -> of(c, now, state);
-      case NemesisCommand c -> of(c, now, state);
-      case SwitchCommand _, LogbookCommand _ -> new QuorumChange(Effect.NONE, now);
-    };
-  }
-
-  private static QuorumChange of(OperatorCommand command, Topology now, ConsoleState state) {
-    return switch (command) {
-      case OperatorCommand.StartNode c -> new QuorumChange(Effect.BACK, now.withRunning(c.node()));
-      case OperatorCommand.StartWithFlags c ->
-          new QuorumChange(Effect.BACK, now.withRunning(c.node()));
       case OperatorCommand.RenewCertificates _ -> afterRenewal(now, state);
-      case OperatorCommand.StopNode c ->
-          new QuorumChange(Effect.LOSS, now.withoutRunning(c.node()));
-      case OperatorCommand.RestartNode c ->
-          new QuorumChange(Effect.PAUSE, now.withoutRunning(c.node()));
-      case OperatorCommand.RebuildNode c ->
-          new QuorumChange(Effect.PAUSE, now.withoutRunning(c.node()));
       case OperatorCommand.RollingRestart _ ->
           new QuorumChange(Effect.PAUSE, worstCaseTopology(now, state.service().leader()));
       case OperatorCommand.AddNode c -> new QuorumChange(Effect.MEMBERS, now.withMember(c.node()));
@@ -72,39 +56,26 @@ record QuorumChange(Effect effect, Topology after) {
       case OperatorCommand.RecoverQuorum c ->
           new QuorumChange(
               Effect.MEMBERS, new Topology(Set.of(c.node()), Set.of(c.node()), now.cut()));
-      default -> new QuorumChange(Effect.NONE, now);
-    };
-  }
-
-  private static QuorumChange of(NemesisCommand command, Topology now, ConsoleState state) {
-    return switch (command) {
-      case NemesisCommand.KillNode c -> new QuorumChange(Effect.LOSS, now.withoutRunning(c.node()));
-      case NemesisCommand.WipeDisk c -> new QuorumChange(Effect.LOSS, now.withoutRunning(c.node()));
-      case NemesisCommand.FreezeNode c ->
-          new QuorumChange(Effect.LOSS, now.withoutRunning(c.node()));
-      case NemesisCommand.IsolateNode c ->
-          new QuorumChange(Effect.LOSS, now.withIsolated(c.node()));
-      case NemesisCommand.CauseHazard c ->
-          switch (c.hazard()) {
-            case LOSE_HOST ->
-                new QuorumChange(
-                    Effect.LOSS, state.run().surroundings().withoutHostOf(c.node(), now));
-            case EXHAUST_MEMORY, FILL_DISK ->
-                new QuorumChange(Effect.LOSS, now.withoutRunning(c.node()));
-            case EXPIRE_CERTIFICATE, REPLACE_KEY ->
-                new QuorumChange(Effect.LOSS, now.withIsolated(c.node()));
-            case SMALL_QUOTA -> new QuorumChange(Effect.PAUSE, now.withoutRunning(c.node()));
-            case SKEW_CLOCK, STRANGER, REFUSE_CONNECTIONS, CORRUPT_STORE ->
-                new QuorumChange(Effect.NONE, now);
-          };
-      case NemesisCommand.UnfreezeNode c ->
-          new QuorumChange(Effect.BACK, now.withRunning(c.node()));
+      case NemesisCommand.CauseHazard c when c.hazard() == Hazard.LOSE_HOST ->
+          new QuorumChange(Effect.LOSS, state.run().surroundings().withoutHostOf(c.node(), now));
       case NemesisCommand.RejoinNode c ->
           new QuorumChange(Effect.BACK, afterRejoin(c.node(), now, state));
       case NemesisCommand.RevertFault c ->
           new QuorumChange(Effect.BACK, afterRevert(c.fault(), now, state));
       case NemesisCommand.HealAll _ -> new QuorumChange(Effect.BACK, afterHealing(now, state));
-      default -> {
+      default -> asDescribed(command, now, state);
+    };
+  }
+
+  private static QuorumChange asDescribed(Command command, Topology now, ConsoleState state) {
+    Arguments arguments = Arguments.of(command);
+    return switch (CommandKind.of(command).description().effect()) {
+      case NONE -> new QuorumChange(Effect.NONE, now);
+      case STARTS_NODE -> new QuorumChange(Effect.BACK, now.withRunning(arguments.node()));
+      case STOPS_NODE -> new QuorumChange(Effect.LOSS, now.withoutRunning(arguments.node()));
+      case PAUSES_NODE -> new QuorumChange(Effect.PAUSE, now.withoutRunning(arguments.node()));
+      case ISOLATES_NODE -> new QuorumChange(Effect.LOSS, now.withIsolated(arguments.node()));
+      case CUTS_LINKS -> {
         Set<Link> cut = CutLinks.by(command, state.members().all());
         yield new QuorumChange(cut.isEmpty() ? Effect.NONE : Effect.SIDES, now.withCutLinks(cut));
       }

@@ -2,24 +2,17 @@ package io.lifeboat.console.ui.action;
 
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.command.NemesisCommand.ApplyWrongly;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description;
+import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.NemesisCommand.ChangeState;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
-import io.lifeboat.cluster.command.NemesisCommand.FlapLeader;
 import io.lifeboat.cluster.command.NemesisCommand.ForceElection;
 import io.lifeboat.cluster.command.NemesisCommand.FreezeNode;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
-import io.lifeboat.cluster.command.NemesisCommand.HotKey;
 import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
-import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
-import io.lifeboat.cluster.command.NemesisCommand.MajoritiesRing;
-import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.NemesisCommand.RejoinNode;
-import io.lifeboat.cluster.command.NemesisCommand.SlowClient;
-import io.lifeboat.cluster.command.NemesisCommand.SlowDisk;
-import io.lifeboat.cluster.command.NemesisCommand.SplitVote;
 import io.lifeboat.cluster.command.NemesisCommand.StepDown;
 import io.lifeboat.cluster.command.NemesisCommand.UnfreezeNode;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -32,8 +25,6 @@ import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
 import io.lifeboat.cluster.command.OperatorCommand.RemoveNode;
 import io.lifeboat.cluster.command.OperatorCommand.RepairRecords;
 import io.lifeboat.cluster.command.OperatorCommand.ReplaceNode;
-import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
-import io.lifeboat.cluster.command.OperatorCommand.RollingRestart;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.OperatorCommand.StopNode;
@@ -44,7 +35,6 @@ import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.command.SwitchCommand.SetTolerance;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FileDamage;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchName;
@@ -74,11 +64,6 @@ public final class Actions {
 
   private static final Command RESTORE_LATEST =
       new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP);
-  private static final long RESTART_PAUSE_MS = 1_000;
-  private static final long FLAP_PERIOD_MS = 5_000;
-  private static final int BURST_PER_SECOND = 1_000;
-  private static final int SLOW_CLIENT_MS = 200;
-  private static final int HOT_KEY_PERCENT = 80;
 
   private final CommandService service;
   private final Supplier<ConsoleState> latest;
@@ -118,7 +103,7 @@ public final class Actions {
         item("kill", new KillNode(node, durationMs)),
         item("stop", new StopNode(node)),
         item("start", new StartNode(node)),
-        item("restart", new RestartNode(node, RESTART_PAUSE_MS)),
+        item("restart", CommandKind.RESTART.createUsual(node, 0)),
         item("freeze", new FreezeNode(node, durationMs)),
         item("unfreeze", new UnfreezeNode(node)),
         item("isolate", new IsolateNode(node, durationMs)),
@@ -137,12 +122,11 @@ public final class Actions {
   public List<ActionItem> dataFaults(NodeId node) {
     List<ActionItem> all = new ArrayList<>();
     for (FileDamage damage : FileDamage.values()) {
-      String id = damage.name().toLowerCase(Locale.ROOT).replace('_', '-');
-      all.add(item(id, new DamageFiles(node, damage, 0, 1, false)));
+      all.add(item(id(damage), new DamageFiles(node, damage, 0, 1, false)));
     }
-    all.add(wipeDisk(node));
+    all.add(fault(CommandKind.WIPE_DISK, node));
     all.add(item("change-state", ChangeState.ofPrice(node, false)));
-    all.add(item("apply-wrongly", new ApplyWrongly(node, false)));
+    all.add(fault(CommandKind.APPLY_WRONGLY, node));
     return List.copyOf(all);
   }
 
@@ -168,22 +152,19 @@ public final class Actions {
     List<ActionItem> all = new ArrayList<>();
     NodeIdAllocator.nextFreeId(latest.get())
         .ifPresent(node -> all.add(item("add", new AddNode(node))));
-    all.add(item("rolling-restart", new RollingRestart(RESTART_PAUSE_MS)));
-    all.add(item("ring", new MajoritiesRing(durationMs)));
-    all.add(item("split-vote", new SplitVote(durationMs)));
-    all.add(item("flap", new FlapLeader(FLAP_PERIOD_MS, durationMs)));
-    all.add(item("overload", new Overload(Overload.DEFAULT_FACTOR, durationMs)));
-    all.add(item("burst", new LoadBurst(BURST_PER_SECOND, durationMs)));
-    all.add(item("slow-client", new SlowClient(SLOW_CLIENT_MS, SLOW_CLIENT_MS / 4, durationMs)));
-    all.add(item("hot-key", new HotKey(HOT_KEY_PERCENT, durationMs)));
+    for (CommandKind kind : CommandKind.values()) {
+      Description description = kind.description();
+      if (description.family() != null && description.targets() == Targets.CLUSTER) {
+        all.add(item(kind.word(), kind.createUsual(durationMs)));
+      }
+    }
     all.add(item("compare", new CompareReplicas()));
     all.add(item("back-up", new BackUp()));
     all.add(restoreLatest());
     all.add(item("renew-certificates", new OperatorCommand.RenewCertificates()));
     for (SwitchName name : SwitchName.values()) {
       boolean on = latest.get().switchesOn().contains(name);
-      all.add(
-          item(name.name().toLowerCase(Locale.ROOT).replace('_', '-'), new SetSwitch(name, !on)));
+      all.add(item(id(name), new SetSwitch(name, !on)));
     }
     return List.copyOf(all);
   }
@@ -346,17 +327,8 @@ public final class Actions {
     return service.role();
   }
 
-  /** These faults stay until they are healed, because some take a while to act. */
-  public ActionItem hazard(Hazard hazard, NodeId node) {
-    return item(
-        hazard.word(), new NemesisCommand.CauseHazard(node, hazard, hazard.usualSeconds(), 0));
-  }
-
-  public ActionItem slowDisk(NodeId node) {
-    return item("slow-disk", new SlowDisk(node, SlowDisk.USUAL_DELAY_MS, 0));
-  }
-
-  public ActionItem wipeDisk(NodeId node) {
-    return item("wipe-disk", new NemesisCommand.WipeDisk(node, false));
+  /** A fault on one node. It stays until it is healed, because some take a while to act. */
+  public ActionItem fault(CommandKind kind, NodeId node) {
+    return item(kind.word(), kind.createUsual(node, 0));
   }
 }

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.etcd;
 
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
@@ -183,9 +183,9 @@ public final class EtcdPanel extends ScrollPane {
         actions.item("etcd-stop", new OperatorCommand.StopNode(node)),
         actions.item(
             "etcd-reads", new SwitchCommand.SetSwitch(SwitchName.QUORUM_READS, !readsNeedQuorum)),
-        actions.hazard(Hazard.SMALL_QUOTA, node),
-        actions.hazard(Hazard.CORRUPT_STORE, node),
-        actions.wipeDisk(node),
-        actions.hazard(Hazard.REFUSE_CONNECTIONS, node));
+        actions.fault(CommandKind.SMALL_QUOTA, node),
+        actions.fault(CommandKind.CORRUPT_STORE, node),
+        actions.fault(CommandKind.WIPE_DISK, node),
+        actions.fault(CommandKind.REFUSE_CONNECTIONS, node));
   }
 }

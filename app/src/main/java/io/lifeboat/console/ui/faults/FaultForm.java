@@ -1,13 +1,16 @@
 package io.lifeboat.console.ui.faults;
 
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.command.NumberInput;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -56,7 +59,7 @@ public record FaultForm(
     sideB = sorted(sideB);
     picked = Collections.unmodifiableSet(new TreeSet<>(picked));
     kinds = Collections.unmodifiableSet(new TreeSet<>(kinds));
-    typed = typed.isEmpty() ? Map.of() : Collections.unmodifiableMap(new EnumMap<>(typed));
+    typed = Map.copyOf(typed);
   }
 
   private static Set<NodeId> sorted(Collection<NodeId> nodes) {
@@ -80,6 +83,10 @@ public record FaultForm(
         false);
   }
 
+  public static FaultForm of(CommandKind kind) {
+    return of(FaultType.of(kind));
+  }
+
   /** A copy that targets this node. */
   public static FaultForm withTargetNode(NodeId node) {
     return of(FaultType.DELAY)
@@ -89,15 +96,12 @@ public record FaultForm(
 
   /** The entered number, or the default. */
   String typed(Parameter parameter) {
-    String text = typed.get(parameter);
-    return text != null
-        ? text
-        : Parameter.format(type.defaultParameters().getOrDefault(parameter, 0.0));
+    return typed.getOrDefault(parameter, new NumberInput(parameter).format(parameter.usual()));
   }
 
   /** Changes the fault type and resets the parameters, whose scales differ between types. */
   public FaultForm withType(FaultType other) {
-    return other == type
+    return other.equals(type)
         ? this
         : with(
             draft -> {
@@ -165,8 +169,7 @@ public record FaultForm(
   }
 
   FaultForm withParameterText(Parameter parameter, String text) {
-    Map<Parameter, String> next = new EnumMap<>(Parameter.class);
-    next.putAll(typed);
+    Map<Parameter, String> next = new HashMap<>(typed);
     next.put(parameter, text);
     return with(draft -> draft.typed = next);
   }

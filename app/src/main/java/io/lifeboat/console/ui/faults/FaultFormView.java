@@ -1,8 +1,11 @@
 package io.lifeboat.console.ui.faults;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description.Family;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.narration.CommandKey;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionGroup;
@@ -39,7 +42,7 @@ final class FaultFormView extends BorderPane {
   private final Display display;
   private final Actions actions;
   private final I18n i18n;
-  private final Map<FaultFamily, ToggleButton> families = new EnumMap<>(FaultFamily.class);
+  private final Map<Family, ToggleButton> families = new EnumMap<>(Family.class);
   private final Choice<FaultType> type;
   private final ToggleButton aboutButton = new ToggleButton();
   private final Label about = new Label();
@@ -50,7 +53,7 @@ final class FaultFormView extends BorderPane {
   private final Label preview = new Label();
   private final ActionButton inject;
   private final Confirmation confirm;
-  private FaultForm form = FaultForm.of(FaultType.KILL);
+  private FaultForm form = FaultForm.of(CommandKind.KILL);
   private List<Command> commands = List.of();
 
   FaultFormView(Display display, Actions actions, I18n i18n) {
@@ -121,18 +124,18 @@ final class FaultFormView extends BorderPane {
     row.setId("families");
     row.getStyleClass().add("families");
     ToggleGroup group = new ToggleGroup();
-    for (FaultFamily family : FaultFamily.values()) {
+    for (Family family : Family.values()) {
       ToggleButton button = new ToggleButton();
       button.setId("family-" + family.name().toLowerCase(Locale.ROOT));
       button.getStyleClass().addAll("chip", "family");
       button.setMnemonicParsing(false);
-      button.textProperty().bind(i18n.bind(family.message()));
+      button.textProperty().bind(i18n.bind(CommandKey.FAMILY.of(family)));
       button.setToggleGroup(group);
       button.setOnAction(
           e -> {
             button.setSelected(true);
             if (form.type().family() != family) {
-              updateForm(f -> f.withType(family.types().getFirst()));
+              updateForm(f -> f.withType(FaultType.in(family).getFirst()));
             }
           });
       families.put(family, button);
@@ -185,17 +188,16 @@ final class FaultFormView extends BorderPane {
   /** Shows the form for this state. The preview uses the latest state. */
   void show(ConsoleState state) {
     families.forEach((family, button) -> button.setSelected(form.type().family() == family));
-    type.show(form.type().family().types(), form.type());
-    about.setText(i18n.text(form.type().description()));
+    type.show(FaultType.in(form.type().family()), form.type());
+    about.setText(i18n.text(form.type().about()));
     Labels.setShown(about, aboutButton.isSelected());
     parts.forEach(part -> part.showOrHide(form, state));
-    boolean adds = form.type() == FaultType.ADD || form.type() == FaultType.REPLACE;
-    Labels.setShown(newcomerRow, adds);
+    Labels.setShown(newcomerRow, form.type().addsNode());
     newcomer.setText(
         NodeIdAllocator.nextFreeId(state)
             .map(NodeId::toString)
             .orElseGet(() -> i18n.text(NemesisMsg.MISSING_FREE_NUMBER)));
-    Labels.setShown(durationRow, form.type().hasDuration());
+    Labels.setShown(durationRow, form.type().kind().description().hasDuration());
     showPlan(FaultPlan.of(form, state, display.faultDurationMsProperty().get()));
   }
 

@@ -9,14 +9,10 @@ import io.lifeboat.cluster.command.NemesisCommand.FlapLeader;
 import io.lifeboat.cluster.command.NemesisCommand.HoldMessages;
 import io.lifeboat.cluster.command.NemesisCommand.HotKey;
 import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
-import io.lifeboat.cluster.command.NemesisCommand.MajoritiesRing;
 import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.SlowClient;
-import io.lifeboat.cluster.command.NemesisCommand.SplitVote;
-import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.Link;
-import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -60,8 +56,7 @@ public final class FaultNames {
         switch (command) {
           case PartitionNodes c ->
               Text.of(NemesisMsg.LEDGER_PARTITION, Wording.of(c.groupA()), Wording.of(c.groupB()));
-          case BridgeNodes c -> Text.of(NemesisMsg.LEDGER_BRIDGE, c.bridge());
-          case MajoritiesRing _ -> Text.of(NemesisMsg.LEDGER_RING);
+          case BridgeNodes c -> Text.of(CommandMsg.ACTIVE_BRIDGE, c.bridge());
           case DisturbLinks c ->
               describeMessageFault(c.links(), c.kinds(), LinkFormatter.of(c.effect()));
           case HoldMessages c ->
@@ -73,18 +68,13 @@ public final class FaultNames {
                   Wording.of(c.from()),
                   Wording.of(c.to()),
                   KindNames.verb(c.action()));
-          case SplitVote _ -> Text.of(NemesisMsg.LEDGER_SPLIT_VOTE);
           case FlapLeader c -> Text.of(NemesisMsg.LEDGER_FLAP, Duration.ofMillis(c.periodMs()));
           case LoadBurst c -> Text.of(NemesisMsg.LEDGER_BURST, c.operationsPerSecond());
           case Overload c -> Text.of(NemesisMsg.LEDGER_OVERLOAD, c.factor());
-          case SlowClient c ->
-              Text.of(
-                  NemesisMsg.LEDGER_SLOW_CLIENT,
-                  LinkFormatter.of(
-                      LinkEffect.NONE.withDelay(c.delayMs(), c.jitterMs(), DelayShape.UNIFORM)));
+          case SlowClient c -> Text.of(NemesisMsg.LEDGER_SLOW_CLIENT, LinkFormatter.of(c.effect()));
           case HotKey c -> Text.of(NemesisMsg.LEDGER_HOT_KEY, c.percent());
           case DamageFiles c ->
-              Text.of(CommandMsg.ACTION_DAMAGE, c.node(), RecoveryFormatter.of(c.damage()));
+              Text.of(CommandMsg.ACTION_DAMAGE_FILES, c.node(), RecoveryFormatter.of(c.damage()));
           default -> null;
         });
   }

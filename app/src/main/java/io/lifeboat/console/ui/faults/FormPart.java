@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.faults;
 
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.text.NemesisMsg;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.function.UnaryOperator;
 import javafx.geometry.Pos;
@@ -44,11 +44,11 @@ abstract class FormPart extends VBox {
   }
 
   /** A row with a label and its control. */
-  final HBox row(NemesisMsg key, Node... controls) {
+  final HBox row(MessageKey key, Node... controls) {
     return row(i18n, key, controls);
   }
 
-  static HBox row(I18n i18n, NemesisMsg key, Node... controls) {
+  static HBox row(I18n i18n, MessageKey key, Node... controls) {
     Label label = new Label();
     label.textProperty().bind(i18n.bind(key));
     label.getStyleClass().add("field-label");

@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.faults;
 
+import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.KindNames;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.control.Labels;
-import io.lifeboat.console.ui.faults.FaultType.TargetKind;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -55,7 +55,7 @@ final class KindsPart extends FormPart {
 
   @Override
   boolean appliesTo(FaultType type) {
-    return type.targetKind() == TargetKind.LINKS;
+    return type.targets() == Targets.LINKS;
   }
 
   @Override

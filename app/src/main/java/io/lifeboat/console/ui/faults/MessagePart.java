@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.faults;
 
+import io.lifeboat.cluster.command.Description.Targets;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -8,16 +10,12 @@ import io.lifeboat.console.application.state.narration.KindNames;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Endpoints;
-import io.lifeboat.console.ui.faults.FaultType.TargetKind;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.Set;
 
 /** Selects the message to intercept: action, kind, sender and receiver. */
 final class MessagePart extends FormPart {
-  private static final List<MessageAction> ACTIONS =
-      List.of(MessageAction.DROP, MessageAction.HOLD, MessageAction.DUPLICATE);
-
   private final Choice<MessageAction> action;
   private final Choice<MessageKind> kind;
   private final EndpointToggles from;
@@ -71,12 +69,12 @@ final class MessagePart extends FormPart {
 
   @Override
   boolean appliesTo(FaultType type) {
-    return type.targetKind() == TargetKind.MESSAGE;
+    return type.targets() == Targets.MESSAGE;
   }
 
   @Override
   void show(FaultForm form, ConsoleState state) {
-    action.show(ACTIONS, form.action());
+    action.show(NemesisCommand.CatchMessage.ACTIONS, form.action());
     kind.show(List.of(MessageKind.values()), form.kind());
     List<NodeId> all = Endpoints.all(state);
     from.show(all, first(form.sideA()));

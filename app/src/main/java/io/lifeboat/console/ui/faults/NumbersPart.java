@@ -1,13 +1,16 @@
 package io.lifeboat.console.ui.faults;
 
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.model.DelayShape;
+import io.lifeboat.console.application.command.NumberInput;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.I18n;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import javafx.css.PseudoClass;
@@ -23,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class NumbersPart extends FormPart {
   private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
 
-  private final Map<Parameter, TextField> fields = new EnumMap<>(Parameter.class);
+  private final Map<Parameter, TextField> fields = new HashMap<>();
   private final Choice<DelayShape> shape;
   private final HBox shapeRow;
   private @Nullable FaultType built;
@@ -57,7 +60,7 @@ final class NumbersPart extends FormPart {
 
   @Override
   void show(FaultForm form, ConsoleState state) {
-    if (built != form.type()) {
+    if (!form.type().equals(built)) {
       build(form.type());
     }
     showing = true;
@@ -68,7 +71,7 @@ final class NumbersPart extends FormPart {
             if (!field.getText().equals(text)) {
               field.setText(text);
             }
-            field.pseudoClassStateChanged(WRONG, parameter.parse(text).isEmpty());
+            field.pseudoClassStateChanged(WRONG, new NumberInput(parameter).parse(text).isEmpty());
           });
     } finally {
       showing = false;
@@ -81,34 +84,37 @@ final class NumbersPart extends FormPart {
     fields.clear();
     getChildren().clear();
     for (Parameter parameter : type.parameters()) {
-      if (parameter == Parameter.JITTER || parameter == Parameter.REORDER_WITHIN) {
-        addToSameRow((HBox) getChildren().getLast(), parameter);
+      NumberInput input = new NumberInput(parameter);
+      boolean isJitter = input.label() == CommandMsg.PARAMETER_JITTER_MS;
+      if (isJitter || input.label() == CommandMsg.PARAMETER_REORDER_MS) {
+        addToSameRow((HBox) getChildren().getLast(), input);
       } else {
-        getChildren().add(row(parameter.message(), field(parameter)));
+        getChildren().add(row(input.label(), field(input)));
       }
-      if (parameter == Parameter.JITTER && type.hasShape()) {
+      if (isJitter && type.kind() == CommandKind.DISTURB_LINKS) {
         getChildren().add(shapeRow);
       }
     }
   }
 
   /** Puts a parameter in the same row as the previous, related one: "200 ms ± 50 ms". */
-  private void addToSameRow(HBox row, Parameter parameter) {
+  private void addToSameRow(HBox row, NumberInput input) {
     Label word = new Label();
-    word.textProperty().bind(i18n.bind(parameter.message()));
+    word.textProperty().bind(i18n.bind(input.label()));
     word.setMinWidth(USE_PREF_SIZE);
     HBox first = (HBox) row.getChildren().getLast();
     first.getChildren().add(word);
-    first.getChildren().addAll(List.copyOf(field(parameter).getChildren()));
+    first.getChildren().addAll(List.copyOf(field(input).getChildren()));
   }
 
-  private HBox field(Parameter parameter) {
+  private HBox field(NumberInput input) {
+    Parameter parameter = input.parameter();
     TextField field = new TextField();
-    field.setId("number-" + parameter.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    field.setId("number-" + parameter.name());
     field.setPrefColumnCount(4);
     field.setMinWidth(USE_PREF_SIZE);
     field.getStyleClass().add("number-field");
-    field.accessibleTextProperty().bind(i18n.bind(parameter.message()));
+    field.accessibleTextProperty().bind(i18n.bind(input.label()));
     field
         .textProperty()
         .addListener(
@@ -117,10 +123,10 @@ final class NumbersPart extends FormPart {
                 editor.change(f -> f.withParameterText(parameter, is));
               }
             });
-    field.addEventFilter(KeyEvent.KEY_PRESSED, e -> onArrowKey(e, parameter, field));
+    field.addEventFilter(KeyEvent.KEY_PRESSED, e -> onArrowKey(e, input, field));
     fields.put(parameter, field);
     Label unit = new Label();
-    unit.textProperty().bind(i18n.bind(parameter.unit()));
+    unit.textProperty().bind(i18n.bind(input.unit()));
     unit.getStyleClass().add("muted");
     unit.setMinWidth(USE_PREF_SIZE);
     HBox box = new HBox(6, field, unit);
@@ -128,13 +134,14 @@ final class NumbersPart extends FormPart {
     return box;
   }
 
-  private static void onArrowKey(KeyEvent e, Parameter parameter, TextField field) {
+  private static void onArrowKey(KeyEvent e, NumberInput input, TextField field) {
     if (e.getCode() != KeyCode.UP && e.getCode() != KeyCode.DOWN) {
       return;
     }
-    OptionalDouble now = parameter.parse(field.getText());
-    double next = parameter.step(now.orElse(parameter.min()), e.getCode() == KeyCode.UP ? 1 : -1);
-    field.setText(Parameter.format(next));
+    OptionalDouble now = input.parse(field.getText());
+    double next =
+        input.step(now.orElse(input.parameter().min()), e.getCode() == KeyCode.UP ? 1 : -1);
+    field.setText(input.format(next));
     field.end();
     e.consume();
   }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.faults;
 
+import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -9,7 +10,6 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Endpoints;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.faults.FaultForm.Direction;
-import io.lifeboat.console.ui.faults.FaultType.TargetKind;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.Set;
@@ -95,12 +95,12 @@ final class SidesPart extends FormPart {
 
   @Override
   boolean appliesTo(FaultType type) {
-    return type.targetKind() == TargetKind.SIDES || type.targetKind() == TargetKind.LINKS;
+    return type.targets() == Targets.GROUPS || type.targets() == Targets.LINKS;
   }
 
   @Override
   void show(FaultForm form, ConsoleState state) {
-    boolean partition = form.type().targetKind() == TargetKind.SIDES;
+    boolean partition = form.type().targets() == Targets.GROUPS;
     boolean byHand = !partition && !form.picked().isEmpty();
     List<NodeId> all = Endpoints.all(state);
     Labels.setShown(sideA, partition);

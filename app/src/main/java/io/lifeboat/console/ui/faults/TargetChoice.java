@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.faults;
 
+import io.lifeboat.cluster.command.Description;
+import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.TargetRole;
@@ -45,15 +47,17 @@ public record TargetChoice(@Nullable TargetRole role, Set<NodeId> named, long se
 
   /** The nodes that this fault type can target. For example, running nodes cannot be started. */
   private static Predicate<NodeView> eligibilityFilter(FaultType type) {
-    return switch (type) {
-      case START ->
-          node ->
-              node.status() == NodeStatus.NEW
-                  || node.status() == NodeStatus.STOPPED
-                  || node.status() == NodeStatus.KILLED;
-      case UNFREEZE -> node -> node.status() == NodeStatus.FROZEN;
-      case REJOIN -> node -> node.cutOff() || node.partlyCut();
-      default -> NodeView::canParticipate;
-    };
+    Description description = type.kind().description();
+    if (description.requires(Precondition.DOWN)) {
+      return node ->
+          node.status() == NodeStatus.NEW
+              || node.status() == NodeStatus.STOPPED
+              || node.status() == NodeStatus.KILLED;
+    } else if (description.requires(Precondition.FROZEN)) {
+      return node -> node.status() == NodeStatus.FROZEN;
+    } else if (description.requires(Precondition.CUT_OFF)) {
+      return node -> node.cutOff() || node.partlyCut();
+    }
+    return NodeView::canParticipate;
   }
 }

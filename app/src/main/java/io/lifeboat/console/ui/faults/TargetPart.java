@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.faults;
 
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TargetRole;
 import io.lifeboat.console.application.command.RoleTargets;
@@ -7,7 +9,6 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Endpoints;
-import io.lifeboat.console.ui.faults.FaultType.TargetKind;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,7 +31,7 @@ final class TargetPart extends FormPart {
 
   private final Choice<Optional<TargetRole>> role;
   private final EndpointToggles nodes;
-  private FaultForm form = FaultForm.of(FaultType.KILL);
+  private FaultForm form = FaultForm.of(CommandKind.KILL);
   private Set<NodeId> chosen = Set.of();
   private long seed;
 
@@ -49,7 +50,7 @@ final class TargetPart extends FormPart {
 
   @Override
   boolean appliesTo(FaultType type) {
-    return type.targetKind() == TargetKind.NODES || type.targetKind() == TargetKind.NODE;
+    return type.targets().isNode();
   }
 
   @Override
@@ -71,7 +72,7 @@ final class TargetPart extends FormPart {
   }
 
   private boolean isSingleTarget() {
-    return form.type().targetKind() == TargetKind.NODE;
+    return form.type().targets() == Targets.NODE;
   }
 
   private void selectByRole(Optional<TargetRole> wanted) {

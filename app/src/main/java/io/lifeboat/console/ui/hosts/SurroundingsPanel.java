@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.hosts;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.Hazard;
@@ -177,14 +178,14 @@ public final class SurroundingsPanel extends ScrollPane {
     NodeId node = Objects.requireNonNullElse(display.selected(), NodeId.of(1));
     if (topic == Topic.HOSTS) {
       return List.of(
-          actions.hazard(Hazard.LOSE_HOST, node),
-          actions.hazard(Hazard.EXHAUST_MEMORY, node),
-          actions.hazard(Hazard.FILL_DISK, node),
-          actions.slowDisk(node),
-          actions.wipeDisk(node),
-          actions.hazard(Hazard.REFUSE_CONNECTIONS, node));
+          actions.fault(CommandKind.LOSE_HOST, node),
+          actions.fault(CommandKind.EXHAUST_MEMORY, node),
+          actions.fault(CommandKind.FILL_DISK, node),
+          actions.fault(CommandKind.SLOW_DISK, node),
+          actions.fault(CommandKind.WIPE_DISK, node),
+          actions.fault(CommandKind.REFUSE_CONNECTIONS, node));
     }
-    ActionItem expire = actions.hazard(Hazard.EXPIRE_CERTIFICATE, node);
+    ActionItem expire = actions.fault(CommandKind.EXPIRE_CERTIFICATE, node);
     return List.of(
         actions.item("renew-certificates", new OperatorCommand.RenewCertificates()),
         expire,
@@ -194,16 +195,16 @@ public final class SurroundingsPanel extends ScrollPane {
             expire.command(),
             expire.refusal(),
             Text.of(SurroundingsMsg.PREVIEW_EXPIRE_ALL, Hazard.EXPIRE_CERTIFICATE.usualSeconds())),
-        actions.hazard(Hazard.REPLACE_KEY, node),
-        actions.hazard(Hazard.SKEW_CLOCK, node),
-        actions.hazard(Hazard.STRANGER, node));
+        actions.fault(CommandKind.REPLACE_KEY, node),
+        actions.fault(CommandKind.SKEW_CLOCK, node),
+        actions.fault(CommandKind.STRANGER, node));
   }
 
   private void runAction(ActionItem asked) {
     Stream<ActionItem> chosen =
         asked.id().equals(EXPIRE_ALL)
             ? display.latest().members().all().stream()
-                .map(node -> actions.hazard(Hazard.EXPIRE_CERTIFICATE, node))
+                .map(node -> actions.fault(CommandKind.EXPIRE_CERTIFICATE, node))
             : Stream.of(asked);
     chosen.forEach(item -> actions.submit(item.command()));
   }

@@ -1,15 +1,17 @@
 package io.lifeboat.console.ui.overview;
 
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.NemesisCommand.DisturbLinks;
-import io.lifeboat.cluster.command.NemesisCommand.FreezeNode;
 import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
 import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
-import io.lifeboat.cluster.command.NemesisCommand.SlowDisk;
 import io.lifeboat.cluster.command.NemesisCommand.WipeDisk;
 import io.lifeboat.cluster.command.OperatorCommand.RemoveNode;
 import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
@@ -68,8 +70,7 @@ final class PreviewLayer extends Group {
       case StopNode c -> drawCross(c.node(), layout);
       case RestartNode c -> drawCross(c.node(), layout);
       case RemoveNode c -> drawCross(c.node(), layout);
-      case FreezeNode c -> drawRing(c.node(), layout);
-      case SlowDisk c -> drawRing(c.node(), layout);
+      case NemesisCommand.Inject c when isOnProcess(c) -> drawRing(Arguments.of(c).node(), layout);
       case WipeDisk c -> drawRing(c.node(), layout);
       case DamageFiles c -> drawRing(c.node(), layout);
       case DisturbLinks c ->
@@ -83,6 +84,11 @@ final class PreviewLayer extends Group {
               layout);
       case null, default -> {}
     }
+  }
+
+  private static boolean isOnProcess(Command command) {
+    Description description = CommandKind.of(command).description();
+    return description.family() == Description.Family.PROCESSES && description.targets().isNode();
   }
 
   private static PartitionSides sides(@Nullable Command command, Topology now) {

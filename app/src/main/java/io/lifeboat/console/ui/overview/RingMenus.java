@@ -4,6 +4,8 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.narration.LinkNames;
+import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
@@ -64,19 +66,19 @@ final class RingMenus {
   /** A node's actions, grouped by family to fit the smallest window. */
   void fill(ContextMenu menu, NodeId node) {
     List<ActionItem> all = actions.forNode(node, duration());
-    Menu links = familyMenu("menu-links", NemesisMsg.FAMILY_LINKS, filterByIds(LINKS, all));
+    Menu links = familyMenu("menu-links", CommandMsg.FAMILY_LINKS, filterByIds(LINKS, all));
     addFaults(links.getItems(), linksOf(node), "");
     addLinksItem(links.getItems(), linksOf(node));
-    Menu data = familyMenu("menu-data", NemesisMsg.FAMILY_DATA, filterByIds(DATA, all));
+    Menu data = familyMenu("menu-data", CommandMsg.FAMILY_DATA, filterByIds(DATA, all));
     actions.dataFaults(node).forEach(item -> data.getItems().add(entry(item, "")));
     menu.getItems()
         .setAll(
-            familyMenu("menu-processes", NemesisMsg.FAMILY_PROCESSES, filterByIds(PROCESSES, all)),
+            familyMenu("menu-processes", CommandMsg.FAMILY_PROCESSES, filterByIds(PROCESSES, all)),
             links,
             familyMenu(
-                "menu-leadership", NemesisMsg.FAMILY_LEADERSHIP, filterByIds(LEADERSHIP, all)),
+                "menu-leadership", CommandMsg.FAMILY_LEADERSHIP, filterByIds(LEADERSHIP, all)),
             familyMenu(
-                "menu-membership", NemesisMsg.FAMILY_MEMBERSHIP, filterByIds(MEMBERSHIP, all)),
+                "menu-membership", CommandMsg.FAMILY_MEMBERSHIP, filterByIds(MEMBERSHIP, all)),
             data,
             familyMenu("menu-detection", NemesisMsg.MENU_DETECTION, actions.recovery(node)),
             new SeparatorMenuItem(),
@@ -87,7 +89,7 @@ final class RingMenus {
     return all.stream().filter(item -> ids.contains(item.id())).toList();
   }
 
-  private Menu familyMenu(String id, NemesisMsg name, List<ActionItem> items) {
+  private Menu familyMenu(String id, MessageKey name, List<ActionItem> items) {
     Menu menu = new Menu(i18n.text(name));
     menu.setId(id);
     menu.setMnemonicParsing(false);

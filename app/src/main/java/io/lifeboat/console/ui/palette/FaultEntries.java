@@ -50,7 +50,7 @@ public final class FaultEntries {
     for (Preset preset : Preset.values()) {
       all.add(faultFormEntry(i18n.text(preset.message()), preset.form(state)));
     }
-    for (FaultType type : FaultType.values()) {
+    for (FaultType type : FaultType.ALL) {
       all.add(faultFormEntry(i18n.text(type.message()), FaultForm.of(type)));
     }
     return all;

@@ -1,10 +1,11 @@
 package io.lifeboat.console.ui.palette;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
@@ -24,7 +25,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Collects the palette's entries. */
 public final class PaletteEntries {
@@ -143,8 +143,17 @@ public final class PaletteEntries {
     items.add(actions.repair(node));
     items.addAll(actions.recovery(node));
     items.addAll(actions.dataFaults(node));
-    items.add(actions.slowDisk(node));
-    Stream.of(Hazard.values()).forEach(hazard -> items.add(actions.hazard(hazard, node)));
+    List<CommandKind> listed = items.stream().map(item -> CommandKind.of(item.command())).toList();
+    for (CommandKind kind : CommandKind.values()) {
+      Description description = kind.description();
+      // A bridge is a shape of the whole network, so the form offers it.
+      if (description.isFault()
+          && description.targets().isNode()
+          && kind != CommandKind.BRIDGE
+          && !listed.contains(kind)) {
+        items.add(actions.fault(kind, node));
+      }
+    }
     return items.stream().map(item -> entry(item, "")).toList();
   }
 

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.workload;
 
+import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
 import io.lifeboat.cluster.model.RequestMix;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -13,7 +14,6 @@ import io.lifeboat.console.ui.faults.FaultForm;
 import io.lifeboat.console.ui.faults.FaultType;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import javafx.scene.Node;
@@ -128,8 +128,7 @@ public final class WorkloadView extends VBox {
   /** Opens the fault form for load faults. */
   private Node createLoadFaultButtons() {
     FlowPane row = new FlowPane(6, 6);
-    for (FaultType type :
-        List.of(FaultType.OVERLOAD, FaultType.BURST, FaultType.SLOW_CLIENT, FaultType.HOT_KEY)) {
+    for (FaultType type : FaultType.in(Description.Family.LOAD)) {
       Button button = new Button();
       button.setId("load-" + type.name().toLowerCase(Locale.ROOT).replace('_', '-'));
       button.setMnemonicParsing(false);

@@ -24,6 +24,7 @@ import io.lifeboat.cluster.command.NemesisCommand.SlowClient;
 import io.lifeboat.cluster.command.NemesisCommand.SplitVote;
 import io.lifeboat.cluster.command.NemesisCommand.StepDown;
 import io.lifeboat.cluster.command.NemesisCommand.UnfreezeNode;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.AddNode;
 import io.lifeboat.cluster.command.OperatorCommand.ClientRead;
 import io.lifeboat.cluster.command.OperatorCommand.InspectLog;
@@ -309,14 +310,14 @@ class CommandServiceTest {
             "allowed"),
         Arguments.of(
             healthy,
-            force(SwitchPosition.FORCED_ON, "", 999L, false),
+            force(SwitchPosition.FORCED_ON, "", 0L, false),
             FailReason.BAD_ARGUMENT,
-            "The duration must be between 1 s and 24 h, or unlimited."),
+            "Duration in ms: enter a whole number from 1 to 86,400,000."),
         Arguments.of(
             healthy,
             force(SwitchPosition.FORCED_ON, "", 86_400_001L, false),
             FailReason.BAD_ARGUMENT,
-            "The duration must be between 1 s and 24 h, or unlimited."),
+            "Duration in ms: enter a whole number from 1 to 86,400,000."),
         Arguments.of(
             bare, force(SwitchPosition.FORCED_ON, "", null, false), FailReason.WRONG_STATE, cannot),
         Arguments.of(bare, force(SwitchPosition.FORCED_ON, "", null, true), null, "allowed"),
@@ -444,32 +445,32 @@ class CommandServiceTest {
             healthy,
             new LoadBurst(5_001, 0),
             FailReason.BAD_ARGUMENT,
-            "The rate per second must be between 1 and 5,000."),
+            "Rate: enter a whole number from 1 to 5,000."),
         Arguments.of(
             healthy,
             new HotKey(0, 0),
             FailReason.BAD_ARGUMENT,
-            "The percentage must be between 1 and 100."),
+            "Share: enter a whole number from 1 to 100."),
         Arguments.of(
             healthy,
             new SlowClient(60_001, 0, 0),
             FailReason.BAD_ARGUMENT,
-            "The delay in ms must be between 0 and 60,000."),
+            "Delay: enter a whole number from 0 to 60,000."),
         Arguments.of(
             healthy,
-            new FlapLeader(0, 0),
+            new FlapLeader(199, 0),
             FailReason.BAD_ARGUMENT,
-            "The period in ms must be between 1 and 600,000."),
+            "Every: enter a whole number of at least 200."),
         Arguments.of(
             healthy,
-            new InspectLog(N1, 0, 10),
+            new OperatorCommand.InspectRecords(N1, 0, 10),
             FailReason.BAD_ARGUMENT,
-            "The index must be at least 1."),
+            "First index: enter a whole number of at least 1."),
         Arguments.of(
             healthy,
-            new InspectLog(N1, 1, 201),
+            new OperatorCommand.InspectRecords(N1, 1, 51),
             FailReason.BAD_ARGUMENT,
-            "The number of entries must be between 1 and 200."),
+            "Records: enter a whole number from 1 to 50."),
         Arguments.of(Facts.healthy(3).killed(2), new InspectLog(N2, 1, 10), null, "allowed"),
         Arguments.of(healthy, new RollingRestart(0), null, "allowed"),
         Arguments.of(
@@ -513,7 +514,7 @@ class CommandServiceTest {
             healthy,
             new RestartNode(N1, -1),
             FailReason.BAD_ARGUMENT,
-            "The pause in ms must be between 0 and 600,000."));
+            "Pause: enter a whole number of at least 0."));
   }
 
   private static Fact.LinkDisturbed disturbed(

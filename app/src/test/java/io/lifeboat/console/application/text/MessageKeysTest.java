@@ -7,10 +7,16 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmMsg;
 import io.lifeboat.console.application.state.alarm.AlarmSubject;
+import io.lifeboat.console.application.state.narration.CommandKey;
+import io.lifeboat.console.ui.faults.FaultType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -43,6 +49,7 @@ import org.junit.jupiter.api.TestFactory;
 class MessageKeysTest {
   private static final String PACKAGE = "/io/lifeboat/assets/messages/";
   private static final Pattern HELP_TEXT = Pattern.compile("\\$\\{([^}]+)}");
+  private static final Set<String> FOUND_BY_NAME = keysFoundByName();
   private static JavaClasses classes;
 
   /** The keys that annotations name for the help of commands, as {@code bundle.key}. */
@@ -65,6 +72,37 @@ class MessageKeysTest {
             .flatMap(values -> HELP_TEXT.matcher(values).results())
             .map(found -> found.group(1))
             .collect(Collectors.toSet());
+  }
+
+  /** The keys that {@link CommandKey} can ask for. */
+  private static Set<String> keysFoundByName() {
+    List<String> commands = names(CommandKind.values());
+    List<String> types = FaultType.ALL.stream().map(FaultType::name).toList();
+    List<String> parameters =
+        Stream.of(CommandKind.values())
+            .flatMap(kind -> kind.description().parameters().stream())
+            .map(parameter -> parameter.name().replaceAll("[A-Z]", "_$0"))
+            .toList();
+    Set<String> keys = new HashSet<>();
+    for (CommandKey prefix : CommandKey.values()) {
+      List<String> names =
+          switch (prefix) {
+            case DO, ACTION -> commands;
+            case PREVIEW ->
+                Stream.concat(commands.stream(), names(FileDamage.values()).stream()).toList();
+            case TYPE, ABOUT -> types;
+            case FAMILY -> names(Description.Family.values());
+            case FAULT, ACTIVE -> names(FaultKind.values());
+            case PARAMETER, UNIT -> parameters;
+          };
+      names.forEach(
+          name -> keys.add((prefix + "_" + name).toLowerCase(Locale.ROOT).replace('_', '-')));
+    }
+    return keys;
+  }
+
+  private static List<String> names(Enum<?>[] constants) {
+    return Stream.of(constants).map(Enum::name).toList();
   }
 
   @TestFactory
@@ -93,7 +131,10 @@ class MessageKeysTest {
               field.getAccessesToSelf().stream()
                   .anyMatch(access -> !access.getOriginOwner().equals(type));
           String key = field.getName().toLowerCase(Locale.ROOT).replace('_', '-');
-          if (elsewhere || helpTexts.contains(bundle + "." + key) || isAlarmText(type, field)) {
+          if (elsewhere
+              || helpTexts.contains(bundle + "." + key)
+              || isAlarmText(type, field)
+              || (bundle.equals("commands") && FOUND_BY_NAME.contains(key))) {
             used.add(field.getName());
           }
         }

@@ -50,7 +50,7 @@ class MessagesTest {
   @Test
   void formatsNestedTextsAndListsInSameLanguage() {
     List<Object> targets = List.of(NodeId.of(1), N2, Text.of(FactsMsg.CLIENT));
-    Text text = Text.of(FactsMsg.FAULT_RUNNING, "f1", Text.of(FactsMsg.FAULT_PARTITION, targets));
+    Text text = Text.of(FactsMsg.FAULT_RUNNING, "f1", Text.of(CommandMsg.FAULT_PARTITION, targets));
     assertThat(Messages.strict(Language.ENGLISH).format(text))
         .isEqualTo("Fault f1 is injected: partition of n1, n2 and the client.");
     assertThat(Messages.strict(Language.CHINESE).format(text))

@@ -3,6 +3,8 @@ package io.lifeboat.console.ui.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.ApplyWrongly;
 import io.lifeboat.cluster.command.NemesisCommand.ChangeState;
@@ -21,8 +23,10 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TargetRole;
+import io.lifeboat.console.application.command.NumberInput;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.faults.LedgerViewModel.Entry;
@@ -34,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** What a form becomes, and the ledger of active faults. */
 class NemesisViewModelsTest {
@@ -44,10 +49,20 @@ class NemesisViewModelsTest {
     return FaultPlan.of(form, state, 5_000);
   }
 
+  private static NumberInput input(String name) {
+    return FaultType.ALL.stream()
+        .filter(type -> type.kind() != CommandKind.SLOW_DISK)
+        .flatMap(type -> type.parameters().stream())
+        .filter(parameter -> parameter.name().equals(name))
+        .map(NumberInput::new)
+        .findFirst()
+        .orElseThrow();
+  }
+
   @Test
   void rejectsEmptyGroup() {
     ConsoleState state = Facts.healthy(3).state();
-    FaultForm one = FaultForm.of(FaultType.PARTITION).withEndpointInSideA(N1, true);
+    FaultForm one = FaultForm.of(CommandKind.PARTITION).withEndpointInSideA(N1, true);
 
     assertThat(plan(one, state).problem()).isNotNull();
     assertThat(plan(one.withEndpointInSideB(N2, true), state).commands())
@@ -80,7 +95,7 @@ class NemesisViewModelsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(FaultType.class)
+  @FieldSource("io.lifeboat.console.ui.faults.FaultType#ALL")
   void everyFaultYieldsCommandsWithDefaultValues(FaultType type) {
     ConsoleState state = Facts.healthy(5).state();
     FaultForm form =
@@ -95,15 +110,16 @@ class NemesisViewModelsTest {
     boolean lasts =
         plan.commands().getFirst() instanceof NemesisCommand.Inject inject
             && inject.durationMs() == 5_000;
-    assertThat(lasts).isEqualTo(type.hasDuration());
+    assertThat(lasts).isEqualTo(type.kind().description().hasDuration());
   }
 
   @Test
   void resolvesRoleAmongEligibleNodes() {
     ConsoleState state = Facts.healthy(5).killed(4).state();
-    FaultForm start = FaultForm.of(FaultType.START).withTargets(TargetChoice.of(TargetRole.ALL, 0));
+    FaultForm start =
+        FaultForm.of(CommandKind.START).withTargets(TargetChoice.of(TargetRole.ALL, 0));
     FaultForm kill =
-        FaultForm.of(FaultType.KILL).withTargets(TargetChoice.of(TargetRole.LEADER, 0));
+        FaultForm.of(CommandKind.KILL).withTargets(TargetChoice.of(TargetRole.LEADER, 0));
 
     assertThat(plan(start, state).commands()).containsExactly(new StartNode(NodeId.of(4)));
     assertThat(plan(kill, state).commands()).containsExactly(new KillNode(N1, 5_000));
@@ -134,32 +150,35 @@ class NemesisViewModelsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "DELAY, 200, true",
-    "DELAY, 60000, true",
-    "DELAY, 60001, false",
-    "DELAY, -1, false",
-    "DELAY, 1.5, false",
-    "DELAY, '', false",
-    "LOSS, 0.5, true",
-    "LOSS, '12,5', true",
-    "LOSS, 100.1, false",
-    "LOSS, 1e2, false",
-    "REORDER_WITHIN, 0, false",
-    "SHARE, 0, false",
-    "RATE, 5000, true"
+    "delayMs, 200, true",
+    "delayMs, 60000, true",
+    "delayMs, 60001, false",
+    "delayMs, -1, false",
+    "delayMs, 1.5, false",
+    "delayMs, '', false",
+    "lossPercent, 0.5, true",
+    "lossPercent, '12,5', true",
+    "lossPercent, 100.1, false",
+    "lossPercent, 1e2, false",
+    "reorderMs, 0, false",
+    "percent, 0, false",
+    "operationsPerSecond, 5000, true",
+    "bytesPerSecond, 0.5, true"
   })
-  void validatesNumbersWhileTyping(Parameter parameter, String typed, boolean good) {
-    assertThat(parameter.parse(typed).isPresent()).isEqualTo(good);
+  void validatesNumbersWhileTyping(String parameter, String typed, boolean good) {
+    assertThat(input(parameter).parse(typed).isPresent()).isEqualTo(good);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "DELAY, 200, 1, 500", "DELAY, 500, 1, 1000", "DELAY, 0, 1, 1", "DELAY, 200, -1, 100",
-    "DELAY, 100, -1, 50", "DELAY, 1, -1, 0", "DELAY, 60000, 1, 60000", "LOSS, 0, 1, 0.1",
-    "LOSS, 0.2, 1, 0.5", "LOSS, 100, 1, 100", "LOSS, 37, -1, 20"
+    "delayMs, 200, 1, 500", "delayMs, 500, 1, 1000", "delayMs, 0, 1, 1", "delayMs, 200, -1, 100",
+    "delayMs, 100, -1, 50", "delayMs, 1, -1, 0", "delayMs, 60000, 1, 60000",
+        "lossPercent, 0, 1, 0.1",
+    "lossPercent, 0.2, 1, 0.5", "lossPercent, 100, 1, 100", "lossPercent, 37, -1, 20",
+        "bytesPerSecond, 16000, 1, 20000"
   })
-  void upAndDownStepToNextRoundNumber(Parameter p, double from, int direction, double to) {
-    assertThat(p.step(from, direction)).isEqualTo(to);
+  void upAndDownStepToNextRoundNumber(String parameter, double from, int direction, double to) {
+    assertThat(input(parameter).step(from, direction)).isEqualTo(to);
   }
 
   @Test
@@ -209,7 +228,7 @@ class NemesisViewModelsTest {
   void everyDataDamageYieldsCommand() {
     ConsoleState state = Facts.healthy(3).state();
     Set<Command> commands =
-        FaultFamily.DATA.types().stream()
+        FaultType.in(Description.Family.DATA).stream()
             .map(type -> FaultForm.of(type).withTargets(TargetChoice.named(Set.of(N2))))
             .flatMap(form -> plan(form, state).commands().stream())
             .collect(Collectors.toSet());
@@ -225,21 +244,17 @@ class NemesisViewModelsTest {
   void passesBitsIndexAndLastMajorityOverrideToCommand() {
     ConsoleState state = Facts.healthy(3).state();
     FaultForm form =
-        FaultForm.of(FaultType.FLIP_BITS)
+        FaultForm.of(FaultType.of(FileDamage.FLIP_BITS))
             .withTargets(TargetChoice.named(Set.of(N1)))
-            .withParameterText(Parameter.INDEX, "412")
-            .withParameterText(Parameter.BITS, "3")
+            .withParameterText(input("index").parameter(), "412")
+            .withParameterText(input("bits").parameter(), "3")
             .withLastCopyOverride(true);
 
     assertThat(plan(form, state).commands())
         .containsExactly(new DamageFiles(N1, FileDamage.FLIP_BITS, 412, 3, true));
-    assertThat(plan(form.withParameterText(Parameter.BITS, "65"), state).problem())
+    assertThat(plan(form.withParameterText(input("bits").parameter(), "65"), state).problem())
         .isEqualTo(
-            Text.of(
-                NemesisMsg.WRONG_WHOLE_NUMBER,
-                Text.of(Parameter.BITS.message()),
-                Parameter.BITS.min(),
-                Parameter.BITS.max()));
-    assertThat(form.withType(FaultType.ZERO_PAGE).evenIfLast()).isFalse();
+            Text.of(CommandMsg.WRONG_WHOLE_NUMBER, Text.of(CommandMsg.PARAMETER_BITS), 0.0, 64.0));
+    assertThat(form.withType(FaultType.of(FileDamage.ZERO_PAGE)).evenIfLast()).isFalse();
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.faults;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Hosting;
@@ -36,7 +37,7 @@ public record OfferedFault(
   /** The faults of the form, its presets, and the hazards of the palette. */
   public static Stream<OfferedFault> elsewhere() {
     return Stream.of(
-            Stream.of(FaultType.values())
+            FaultType.ALL.stream()
                 .map(type -> new OfferedFault("form " + type, state -> fillIn(type, state))),
             Stream.of(Preset.values())
                 .map(
@@ -67,7 +68,8 @@ public record OfferedFault(
     FaultForm form = FaultForm.of(type).withSides(Set.of(leader(state)), Set.of(follower(state)));
     List<Command> atLeader = aim(form, leader(state), state);
     // With the leader as the bridge, no message would use the cut links.
-    return type != FaultType.BRIDGE && CommandService.isPossible(atLeader.getFirst(), state)
+    return type.kind() != CommandKind.BRIDGE
+            && CommandService.isPossible(atLeader.getFirst(), state)
         ? atLeader
         : aim(form, follower(state), state);
   }

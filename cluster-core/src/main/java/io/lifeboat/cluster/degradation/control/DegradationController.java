@@ -64,7 +64,6 @@ public final class DegradationController implements AutoCloseable {
   /** Health is reported twice a second. Ticks jitter, so this is a little less. */
   private static final long HEALTH_MICROS = 450_000;
 
-  private static final long LONGEST_MS = 86_400_000;
   private static final int MOST_WORDS = 200;
 
   private final ClusterContext context;
@@ -273,7 +272,7 @@ public final class DegradationController implements AutoCloseable {
   // Commands
 
   public CompletableFuture<Outcome> forceSwitch(CommandId id, SwitchCommand.ForceSwitch command) {
-    Outcome refusal = refusal(command.by(), command.reason(), command.durationMs());
+    Outcome refusal = refusal(command.by(), command.reason());
     if (refusal != null) {
       return CompletableFuture.completedFuture(refusal);
     }
@@ -291,7 +290,7 @@ public final class DegradationController implements AutoCloseable {
   }
 
   public CompletableFuture<Outcome> chooseLevel(CommandId id, SwitchCommand.ChooseLevel command) {
-    Outcome refusal = refusal(command.by(), command.reason(), command.durationMs());
+    Outcome refusal = refusal(command.by(), command.reason());
     if (refusal != null) {
       return CompletableFuture.completedFuture(refusal);
     }
@@ -308,13 +307,10 @@ public final class DegradationController implements AutoCloseable {
         command.local());
   }
 
-  private static @Nullable Outcome refusal(String by, String reason, @Nullable Long durationMs) {
-    if (by.isBlank() || by.length() > MOST_WORDS || reason.length() > MOST_WORDS) {
-      return new Outcome.Fail(FailReason.BAD_ARGUMENT, Explanation.NAME_NEEDED.of(MOST_WORDS));
-    }
-    return durationMs == null || (durationMs >= 1 && durationMs <= LONGEST_MS)
-        ? null
-        : new Outcome.Fail(FailReason.BAD_ARGUMENT, Explanation.DURATION_RANGE.of());
+  private static @Nullable Outcome refusal(String by, String reason) {
+    return by.isBlank() || by.length() > MOST_WORDS || reason.length() > MOST_WORDS
+        ? new Outcome.Fail(FailReason.BAD_ARGUMENT, Explanation.NAME_NEEDED.of(MOST_WORDS))
+        : null;
   }
 
   private static @Nullable Long expiryMillis(long now, @Nullable Long durationMs) {
@@ -363,7 +359,7 @@ public final class DegradationController implements AutoCloseable {
     if (!degrades) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.LEVEL_WITHOUT_POLICY);
     }
-    Outcome refusal = refusal(command.by(), "", null);
+    Outcome refusal = refusal(command.by(), "");
     if (refusal != null) {
       return CompletableFuture.completedFuture(refusal);
     }

@@ -1,6 +1,8 @@
 package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -50,17 +52,14 @@ public final class EtcdEngine implements ExternalEngine {
               NemesisCommand.SplitVote _,
               NemesisCommand.FlapLeader _ ->
               Explanation.ETCD_NO_ELECTION_CALL;
-          case NemesisCommand.ChangeState _,
-              NemesisCommand.ApplyWrongly _,
-              NemesisCommand.SlowDisk _ ->
+          case Command any when CommandKind.of(any).description().requires(Precondition.EMBEDDED) ->
               Explanation.ETCD_OWN_PROCESS;
           case NemesisCommand.CauseHazard c ->
               switch (c.hazard()) {
-                case EXHAUST_MEMORY, FILL_DISK -> Explanation.ETCD_OWN_PROCESS;
                 case SKEW_CLOCK, EXPIRE_CERTIFICATE, REPLACE_KEY, STRANGER ->
                     Explanation.ETCD_NO_TLS;
                 case LOSE_HOST -> Explanation.ETCD_ONLY_HERE;
-                case REFUSE_CONNECTIONS, SMALL_QUOTA, CORRUPT_STORE -> null;
+                default -> null;
               };
           case SwitchCommand.SetTolerance(ToleranceLevel level) ->
               level.isSecure() ? Explanation.ETCD_NO_TLS : null;

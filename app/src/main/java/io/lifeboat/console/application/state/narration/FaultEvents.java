@@ -173,25 +173,6 @@ final class FaultEvents {
   private static Text name(Fact.FaultChanged f, @Nullable Command command) {
     Text plain = FaultKindNames.noun(f.fault(), f.targets());
     return switch (f.fault()) {
-      case KILL,
-          FREEZE,
-          ISOLATE,
-          MAJORITIES_RING,
-          STEP_DOWN,
-          FORCE_ELECTION,
-          SPLIT_VOTE,
-          STATE,
-          WRONG_APPLY,
-          WIPED_DISK,
-          MEMORY,
-          DISK,
-          CLOCK,
-          CERTIFICATE,
-          KEY,
-          STRANGER,
-          QUOTA,
-          CONNECTIONS ->
-          plain;
       case PARTITION,
           BRIDGE,
           LINKS,
@@ -205,6 +186,7 @@ final class FaultEvents {
           SLOW_DISK,
           FILES ->
           command == null ? plain : CommandText.of(command).request();
+      default -> plain;
     };
   }
 

@@ -53,10 +53,10 @@ public final class Wording {
   public static Text of(MembersView.Change change) {
     NodeId with = change.with();
     return switch (change.kind()) {
-      case ADD -> Text.of(CommandMsg.DO_ADD, change.node());
-      case REMOVE -> Text.of(CommandMsg.DO_REMOVE, change.node());
+      case ADD -> Text.of(CommandMsg.DO_ADD_NODE, change.node());
+      case REMOVE -> Text.of(CommandMsg.DO_REMOVE_NODE, change.node());
       case REPLACE ->
-          Text.of(CommandMsg.DO_REPLACE, change.node(), with == null ? change.node() : with);
+          Text.of(CommandMsg.DO_REPLACE_NODE, change.node(), with == null ? change.node() : with);
     };
   }
 

@@ -1,7 +1,10 @@
 package io.lifeboat.console.application.training.drill;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -69,33 +72,11 @@ final class CommandNames {
 
   /** The affected nodes; empty for the whole cluster. */
   static List<NodeId> targets(Command command) {
-    return switch (command) {
-      case OperatorCommand.StartNode c -> List.of(c.node());
-      case OperatorCommand.StartWithFlags c -> List.of(c.node());
-      case OperatorCommand.StopNode c -> List.of(c.node());
-      case OperatorCommand.RestartNode c -> List.of(c.node());
-      case OperatorCommand.TransferLeadership c -> List.of(c.node());
-      case OperatorCommand.CompactLog c -> List.of(c.node());
-      case OperatorCommand.AddNode c -> List.of(c.node());
-      case OperatorCommand.RemoveNode c -> List.of(c.node());
-      case OperatorCommand.ReplaceNode c -> List.of(c.node());
-      case OperatorCommand.RebuildNode c -> List.of(c.node());
-      case OperatorCommand.RepairRecords c -> List.of(c.node());
-      case OperatorCommand.ScrubNode c -> List.of(c.node());
-      case NemesisCommand.KillNode c -> List.of(c.node());
-      case NemesisCommand.FreezeNode c -> List.of(c.node());
-      case NemesisCommand.UnfreezeNode c -> List.of(c.node());
-      case NemesisCommand.IsolateNode c -> List.of(c.node());
-      case NemesisCommand.RejoinNode c -> List.of(c.node());
-      case NemesisCommand.StepDown c -> List.of(c.node());
-      case NemesisCommand.ForceElection c -> List.of(c.node());
-      case NemesisCommand.DamageFiles c -> List.of(c.node());
-      case NemesisCommand.ChangeState c -> List.of(c.node());
-      case NemesisCommand.CauseHazard c -> List.of(c.node());
-      case NemesisCommand.SlowDisk c -> List.of(c.node());
-      case NemesisCommand.WipeDisk c -> List.of(c.node());
-      case NemesisCommand.ApplyWrongly c -> List.of(c.node());
-      default -> List.of();
-    };
+    CommandKind kind = CommandKind.of(command);
+    Targets targets = kind.description().targets();
+    boolean affectsAll = kind == CommandKind.RECOVER_QUORUM || kind == CommandKind.BRIDGE;
+    return !affectsAll && (targets.isNode() || targets == Targets.NEW_NODE)
+        ? List.of(Arguments.of(command).node())
+        : List.of();
   }
 }

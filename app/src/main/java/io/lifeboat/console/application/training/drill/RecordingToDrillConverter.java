@@ -2,9 +2,10 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Link;
@@ -34,6 +35,7 @@ public final class RecordingToDrillConverter {
   private static final long MICROS_PER_MS = 1_000;
   private static final long ROUND_MS = 100;
   private static final long AFTER_MS = 180_000;
+  private static final long LOAD_MS = 60_000;
   private static final long REPAIR_MS = 4_000;
   private static final long WRITE_AFTER_MS = 200;
 
@@ -59,7 +61,7 @@ public final class RecordingToDrillConverter {
       if (record.fact() instanceof Fact.CommandRequested asked && asked.actor() == by) {
         NodeId leader = fold.state().service().leader();
         MalfunctionKind kind = MalfunctionKind.of(asked.command(), leader).orElse(null);
-        Map<String, Object> step = toStep(asked.command(), leader);
+        Map<String, Object> step = kind == null ? null : toStep(asked.command(), leader);
         if (kind != null && step != null) {
           broken.add(new InjectedFault(record.atMicros(), kind, step));
         }
@@ -107,56 +109,42 @@ public final class RecordingToDrillConverter {
 
   // Steps
 
+  /** Null if a drill cannot repeat the command, or its diagnosis would be unclear. */
   private static @Nullable Map<String, Object> toStep(Command command, @Nullable NodeId leader) {
     return switch (command) {
-      case NemesisCommand.KillNode c -> createNodeStep("kill", c.node(), leader, c.durationMs());
-      case OperatorCommand.StopNode c -> createNodeStep("stop", c.node(), leader, 0);
-      case NemesisCommand.FreezeNode c ->
-          createNodeStep("freeze", c.node(), leader, c.durationMs());
-      case NemesisCommand.IsolateNode c ->
-          createNodeStep("isolate", c.node(), leader, c.durationMs());
-      case NemesisCommand.ChangeState c -> createNodeStep("change-state", c.node(), leader, 0);
-      case NemesisCommand.ApplyWrongly c -> createNodeStep("apply-wrongly", c.node(), leader, 0);
-      case NemesisCommand.SlowDisk c -> {
-        Map<String, Object> step = createNodeStep("slow-disk", c.node(), leader, c.durationMs());
-        step.put("delayMs", c.delayMs());
-        yield step;
-      }
-      case NemesisCommand.WipeDisk c -> createNodeStep("wipe-disk", c.node(), leader, 0);
-      case NemesisCommand.DamageFiles c -> {
-        Map<String, Object> step = createNodeStep("damage-files", c.node(), leader, 0);
-        step.put("damage", c.damage().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        yield step;
-      }
-      case NemesisCommand.PartitionNodes c -> {
-        Map<String, Object> step = createStep("partition");
-        step.put("groups", List.of(names(c.groupA()), names(c.groupB())));
-        yield withDuration(step, c.durationMs());
-      }
+      case NemesisCommand.BridgeNodes _,
+          NemesisCommand.MajoritiesRing _,
+          NemesisCommand.SplitVote _,
+          NemesisCommand.HoldMessages _,
+          NemesisCommand.CauseHazard _ ->
+          null;
       case NemesisCommand.DisturbLinks c -> createLinkStep(c);
-      case NemesisCommand.FlapLeader c -> {
-        Map<String, Object> step = createStep("flap-leader");
-        step.put("periodMs", c.periodMs());
-        yield withDuration(step, c.durationMs());
-      }
-      case NemesisCommand.LoadBurst c -> {
-        Map<String, Object> step = createStep("load-burst");
-        step.put("operationsPerSecond", c.operationsPerSecond());
-        yield withDuration(step, c.durationMs() == 0 ? 60_000 : c.durationMs());
-      }
-      case NemesisCommand.Overload c -> {
-        Map<String, Object> step = createStep("overload");
-        step.put("factor", c.factor());
-        yield withDuration(step, c.durationMs() == 0 ? 60_000 : c.durationMs());
-      }
-      case NemesisCommand.SlowClient c -> {
-        Map<String, Object> step = createStep("slow-client");
-        step.put("delayMs", c.delayMs());
-        step.put("jitterMs", c.jitterMs());
-        yield withDuration(step, c.durationMs());
-      }
-      default -> null;
+      default -> createDescribedStep(command, leader);
     };
+  }
+
+  private static Map<String, Object> createDescribedStep(Command command, @Nullable NodeId leader) {
+    CommandKind kind = CommandKind.of(command);
+    Arguments arguments = Arguments.of(command);
+    Map<String, Object> step = createStep(kind.word());
+    if (kind.description().targets().isNode()) {
+      // The leader is named by its role, because another node may lead next time.
+      step.put("target", arguments.node().equals(leader) ? "leader" : arguments.node().value());
+    }
+    switch (command) {
+      case NemesisCommand.PartitionNodes c ->
+          step.put("groups", List.of(names(c.groupA()), names(c.groupB())));
+      // The damaged record's index need not exist next time.
+      case NemesisCommand.DamageFiles c ->
+          step.put("damage", c.damage().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+      default ->
+          kind.description()
+              .parameters()
+              .forEach(each -> step.put(each.name(), arguments.values().get(each.name())));
+    }
+    long durationMs = command instanceof NemesisCommand.Inject fault ? fault.durationMs() : 0;
+    boolean addsLoad = kind == CommandKind.LOAD_BURST || kind == CommandKind.OVERLOAD;
+    return withDuration(step, addsLoad && durationMs == 0 ? LOAD_MS : durationMs);
   }
 
   private static Map<String, Object> createStep(String word) {
@@ -164,14 +152,6 @@ public final class RecordingToDrillConverter {
     step.put("atMs", 0L);
     step.put("do", word);
     return step;
-  }
-
-  /** The leader is named by its role, because another node may lead next time. */
-  private static Map<String, Object> createNodeStep(
-      String word, NodeId node, @Nullable NodeId leader, long durationMs) {
-    Map<String, Object> step = createStep(word);
-    step.put("target", node.equals(leader) ? "leader" : node.value());
-    return withDuration(step, durationMs);
   }
 
   private static Map<String, Object> withDuration(Map<String, Object> step, long durationMs) {
@@ -246,15 +226,7 @@ public final class RecordingToDrillConverter {
       Map<String, Object> malfunction = new LinkedHashMap<>();
       malfunction.put("kind", each.kind().word());
       malfunction.put("steps", steps);
-      if (!List.of(
-              "kill",
-              "stop",
-              "damage-files",
-              "wipe-disk",
-              "change-state",
-              "apply-wrongly",
-              "freeze")
-          .contains(step.get("do"))) {
+      if (!each.kind().isRepairedAtNode()) {
         malfunction.put("repairedAfterMs", REPAIR_MS);
       }
       malfunctions.add(malfunction);

@@ -80,7 +80,9 @@ class RecordingToDrillConverterTest {
                 new NemesisCommand.FlapLeader(900, 5_000),
                 new NemesisCommand.LoadBurst(900, 0),
                 new NemesisCommand.Overload(2.5, 0),
-                new NemesisCommand.SlowClient(40, 5, 3_000)));
+                new NemesisCommand.SlowClient(40, 5, 3_000),
+                new NemesisCommand.SlowDisk(N2, 700, 3_000),
+                new NemesisCommand.WipeDisk(N3, false)));
     assertThat(drill.selectMalfunctions(1))
         .extracting(Malfunction::kind)
         .containsExactly(
@@ -96,7 +98,11 @@ class RecordingToDrillConverterTest {
             MalfunctionKind.LEADER_FLAPPING,
             MalfunctionKind.OVERLOAD,
             MalfunctionKind.OVERLOAD,
-            MalfunctionKind.SLOW_CLIENT);
+            MalfunctionKind.SLOW_CLIENT,
+            MalfunctionKind.DISK_SLOW,
+            MalfunctionKind.DISK_WIPED);
+    assertThat(drill.text())
+        .contains("\"delayMs\" : 700", "\"periodMs\" : 900", "\"factor\" : 2.5");
     assertThat(drill.grade()).isEqualTo(Difficulty.ADVANCED);
   }
 
