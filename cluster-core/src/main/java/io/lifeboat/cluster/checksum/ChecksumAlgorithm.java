@@ -2,8 +2,6 @@ package io.lifeboat.cluster.checksum;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.zip.Adler32;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
@@ -82,11 +80,7 @@ public enum ChecksumAlgorithm implements Checksum {
   SHA_256("SHA-256", 256) {
     @Override
     public byte[] of(byte[] data) {
-      try {
-        return MessageDigest.getInstance("SHA-256").digest(data);
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("every Java has SHA-256", e);
-      }
+      return com.google.common.hash.Hashing.sha256().hashBytes(data).asBytes();
     }
   };
 

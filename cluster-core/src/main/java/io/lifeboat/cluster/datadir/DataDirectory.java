@@ -52,7 +52,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final String HISTORY = "history";
   private static final int HISTORIES_KEPT = 9;
   private static final Pattern HISTORY_NAME = Pattern.compile("run-[0-9-]+\\.jsonl");
-  private static final int MOST_NOTE_BYTES = 64 * 1024;
+  private static final int MAX_NOTE_BYTES = 64 * 1024;
   private static final String FOLDER = "folder.";
   private static final String COPIED = "copied.";
   static final String MEMBERS = "members";
@@ -325,7 +325,7 @@ public final class DataDirectory implements AutoCloseable {
     Path note = root.resolve(NOTE);
     if (Files.exists(note)) {
       try {
-        properties.load(new StringReader(TextFile.read(note, MOST_NOTE_BYTES)));
+        properties.load(new StringReader(TextFile.read(note, MAX_NOTE_BYTES)));
       } catch (IllegalArgumentException e) {
         throw new DataDirectoryException(note + " has an impossible value: " + e.getMessage(), e);
       }

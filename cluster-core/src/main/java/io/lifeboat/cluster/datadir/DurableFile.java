@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
+import java.util.Objects;
 
 /** Replaces a file as a whole, so that a crash leaves the old or the new content. */
 public final class DurableFile {
@@ -19,9 +20,18 @@ public final class DurableFile {
   /** Returns once the content would survive a power failure. */
   public static void replace(Path file, byte[] content) throws IOException {
     Path next = file.resolveSibling(file.getFileName() + ".next");
+    write(next, content);
+    try (var _ = FileLease.acquireForRemoval(file.resolveSibling("."))) {
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+    syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+  }
+
+  /** Writes and flushes the content. A new file's name lasts only after {@link #syncDirectory}. */
+  public static void write(Path file, byte[] content) throws IOException {
     try (FileChannel channel =
         FileChannel.open(
-            next,
+            file,
             StandardOpenOption.CREATE,
             StandardOpenOption.WRITE,
             StandardOpenOption.TRUNCATE_EXISTING)) {
@@ -31,12 +41,11 @@ public final class DurableFile {
       }
       channel.force(true);
     }
-    try (var _ = FileLease.acquireForRemoval(file.resolveSibling("."))) {
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    }
+  }
+
+  public static void syncDirectory(Path folder) throws IOException {
     if (DIRECTORIES_CAN_BE_FLUSHED) {
-      try (FileChannel directory =
-          FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
+      try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
         directory.force(true);
       }
     }

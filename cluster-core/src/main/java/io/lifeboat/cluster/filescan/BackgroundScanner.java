@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.EngineFiles;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fact.Fact;
@@ -33,7 +34,6 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -122,7 +122,7 @@ public final class BackgroundScanner implements AutoCloseable {
   }
 
   private static Outcome toFailureOutcome(NodeId node, Throwable error) {
-    Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+    Throwable cause = Futures.unwrap(error);
     if (cause instanceof RejectedExecutionException) {
       return new Outcome.Fail(FailReason.ENGINE, Explanation.TOO_MANY_SCANS.of());
     }
@@ -234,15 +234,15 @@ public final class BackgroundScanner implements AutoCloseable {
   }
 
   private ScanProgressListener progress(NodeId node, ScanOccasion occasion) {
-    ScanProgressListener told = scans.progress(node, occasion);
-    return occasion == ScanOccasion.BACKGROUND ? throttle(told) : told;
+    ScanProgressListener listener = scans.progress(node, occasion);
+    return occasion == ScanOccasion.BACKGROUND ? throttle(listener) : listener;
   }
 
   /** Throttles the scan, and cancels it when the switch is turned off. */
-  private ScanProgressListener throttle(ScanProgressListener told) {
+  private ScanProgressListener throttle(ScanProgressListener listener) {
     long began = System.nanoTime();
     return (bytes, ofBytes, records) -> {
-      told.onProgress(bytes, ofBytes, records);
+      listener.onProgress(bytes, ofBytes, records);
       long dueNanos = bytes * 1_000 / (BYTES_PER_SECOND / 1_000_000);
       pause(TimeUnit.NANOSECONDS.toMillis(dueNanos - (System.nanoTime() - began)));
       if (!isOn.test(SwitchName.SCRUBBING) || closed.getCount() == 0) {
@@ -282,12 +282,11 @@ public final class BackgroundScanner implements AutoCloseable {
 
   /** Scans the other nodes now, as far as background scans are on and can read their files. */
   public CompletableFuture<Void> scanAllExcept(NodeId node) {
-    return CompletableFuture.allOf(
+    return Futures.allOf(
         context.nodeHandles().stream()
             .filter(other -> isBackgroundScanEnabled() && !other.node().equals(node))
             .filter(other -> other.status() != NodeStatus.FROZEN && refusal(other) == null)
-            .map(other -> scan(other, ScanOccasion.BACKGROUND, null).handle((_, _) -> other))
-            .toArray(CompletableFuture<?>[]::new));
+            .map(other -> scan(other, ScanOccasion.BACKGROUND, null).handle((_, _) -> other)));
   }
 
   private boolean isBackgroundScanEnabled() {

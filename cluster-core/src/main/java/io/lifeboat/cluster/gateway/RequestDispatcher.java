@@ -49,7 +49,7 @@ final class RequestDispatcher {
   private static final long FIRST_BACKOFF_MS = 50;
   private static final double BACKOFF_FACTOR = 2;
   private static final double JITTER = 0.5;
-  private static final int MOST_ATTEMPTS = 4;
+  private static final int MAX_ATTEMPTS = 4;
 
   private final Gateway.Sessions sessions;
   private final Gateway.StaleReads replicas;
@@ -282,7 +282,7 @@ final class RequestDispatcher {
     long waitMs = backoff.apply(job.attempt);
     if (!retries
         || !isRetryable(job.operation, result)
-        || job.attempt >= MOST_ATTEMPTS
+        || job.attempt >= MAX_ATTEMPTS
         || remainingMs(job) <= waitMs
         || closed
         || !budget.tryAcquire()) {

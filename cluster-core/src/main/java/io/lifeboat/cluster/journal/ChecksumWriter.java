@@ -171,18 +171,6 @@ public final class ChecksumWriter {
             kept.describe(),
             "term " + term,
             0));
-    return new ScanResult(
-        ScanVerdict.DAMAGED,
-        scan.records(),
-        scan.bytes(),
-        scan.firstIndex(),
-        scan.lastIndex(),
-        scan.readableIndex(),
-        scan.snapshotIndex(),
-        scan.durationMs(),
-        scan.sealed(),
-        scan.segments(),
-        findings,
-        scan.totalFindings() + 1);
+    return NodeScanner.withVerdict(scan, ScanVerdict.DAMAGED, findings, scan.totalFindings() + 1);
   }
 }

@@ -1,13 +1,9 @@
 package io.lifeboat.cluster.journal;
 
-import io.lifeboat.cluster.datadir.FileLease;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -36,14 +32,14 @@ public record LogPrefix(long firstIndex, long snapshotIndex) {
     }
     long first = Long.MAX_VALUE;
     for (Path segment : filesEndingIn(directory, ".log")) {
-      ByteBuffer header = header(segment);
+      ByteBuffer header = SegmentFile.readHeader(segment, HEADER_BYTES);
       if (header.limit() == HEADER_BYTES && header.getLong(SEGMENT_INDEX_AT) > 0) {
         first = Math.min(first, header.getLong(SEGMENT_INDEX_AT));
       }
     }
     long covered = 0;
     for (Path snapshot : filesEndingIn(directory, ".snapshot")) {
-      ByteBuffer header = header(snapshot);
+      ByteBuffer header = SegmentFile.readHeader(snapshot, HEADER_BYTES);
       if (header.limit() == HEADER_BYTES && header.get(SNAPSHOT_LOCKED_AT) == 1) {
         covered = Math.max(covered, header.getLong(0));
       }
@@ -55,18 +51,5 @@ public record LogPrefix(long firstIndex, long snapshotIndex) {
     try (Stream<Path> files = Files.list(directory)) {
       return files.filter(file -> file.getFileName().toString().endsWith(ending)).toList();
     }
-  }
-
-  private static ByteBuffer header(Path file) throws IOException {
-    ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
-    try (var _ = FileLease.acquireForOpen(file);
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      while (header.hasRemaining() && channel.read(header) >= 0) {
-        // Reads until the header is complete or the file ends.
-      }
-    } catch (NoSuchFileException compactedMeanwhile) {
-      header.clear();
-    }
-    return header.flip();
   }
 }

@@ -205,6 +205,11 @@ public final class NodeScanner {
         }
       }
     }
+    return withVerdict(scan, verdict, findings, total);
+  }
+
+  static ScanResult withVerdict(
+      ScanResult scan, ScanVerdict verdict, List<Finding> findings, long total) {
     return new ScanResult(
         verdict,
         scan.records(),

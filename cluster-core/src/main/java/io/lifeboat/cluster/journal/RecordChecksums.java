@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * records. It is raised when the log was compacted.
  */
 public final class RecordChecksums {
-  private static final int MOST_AT_ONCE = 16_384;
+  private static final int MAX_AT_ONCE = 16_384;
   private static final int UNIT = 16_384;
   private static final Pattern NUMBERED = Pattern.compile("(n[1-9]-)([0-9]{1,18})\\.log");
 
@@ -128,7 +128,7 @@ public final class RecordChecksums {
 
   /** Stores the next checksums of one segment. False if it has none. */
   private boolean append(SegmentFile.Bookmark from, long last) throws IOException {
-    long count = Math.clamp(last - next + 1, 0, MOST_AT_ONCE);
+    long count = Math.clamp(last - next + 1, 0, MAX_AT_ONCE);
     ByteBuffer sums = ByteBuffer.allocate((int) count * Integer.BYTES);
     try (SegmentFile segment = SegmentFile.open(from);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -253,8 +253,8 @@ public final class RecordChecksums {
     try (SegmentFile segment = SegmentFile.open(name);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       long base = readBaseIndex(channel);
-      for (long from = Math.max(name.firstIndex(), base + 1); from <= last; from += MOST_AT_ONCE) {
-        int count = (int) Math.min(MOST_AT_ONCE, last - from + 1);
+      for (long from = Math.max(name.firstIndex(), base + 1); from <= last; from += MAX_AT_ONCE) {
+        int count = (int) Math.min(MAX_AT_ONCE, last - from + 1);
         ByteBuffer sums = read(channel, (from - base) * Integer.BYTES, count * Integer.BYTES);
         for (long index = from; sums.remaining() >= Integer.BYTES; index++) {
           int noted = sums.getInt();

@@ -90,7 +90,7 @@ public final class SegmentFile implements AutoCloseable {
     List<Name> names = new ArrayList<>();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.filter(path -> path.toString().endsWith(".log")).toList()) {
-        ByteBuffer header = header(file);
+        ByteBuffer header = readHeader(file, SEGMENT_HEADER);
         if (header.limit() == SEGMENT_HEADER && header.getLong(FIRST_INDEX_AT) > 0) {
           names.add(new Name(file, header.getLong(FIRST_INDEX_AT)));
         }
@@ -101,8 +101,8 @@ public final class SegmentFile implements AutoCloseable {
   }
 
   /** Reads the header. The result is empty if the engine has deleted the file meanwhile. */
-  private static ByteBuffer header(Path file) throws IOException {
-    ByteBuffer header = ByteBuffer.allocate(SEGMENT_HEADER);
+  static ByteBuffer readHeader(Path file, int bytes) throws IOException {
+    ByteBuffer header = ByteBuffer.allocate(bytes);
     try (var _ = FileLease.acquireForOpen(file);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       while (header.hasRemaining() && channel.read(header) >= 0) {

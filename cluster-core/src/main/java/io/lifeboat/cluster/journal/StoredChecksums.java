@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.journal;
 
 import io.lifeboat.cluster.datadir.DurableFile;
+import io.lifeboat.cluster.text.TextChecksum;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,11 +9,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,9 +120,7 @@ public record StoredChecksums(
       text.append("file ").append(whole.file()).append(" bytes ").append(whole.bytes());
       text.append(" sha256 ").append(whole.sha256()).append('\n');
     }
-    CRC32C checksum = new CRC32C();
-    checksum.update(text.toString().getBytes(StandardCharsets.ISO_8859_1));
-    return text + "crc32c " + String.format(Locale.ROOT, "%08x", checksum.getValue()) + "\n";
+    return text + "crc32c " + TextChecksum.crc32c(text.toString()) + "\n";
   }
 
   /**

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.journal;
 
 import io.lifeboat.cluster.datadir.FileLease;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.TextChecksum;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +46,7 @@ record TermFiles(
     byte[] own = readIfExists(files.promiseFile());
     if (own != null) {
       Matcher text = PROMISE.matcher(new String(own, StandardCharsets.ISO_8859_1));
-      damaged = !text.matches() || !checksum(text.group(1)).equals(text.group(4));
+      damaged = !text.matches() || !TextChecksum.crc32c(text.group(1)).equals(text.group(4));
       if (!damaged) {
         promisedTerm = Long.parseLong(text.group(2));
         promised = text.group(3);
@@ -71,12 +71,6 @@ record TermFiles(
       impossible |= vote == null || !vote.matches("n[1-9]");
     }
     return new TermFiles(true, impossible, term, vote, damaged, promisedTerm, promised);
-  }
-
-  private static String checksum(String lines) {
-    CRC32C checksum = new CRC32C();
-    checksum.update(lines.getBytes(StandardCharsets.ISO_8859_1));
-    return SegmentScanner.hex((int) checksum.getValue());
   }
 
   private static byte @Nullable [] readIfExists(Path file) throws IOException {

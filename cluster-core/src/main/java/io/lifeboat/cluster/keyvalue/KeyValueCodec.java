@@ -234,7 +234,8 @@ public final class KeyValueCodec {
     out.write(bytes);
   }
 
-  static byte[] write(Body body) {
+  /** The bytes that a body writes. */
+  public static byte[] write(Body body) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(64);
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       body.write(out);
@@ -245,7 +246,7 @@ public final class KeyValueCodec {
   }
 
   @FunctionalInterface
-  interface Body {
+  public interface Body {
     void write(DataOutputStream out) throws IOException;
   }
 }

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.membership;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.BehindLeaderException;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
@@ -29,8 +30,8 @@ public final class LeadershipTransfers {
   }
 
   public CompletableFuture<Outcome> transferTo(NodeHandle handle) {
-    NodeProcess process = handle.process();
-    if (process == null || !handle.isRunning()) {
+    NodeProcess process = handle.runningProcess();
+    if (process == null) {
       return Outcomes.unavailable(handle);
     }
     if (process.lastReport().role() == Role.LEADER) {
@@ -68,7 +69,7 @@ public final class LeadershipTransfers {
    * leader and finds it again. Without a refusal, the leader may have stepped down.
    */
   static Outcome toFailureOutcome(Throwable error, NodeReport target, @Nullable NodeReport leader) {
-    Throwable cause = Outcomes.unwrap(error);
+    Throwable cause = Futures.unwrap(error);
     if (cause instanceof BehindLeaderException) {
       return new Outcome.Fail(FailReason.BEHIND, Outcomes.reasonOf(error));
     }
@@ -96,7 +97,7 @@ public final class LeadershipTransfers {
         .thenRun(() -> {})
         .exceptionallyCompose(
             error ->
-                Outcomes.unwrap(error) instanceof BehindLeaderException
+                Futures.unwrap(error) instanceof BehindLeaderException
                         && System.nanoTime() - askUntilNanos < 0
                         && knowsLeader.getAsBoolean()
                     ? takeOver(ask, knowsLeader, askUntilNanos)

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.NoSuchMemberException;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
@@ -91,16 +92,12 @@ public final class MembershipChanges {
   /** Marks the change as in progress until its outcome is known. */
   private CompletableFuture<Outcome> trackChange(Phrase what, CompletableFuture<Outcome> change) {
     underWay = what;
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    change.whenComplete(
-        (outcome, error) ->
-            context.run(
-                () -> {
-                  underWay = null;
-                  result.complete(
-                      error == null ? outcome : new Outcome.Info(Outcomes.reasonOf(error)));
-                }));
-    return result;
+    return change.handleAsync(
+        (outcome, error) -> {
+          underWay = null;
+          return error == null ? outcome : new Outcome.Info(Outcomes.reasonOf(error));
+        },
+        context::run);
   }
 
   // Adding
@@ -153,7 +150,7 @@ public final class MembershipChanges {
             contacts,
             joining -> {
               hasStarted.set(true);
-              propagateCompletion(joining, voting);
+              Futures.forward(joining, voting);
             })
         .whenComplete(
             (started, error) -> {
@@ -172,18 +169,6 @@ public final class MembershipChanges {
       context.network.reserve(node);
       endpointAdded.accept(node, cause);
     }
-  }
-
-  private static void propagateCompletion(
-      CompletableFuture<Void> from, CompletableFuture<Void> to) {
-    from.whenComplete(
-        (done, error) -> {
-          if (error == null) {
-            to.complete(null);
-          } else {
-            to.completeExceptionally(error);
-          }
-        });
   }
 
   private Outcome completeAdd(NodeId node, boolean hasStarted, @Nullable Throwable error) {
@@ -227,7 +212,7 @@ public final class MembershipChanges {
   }
 
   private static boolean isStartFailure(Throwable error) {
-    Throwable cause = Outcomes.unwrap(error);
+    Throwable cause = Futures.unwrap(error);
     return cause instanceof IOException && !(cause instanceof SupersededException);
   }
 
@@ -269,15 +254,9 @@ public final class MembershipChanges {
 
   /** The refusal that a removal of this node would get now, or null. */
   public @Nullable CompletableFuture<Outcome> validateRemove(NodeId node) {
-    if (underWay != null) {
-      return rejectAsBusy();
-    }
-    NodeHandle handle = context.nodeHandle(node);
-    if (handle.isRemoved()) {
-      return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.ALREADY_REMOVED, node);
-    }
-    if (handle.isBusy()) {
-      return Outcomes.busy(handle);
+    CompletableFuture<Outcome> refused = validateLeaving(node);
+    if (refused != null) {
+      return refused;
     }
     Topology now = knownTopology();
     Topology left = now.withoutMember(node);
@@ -301,6 +280,20 @@ public final class MembershipChanges {
     return context.leader().isEmpty()
         ? Outcomes.fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_REMOVE, node)
         : null;
+  }
+
+  private @Nullable CompletableFuture<Outcome> validateLeaving(NodeId node) {
+    if (underWay != null) {
+      return rejectAsBusy();
+    }
+    NodeHandle handle = context.nodeHandle(node);
+    if (handle.isRemoved()) {
+      return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.ALREADY_REMOVED, node);
+    }
+    if (handle.isBusy()) {
+      return Outcomes.busy(handle);
+    }
+    return null;
   }
 
   /**
@@ -333,9 +326,8 @@ public final class MembershipChanges {
             ? CompletableFuture.completedFuture(null)
             : processes.transferLeadership(id, handle, process);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
-    handedOver.whenComplete(
-        (over, handOverError) ->
-            context.run(() -> removeWhenLeaderKnown(id, handle, LEADER_LIMIT_MS, result)));
+    context.whenDone(
+        handedOver, (over, error) -> removeWhenLeaderKnown(id, handle, LEADER_LIMIT_MS, result));
     Outcome notKnown = new Outcome.Info(Explanation.REMOVAL_NOT_SETTLED.of(handle.node()));
     CompletableFuture<Outcome> inTime =
         result.copy().completeOnTimeout(notKnown, REMOVE_LIMIT_MS, TimeUnit.MILLISECONDS);
@@ -382,27 +374,23 @@ public final class MembershipChanges {
       ReconfigurableNodeProcess leader,
       long leftMs,
       CompletableFuture<Outcome> result) {
-    leader
-        .removeMember(handle.node())
-        .whenComplete(
-            (committed, error) ->
-                context.run(
-                    () -> {
-                      if (error == null) {
-                        retireNode(id, handle, result);
-                      } else if (Outcomes.unwrap(error) instanceof NoSuchMemberException) {
-                        retireUnlessJoining(id, handle, leftMs, result);
-                      } else if (Outcomes.isRefused(error) && leftMs > 0) {
-                        // The previous change may not be committed yet. This one had no effect.
-                        context.schedule(
-                            LOOK_MS,
-                            () -> removeWhenLeaderKnown(id, handle, leftMs - LOOK_MS, result));
-                      } else if (Outcomes.isRefused(error)) {
-                        result.complete(Outcomes.ofError(error));
-                      } else {
-                        resolveRemoval(id, handle, result);
-                      }
-                    }));
+    context.whenDone(
+        leader.removeMember(handle.node()),
+        (committed, error) -> {
+          if (error == null) {
+            retireNode(id, handle, result);
+          } else if (Futures.unwrap(error) instanceof NoSuchMemberException) {
+            retireUnlessJoining(id, handle, leftMs, result);
+          } else if (Outcomes.isRefused(error) && leftMs > 0) {
+            // The previous change may not be committed yet. This one had no effect.
+            context.schedule(
+                LOOK_MS, () -> removeWhenLeaderKnown(id, handle, leftMs - LOOK_MS, result));
+          } else if (Outcomes.isRefused(error)) {
+            result.complete(Outcomes.ofError(error));
+          } else {
+            resolveRemoval(id, handle, result);
+          }
+        });
   }
 
   /** Completes a removal that got no answer, as soon as a leader knows its fate. */
@@ -469,17 +457,7 @@ public final class MembershipChanges {
   // Replacing
 
   public CompletableFuture<Outcome> replace(CommandId id, NodeId node, NodeId with) {
-    if (underWay != null) {
-      return rejectAsBusy();
-    }
-    NodeHandle handle = context.nodeHandle(node);
-    if (handle.isRemoved()) {
-      return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.ALREADY_REMOVED, node);
-    }
-    if (handle.isBusy()) {
-      return Outcomes.busy(handle);
-    }
-    CompletableFuture<Outcome> refused = validateAdd(with);
+    CompletableFuture<Outcome> refused = validateLeaving(node);
     if (refused != null) {
       return refused;
     }
@@ -490,11 +468,7 @@ public final class MembershipChanges {
                 return CompletableFuture.completedFuture(added);
               }
               context.effects.recordChange(id, Explanation.DID_ADD, with);
-              CompletableFuture<Outcome> removed = new CompletableFuture<>();
-              context.run(
-                  () ->
-                      remove(id, node).whenComplete((outcome, error) -> removed.complete(outcome)));
-              return removed;
+              return context.call(() -> remove(id, node));
             });
   }
 }

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.datadir.ReplacedFiles;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fact.Fact;
@@ -107,7 +108,7 @@ public final class NodeProcesses implements ProcessControl {
    * quarantined.
    */
   public static @Nullable Void ignoreIfSuperseded(Throwable error) {
-    Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+    Throwable cause = Futures.unwrap(error);
     if (cause instanceof SupersededException || cause instanceof QuarantinedException) {
       return null;
     }
@@ -311,10 +312,8 @@ public final class NodeProcesses implements ProcessControl {
 
   private void onProcessDied(StartAttempt attempt, Phrase reason) {
     if (attempt.isCurrent()) {
-      faults
-          .faultsOn(attempt.handle.node(), FaultKind.FREEZE)
-          .forEach(
-              freeze -> faults.markCompleted(freeze.id(), Explanation.NODE_WAS_KILLED.of(), null));
+      faults.completeAll(
+          attempt.handle.node(), Explanation.NODE_WAS_KILLED.of(), null, FaultKind.FREEZE);
       terminate(attempt.handle, NodeStatus.KILLED);
       context.publish(new Fact.NodeKilled(attempt.handle.node(), true), null);
       context.publish(new Fact.NodeDied(attempt.handle.node(), reason), null);
@@ -322,44 +321,38 @@ public final class NodeProcesses implements ProcessControl {
   }
 
   public CompletableFuture<Outcome> stop(CommandId id, NodeHandle handle) {
-    NodeProcess process = handle.process();
+    NodeProcess process = handle.runningProcess();
     if (handle.isBusy()) {
       return Outcomes.busy(handle);
     }
-    if (process == null || !handle.isRunning()) {
+    if (process == null) {
       return Outcomes.unavailable(handle);
     }
     handle.beginOperation(Explanation.STOPPING);
     long generation = handle.generation();
-    CompletableFuture<?> handedOver = transferLeadership(id, handle, process);
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    handedOver.whenComplete(
-        (over, error) ->
-            context.run(
-                () -> {
-                  if (handle.generation() != generation) {
-                    result.complete(
-                        new Outcome.Fail(
-                            FailReason.WRONG_STATE,
-                            Explanation.ENDED_BEFORE_STOP.of(handle.node())));
-                    return;
-                  }
-                  terminate(handle, NodeStatus.STOPPED);
-                  handle.beginOperation(Explanation.STOPPING);
-                  handle
-                      .filesFree()
-                      .whenComplete(
-                          (free, closeError) -> context.run(() -> onStopped(handle, id, result)));
-                }));
-    return result;
+    return transferLeadership(id, handle, process)
+        .handleAsync((over, error) -> completeStop(id, handle, generation), context::run)
+        .thenCompose(stopped -> stopped);
   }
 
-  private void onStopped(NodeHandle handle, CommandId id, CompletableFuture<Outcome> result) {
+  private CompletableFuture<Outcome> completeStop(
+      CommandId id, NodeHandle handle, long generation) {
+    if (handle.generation() != generation) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ENDED_BEFORE_STOP, handle.node());
+    }
+    terminate(handle, NodeStatus.STOPPED);
+    handle.beginOperation(Explanation.STOPPING);
+    return handle
+        .filesFree()
+        .handleAsync((free, closeError) -> onStopped(id, handle), context::run);
+  }
+
+  private Outcome onStopped(CommandId id, NodeHandle handle) {
     handle.endOperation();
     if (!handle.isRemoved()) {
       context.publish(new Fact.NodeStopped(handle.node()), id);
     }
-    result.complete(Outcome.Ok.PLAIN);
+    return Outcome.Ok.PLAIN;
   }
 
   /** A leader that stops gracefully first transfers leadership to its best follower. */
@@ -402,17 +395,14 @@ public final class NodeProcesses implements ProcessControl {
     Phrase why = Explanation.NODE_WAS_REMOVED.of();
     terminate(handle, NodeStatus.REMOVED);
     endProcessFaults(handle.node(), why, cause);
-    faults
-        .faultsOn(handle.node(), FaultKind.WIPED_DISK)
-        .forEach(fault -> faults.markCompleted(fault.id(), why, cause));
+    faults.completeAll(handle.node(), why, cause, FaultKind.WIPED_DISK);
     context.publish(new Fact.NodeRemoved(handle.node()), cause);
   }
 
   /** Ends the faults that keep a node's process away, so that none of them starts it later. */
   public void endProcessFaults(NodeId node, Phrase why, CommandId cause) {
-    Stream.of(FaultKind.KILL, FaultKind.FREEZE, FaultKind.MEMORY, FaultKind.DISK)
-        .flatMap(kind -> faults.faultsOn(node, kind).stream())
-        .forEach(fault -> faults.markCompleted(fault.id(), why, cause));
+    faults.completeAll(
+        node, why, cause, FaultKind.KILL, FaultKind.FREEZE, FaultKind.MEMORY, FaultKind.DISK);
   }
 
   /** Takes the files away from a node that has ended. */

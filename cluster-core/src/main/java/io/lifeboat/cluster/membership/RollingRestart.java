@@ -81,27 +81,24 @@ public final class RollingRestart {
       Deque<NodeId> order,
       long pauseMs,
       CompletableFuture<Outcome> result) {
-    processes
-        .restart(id, context.nodeHandle(node), pauseMs)
-        .whenComplete(
-            (outcome, error) ->
-                context.run(
-                    () -> {
-                      if (outcome instanceof Outcome.Ok) {
-                        long committed = highestCommitIndex();
-                        awaitCaughtUp(
-                            node,
-                            committed,
-                            CATCH_UP_LIMIT_MS,
-                            result,
-                            () -> restartNext(id, order, pauseMs, result));
-                      } else {
-                        result.complete(
-                            outcome == null
-                                ? new Outcome.Info(Explanation.ENDED_WITHOUT_ANSWER.of(node))
-                                : outcome);
-                      }
-                    }));
+    context.whenDone(
+        processes.restart(id, context.nodeHandle(node), pauseMs),
+        (outcome, error) -> {
+          if (outcome instanceof Outcome.Ok) {
+            long committed = highestCommitIndex();
+            awaitCaughtUp(
+                node,
+                committed,
+                CATCH_UP_LIMIT_MS,
+                result,
+                () -> restartNext(id, order, pauseMs, result));
+          } else {
+            result.complete(
+                outcome == null
+                    ? new Outcome.Info(Explanation.ENDED_WITHOUT_ANSWER.of(node))
+                    : outcome);
+          }
+        });
   }
 
   private boolean isPartitioned() {

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,14 @@ public final class FaultLifecycle {
 
     /** For a fault that leaves nothing to revert, or damage that only a repair removes. */
     Injection IRREVERSIBLE = (fault, cause) -> CompletableFuture.completedFuture(null);
+
+    /** For a fault that is reverted at once, and that reports its own evidence. */
+    static Injection revertedBy(BiConsumer<ActiveFault, CommandId> revert) {
+      return (fault, cause) -> {
+        revert.accept(fault, cause);
+        return CompletableFuture.completedFuture(null);
+      };
+    }
 
     /** Reverts the fault exactly. The stage may complete later. */
     CompletableFuture<?> revert(ActiveFault fault, CommandId cause);
@@ -118,6 +128,20 @@ public final class FaultLifecycle {
     changePhase(id, FaultPhase.COMPLETED, evidence, cause);
   }
 
+  /** Marks a fault that ends as soon as it has had its effect. */
+  Outcome markDone(ActiveFault fault, Phrase evidence) {
+    markVerified(fault.id(), evidence);
+    markCompleted(fault.id(), null, fault.cause());
+    return new Outcome.Ok(evidence);
+  }
+
+  /** Marks the faults of these kinds on a node as completed. */
+  public void completeAll(NodeId node, Phrase why, @Nullable CommandId cause, FaultKind... kinds) {
+    for (FaultKind kind : kinds) {
+      faultsOn(node, kind).forEach(fault -> markCompleted(fault.id(), why, cause));
+    }
+  }
+
   void markFailed(String id, Phrase reason, @Nullable CommandId cause) {
     changePhase(id, FaultPhase.FAILED, reason, cause);
   }
@@ -129,16 +153,15 @@ public final class FaultLifecycle {
 
   /** Ends a fault on the conductor's thread when a stage completes. */
   public void endAfter(CompletableFuture<?> done, String id, @Nullable CommandId cause) {
-    done.whenComplete(
-        (over, error) ->
-            context.run(
-                () -> {
-                  if (error == null) {
-                    markCompleted(id, null, cause);
-                  } else {
-                    markFailed(id, Outcomes.reasonOf(error), cause);
-                  }
-                }));
+    context.whenDone(
+        done,
+        (over, error) -> {
+          if (error == null) {
+            markCompleted(id, null, cause);
+          } else {
+            markFailed(id, Outcomes.reasonOf(error), cause);
+          }
+        });
   }
 
   private void changePhase(
@@ -221,18 +244,15 @@ public final class FaultLifecycle {
       return; // another command is reverting it
     }
     changePhase(id, FaultPhase.REVERTING, null, cause);
-    injection
-        .revert(fault.get(), cause)
-        .whenComplete((undone, error) -> context.run(() -> markFailed(id, reason, cause)));
+    context.whenDone(
+        injection.revert(fault.get(), cause), (undone, error) -> markFailed(id, reason, cause));
   }
 
   public CompletableFuture<Outcome> healAll(CommandId id, String reason) {
     blocked = true;
     context.publish(new Fact.FaultsBlocked(reason), id);
     context.effects.recordChange(id, Explanation.DID_HEAL);
-    CompletableFuture<?>[] reverting =
-        ledger.all().stream().map(fault -> revert(fault, id)).toArray(CompletableFuture[]::new);
-    return outcomeOf(CompletableFuture.allOf(reverting));
+    return outcomeOf(Futures.allOf(ledger.all().stream().map(fault -> revert(fault, id))));
   }
 
   public CompletableFuture<Outcome> unlock(CommandId id) {

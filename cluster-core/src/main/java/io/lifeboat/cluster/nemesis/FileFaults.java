@@ -52,19 +52,15 @@ public final class FileFaults {
     long committed = highestCommitIndex();
     long seed = random.nextLong();
     Path directory = context.data.of(handle.node());
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    CompletableFuture.supplyAsync(() -> applyDamage(directory, command, committed, seed))
-        .whenComplete(
-            (damage, error) ->
-                context.run(
-                    () -> {
-                      if (error != null && soundBefore) {
-                        copies.markFilesIntact(
-                            handle.node()); // or it would count against the next damage
-                      }
-                      result.complete(report(id, fault, damage, error));
-                    }));
-    return result;
+    return CompletableFuture.supplyAsync(() -> applyDamage(directory, command, committed, seed))
+        .handleAsync(
+            (damage, error) -> {
+              if (error != null && soundBefore) {
+                copies.markFilesIntact(handle.node()); // or it would count against the next damage
+              }
+              return report(id, fault, damage, error);
+            },
+            context::run);
   }
 
   /** The highest index that is known to be committed; 0 when no node runs. */
@@ -83,9 +79,7 @@ public final class FileFaults {
       return new Outcome.Fail(FailReason.ENGINE, why);
     }
     Phrase evidence = evidence(damage);
-    faults.markVerified(fault.id(), evidence);
-    faults.markCompleted(fault.id(), null, id);
-    return new Outcome.Ok(evidence);
+    return faults.markDone(fault, evidence);
   }
 
   private static Phrase evidence(Damage damage) {

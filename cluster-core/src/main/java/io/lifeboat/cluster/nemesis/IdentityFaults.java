@@ -16,7 +16,6 @@ import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SecurityPolicy;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -81,13 +80,12 @@ public record IdentityFaults(
       throws IOException {
     security.change(change);
     ActiveFault fault =
-        faults.register(
+        faults.begin(
             command.hazard().fault(),
-            List.of(command.node()),
+            command.node(),
             id,
             command.durationMs(),
             new RevertibleInjection(security, undo));
-    faults.markRunning(fault);
     faults.markVerified(fault.id(), evidence);
     return Outcomes.ok();
   }
@@ -100,9 +98,7 @@ public record IdentityFaults(
     CompletableFuture<Boolean> answer =
         TcpEndpoints.probeAsStranger(
             context.network, node, security.isEnabled() ? security.strangerCredentials() : null);
-    ActiveFault fault =
-        faults.register(FaultKind.STRANGER, List.of(node), id, 0, Injection.IRREVERSIBLE);
-    faults.markRunning(fault);
+    ActiveFault fault = faults.begin(FaultKind.STRANGER, node, id, 0, Injection.IRREVERSIBLE);
     return answer.handleAsync(
         (letIn, error) -> {
           if (error != null) {
@@ -111,9 +107,7 @@ public record IdentityFaults(
           }
           Phrase result =
               (letIn ? Explanation.STRANGER_LET_IN : Explanation.STRANGER_REFUSED).of(node);
-          faults.markVerified(fault.id(), result);
-          faults.markCompleted(fault.id(), null, id);
-          return new Outcome.Ok(result);
+          return faults.markDone(fault, result);
         },
         context::run);
   }

@@ -66,21 +66,17 @@ public final class LeadershipFaults {
       return Outcomes.unavailable(handle);
     }
     ActiveFault fault = faults.begin(kind, handle.node(), id, 0, Injection.IRREVERSIBLE);
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    act.apply(process)
-        .whenComplete(
-            (done, error) ->
-                context.run(
-                    () -> {
-                      if (error == null) {
-                        faults.markVerified(fault.id(), evidence.of(handle.node()));
-                        faults.markCompleted(fault.id(), null, id);
-                      } else {
-                        faults.markFailed(fault.id(), Outcomes.reasonOf(error), id);
-                      }
-                      result.complete(Outcomes.ofError(error));
-                    }));
-    return result;
+    return act.apply(process)
+        .handleAsync(
+            (done, error) -> {
+              if (error == null) {
+                faults.markDone(fault, evidence.of(handle.node()));
+              } else {
+                faults.markFailed(fault.id(), Outcomes.reasonOf(error), id);
+              }
+              return Outcomes.ofError(error);
+            },
+            context::run);
   }
 
   // Split vote
@@ -105,22 +101,19 @@ public final class LeadershipFaults {
     }
     ActiveFault fault =
         links.cutVotes(id, linksBetweenGroups(groups), voters, durationMs, this::splitVoteEvidence);
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    process
+    return process
         .stepDown()
-        .whenComplete(
-            (done, error) ->
-                context.run(
-                    () -> {
-                      if (error == null) {
-                        candidates.forEach(LeadershipFaults::startElection);
-                      } else {
-                        faults.rollBack(
-                            fault.id(), Explanation.LEADER_STAYED.of(Outcomes.reasonOf(error)), id);
-                      }
-                      result.complete(Outcomes.ofError(error));
-                    }));
-    return result;
+        .handleAsync(
+            (done, error) -> {
+              if (error == null) {
+                candidates.forEach(LeadershipFaults::startElection);
+              } else {
+                faults.rollBack(
+                    fault.id(), Explanation.LEADER_STAYED.of(Outcomes.reasonOf(error)), id);
+              }
+              return Outcomes.ofError(error);
+            },
+            context::run);
   }
 
   private static void startElection(NodeHandle handle) {
@@ -154,7 +147,7 @@ public final class LeadershipFaults {
   }
 
   /** The evidence: votes between the groups were lost while two candidates had the same term. */
-  private @Nullable Phrase splitVoteEvidence(LinkFaultRule.Impact deeds) {
+  private @Nullable Phrase splitVoteEvidence(LinkFaultRule.Impact impact) {
     Map<Long, List<NodeId>> byTerm =
         context.runningNodes().stream()
             .filter(handle -> handle.report().role() == Role.CANDIDATE)
@@ -163,11 +156,11 @@ public final class LeadershipFaults {
                     handle -> handle.report().term(),
                     Collectors.mapping(NodeHandle::node, Collectors.toList())));
     return byTerm.entrySet().stream()
-        .filter(term -> term.getValue().size() > 1 && deeds.lost() > 0)
+        .filter(term -> term.getValue().size() > 1 && impact.lost() > 0)
         .findFirst()
         .map(
             term ->
-                Explanation.CANDIDATES_TOGETHER.of(term.getValue(), term.getKey(), deeds.lost()))
+                Explanation.CANDIDATES_TOGETHER.of(term.getValue(), term.getKey(), impact.lost()))
         .orElse(null);
   }
 

@@ -15,6 +15,7 @@ import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.nemesis.FaultLifecycle.Injection;
 import io.lifeboat.cluster.network.LinkFaultRule;
 import io.lifeboat.cluster.network.LinkMatrix;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
@@ -40,7 +41,7 @@ public final class LinkFaults {
   private final ClusterContext context;
   private final FaultLifecycle faults;
   private final Map<String, Long> heldByHand = new HashMap<>();
-  private long toldInFlight;
+  private long reportedInFlight;
 
   public LinkFaults(ClusterContext context, FaultLifecycle faults) {
     this.context = context;
@@ -244,9 +245,9 @@ public final class LinkFaults {
    * messages alone does not prove.
    */
   interface EvidenceProvider {
-    EvidenceProvider ON_LINKS = deeds -> deeds.hasAny() ? deeds.toPhrase() : null;
+    EvidenceProvider ON_LINKS = impact -> impact.hasAny() ? impact.toPhrase() : null;
 
-    @Nullable Phrase evidence(LinkFaultRule.Impact deeds);
+    @Nullable Phrase evidence(LinkFaultRule.Impact impact);
   }
 
   private final class DisturbanceInjection implements FaultLifecycle.Injection {
@@ -326,7 +327,7 @@ public final class LinkFaults {
             List.of(command.from(), command.to()),
             id,
             command.durationMs(),
-            new InterceptInjection());
+            Injection.revertedBy((ended, cause) -> context.network.removeInterceptor(ended.id())));
     context.network.addInterceptor(
         new MessageInterceptor(
             fault.id(),
@@ -360,14 +361,6 @@ public final class LinkFaults {
           case DUPLICATE -> Explanation.MESSAGE_DOUBLED;
         };
     return evidence.of(message.id(), message.from(), message.to());
-  }
-
-  private final class InterceptInjection implements FaultLifecycle.Injection {
-    @Override
-    public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      context.network.removeInterceptor(fault.id());
-      return CompletableFuture.completedFuture(null);
-    }
   }
 
   public CompletableFuture<Outcome> applyMessageAction(
@@ -408,7 +401,11 @@ public final class LinkFaults {
     }
     ActiveFault fault =
         faults.register(
-            FaultKind.MESSAGE, List.of(message.from(), message.to()), id, 0, new HoldInjection());
+            FaultKind.MESSAGE,
+            List.of(message.from(), message.to()),
+            id,
+            0,
+            Injection.revertedBy(this::releaseHold));
     Optional<InFlightMessage> held = context.network.hold(message.id());
     if (held.isEmpty()) {
       faults.markFailed(fault.id(), Explanation.MESSAGE_ARRIVED.of(), id);
@@ -438,27 +435,22 @@ public final class LinkFaults {
     }
   }
 
-  private final class HoldInjection implements FaultLifecycle.Injection {
-    @Override
-    public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      Long message = heldByHand.remove(fault.id());
-      if (message != null) {
-        context
-            .network
-            .releaseManualHold(message)
-            .ifPresent(
-                seen ->
-                    context.publish(new Fact.MessageActedOn(seen, MessageAction.RELEASE), cause));
-      }
-      return CompletableFuture.completedFuture(null);
+  private void releaseHold(ActiveFault fault, CommandId cause) {
+    Long message = heldByHand.remove(fault.id());
+    if (message != null) {
+      context
+          .network
+          .releaseManualHold(message)
+          .ifPresent(
+              seen -> context.publish(new Fact.MessageActedOn(seen, MessageAction.RELEASE), cause));
     }
   }
 
   /** Reports the messages in flight, and once more when there are none. */
   public void publishInFlight() {
     Fact.MessagesInFlight now = context.network.inFlight();
-    if (now.total() > 0 || toldInFlight > 0) {
-      toldInFlight = now.total();
+    if (now.total() > 0 || reportedInFlight > 0) {
+      reportedInFlight = now.total();
       context.publish(now, null);
     }
   }

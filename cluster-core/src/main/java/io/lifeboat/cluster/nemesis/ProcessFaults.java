@@ -50,9 +50,7 @@ public final class ProcessFaults {
   }
 
   void endProcess(CommandId id, NodeHandle handle) {
-    faults
-        .faultsOn(handle.node(), FaultKind.FREEZE)
-        .forEach(freeze -> faults.markCompleted(freeze.id(), Explanation.NODE_WAS_KILLED.of(), id));
+    faults.completeAll(handle.node(), Explanation.NODE_WAS_KILLED.of(), id, FaultKind.FREEZE);
     processes.terminate(handle, NodeStatus.KILLED);
     context.publish(new Fact.NodeKilled(handle.node()), id);
   }
@@ -89,8 +87,8 @@ public final class ProcessFaults {
   }
 
   public CompletableFuture<Outcome> freeze(CommandId id, NodeHandle handle, long durationMs) {
-    NodeProcess process = handle.process();
-    if (process == null || !handle.isRunning() || handle.busyWith() == Explanation.STOPPING) {
+    NodeProcess process = handle.runningProcess();
+    if (process == null || handle.busyWith() == Explanation.STOPPING) {
       return Outcomes.unavailable(handle);
     }
     Optional<Phrase> refusal = process.refusalReason(FaultKind.FREEZE);

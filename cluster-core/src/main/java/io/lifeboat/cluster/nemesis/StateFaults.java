@@ -113,20 +113,17 @@ public final class StateFaults {
     boolean soundBefore = !copies.isStateDamaged(handle.node());
     copies.markStateDamaged(handle.node());
 
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    process
+    return process
         .corruptValue(command.key(), random.nextLong())
-        .whenComplete(
-            (changed, error) ->
-                context.run(
-                    () -> {
-                      StateCorruptor.Change change = error == null ? changed.orElse(null) : null;
-                      if (soundBefore && change == null && isCertain(error)) {
-                        copies.markStateIntact(handle.node());
-                      }
-                      result.complete(complete(faults, id, handle, fault, change, error));
-                    }));
-    return result;
+        .handleAsync(
+            (changed, error) -> {
+              StateCorruptor.Change change = error == null ? changed.orElse(null) : null;
+              if (soundBefore && change == null && isCertain(error)) {
+                copies.markStateIntact(handle.node());
+              }
+              return complete(faults, id, handle, fault, change, error);
+            },
+            context::run);
   }
 
   static Outcome complete(
@@ -148,9 +145,7 @@ public final class StateFaults {
     Phrase evidence =
         Explanation.VALUE_CHANGED.of(
             handle.node(), quoteValue(change.after()), change.key(), quoteValue(change.before()));
-    faults.markVerified(fault.id(), evidence);
-    faults.markCompleted(fault.id(), null, id);
-    return new Outcome.Ok(evidence);
+    return faults.markDone(fault, evidence);
   }
 
   private static boolean isCertain(@Nullable Throwable error) {
@@ -174,24 +169,23 @@ public final class StateFaults {
     ActiveFault fault =
         faults.register(FaultKind.WRONG_APPLY, List.of(handle.node()), id, 0, injection);
     process.corruptNextPut(
-        command.key(), change -> context.run(() -> onWriteCorrupted(id, handle, fault, change)));
+        command.key(), change -> context.run(() -> onWriteCorrupted(handle, fault, change)));
     faults.markRunning(fault);
     return Outcomes.ok();
   }
 
   private void onWriteCorrupted(
-      CommandId id, NodeHandle handle, ActiveFault fault, StateCorruptor.Change change) {
+      NodeHandle handle, ActiveFault fault, StateCorruptor.Change change) {
     copies.markStateDamaged(handle.node());
     copies.clearWrongWritePending(handle.node());
-    faults.markVerified(
-        fault.id(),
+    faults.markDone(
+        fault,
         Explanation.APPLIED_WRONGLY.of(
             handle.node(),
             change.index(),
             quoteValue(change.after()),
             change.key(),
             quoteValue(change.before())));
-    faults.markCompleted(fault.id(), null, id);
   }
 
   /** A software bug that takes effect with the next write. */

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.network;
 
 import io.atomix.cluster.messaging.MessagingService;
 import io.atomix.utils.net.Address;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.model.NodeId;
 import java.time.Duration;
 import java.util.Set;
@@ -153,9 +154,10 @@ public final class FaultyMessaging implements MessagingService {
       exchange = new CompletableFuture<>();
       Runnable deliver =
           () ->
-              wire.sendAndReceive(
-                      address, type, payload, keepAlive, Duration.ofMillis(timeoutMs), executor)
-                  .whenComplete((answer, error) -> completeExchange(exchange, answer, error));
+              Futures.forward(
+                  wire.sendAndReceive(
+                      address, type, payload, keepAlive, Duration.ofMillis(timeoutMs), executor),
+                  exchange);
       if (!network.transmit(
           new MessageEnvelope(self, to, call.what().get(), false, payload.length),
           deliver,
@@ -168,17 +170,6 @@ public final class FaultyMessaging implements MessagingService {
     return exchange
         .handle((answer, error) -> handleResponse(call, plain, answer, error))
         .thenCompose(future -> future);
-  }
-
-  private static void completeExchange(
-      CompletableFuture<byte[]> exchange,
-      byte @org.jspecify.annotations.Nullable [] answer,
-      @org.jspecify.annotations.Nullable Throwable error) {
-    if (error == null) {
-      exchange.complete(answer);
-    } else {
-      exchange.completeExceptionally(error);
-    }
   }
 
   /** Drops a message on a cut link. */

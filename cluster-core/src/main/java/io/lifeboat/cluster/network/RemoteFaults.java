@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * directly to their receivers.
  */
 public final class RemoteFaults {
-  private static final int MOST_WAITING = 8_192;
-  private static final long MOST_BYTES = 16L * 1024 * 1024;
+  private static final int MAX_WAITING = 8_192;
+  private static final long MAX_BYTES = 16L * 1024 * 1024;
 
   /**
    * How many delivered messages are kept for duplication. Few are needed, because a duplicate
@@ -32,7 +32,7 @@ public final class RemoteFaults {
   }
 
   synchronized void transmit(MessageEnvelope message, Runnable deliver, Runnable lost) {
-    while (!waiting.isEmpty() && (waiting.size() >= MOST_WAITING || bytes > MOST_BYTES)) {
+    while (!waiting.isEmpty() && (waiting.size() >= MAX_WAITING || bytes > MAX_BYTES)) {
       applyDecision(waiting.firstEntry().getKey(), false);
     }
     waiting.put(++last, new PendingMessage(message.bytes(), deliver, lost));

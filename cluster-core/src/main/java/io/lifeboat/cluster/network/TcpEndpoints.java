@@ -3,6 +3,7 @@ package io.lifeboat.cluster.network;
 import io.atomix.cluster.messaging.MessagingException;
 import io.atomix.cluster.messaging.MessagingService;
 import io.atomix.utils.net.Address;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.security.Credentials;
 import java.io.IOException;
@@ -123,7 +124,6 @@ public final class TcpEndpoints {
 
   /** Closes all ports and ends their threads. */
   public CompletableFuture<Void> close() {
-    return CompletableFuture.allOf(
-        tcp.values().stream().map(TcpEndpoint::close).toArray(CompletableFuture[]::new));
+    return Futures.allOf(tcp.values().stream().map(TcpEndpoint::close));
   }
 }

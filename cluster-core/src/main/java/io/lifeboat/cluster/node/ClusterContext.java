@@ -2,9 +2,12 @@ package io.lifeboat.cluster.node;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.fact.CommittedLog;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -12,22 +15,30 @@ import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.fact.ObservedFactSink;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,9 +118,28 @@ public final class ClusterContext {
   }
 
   public List<NodeHandle> runningNodes() {
-    return handles.values().stream()
-        .filter(handle -> handle.isRunning() && handle.process() != null)
-        .toList();
+    return handles.values().stream().filter(handle -> handle.runningProcess() != null).toList();
+  }
+
+  /** What an engine needs to open this node. */
+  public NodeSetup setupOf(
+      NodeHandle handle,
+      LeaderListener leaders,
+      Predicate<SwitchName> isOn,
+      Consumer<Phrase> whenDead) {
+    NodeId node = handle.node();
+    Consumer<Throwable> onCrash = error -> whenDead.accept(Outcomes.reasonOf(error));
+    return new NodeSetup(
+        node,
+        config,
+        network,
+        tcp,
+        data.of(node),
+        handle.tookPart(),
+        facts,
+        leaders,
+        isOn,
+        onCrash);
   }
 
   /** The members, their links and their known damage. Call this on the conductor's thread. */
@@ -127,15 +157,22 @@ public final class ClusterContext {
     isDamaged = check;
   }
 
+  /** The processes that run and are not frozen, in the order of their nodes. */
+  public Map<NodeId, NodeProcess> runningProcesses() {
+    Map<NodeId, NodeProcess> processes = new TreeMap<>();
+    for (NodeHandle handle : handles.values()) {
+      NodeProcess process = handle.runningProcess();
+      if (process != null) {
+        processes.put(handle.node(), process);
+      }
+    }
+    return processes;
+  }
+
   /** The states of the running nodes. */
   public List<Replica> replicas() {
     List<Replica> replicas = new ArrayList<>();
-    for (NodeHandle handle : runningNodes()) {
-      NodeProcess process = handle.process();
-      if (process != null) {
-        replicas.add(new Replica(handle.node(), process.probe()));
-      }
-    }
+    runningProcesses().forEach((node, process) -> replicas.add(new Replica(node, process.probe())));
     return replicas;
   }
 
@@ -219,6 +256,20 @@ public final class ClusterContext {
       LOG.debug("The cluster is closing; left undone: {}", task, e);
       return false;
     }
+  }
+
+  /**
+   * Starts an operation on the conductor's thread. It never completes if the cluster is closing.
+   */
+  public <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> operation) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    run(() -> Futures.forward(operation.get(), result));
+    return result;
+  }
+
+  /** Runs an action on the conductor's thread when the stage has completed, however it did. */
+  public <T> void whenDone(CompletionStage<T> stage, BiConsumer<T, @Nullable Throwable> action) {
+    stage.whenComplete((value, error) -> run(() -> action.accept(value, error)));
   }
 
   /** Runs a task after a delay. The task is dropped when the cluster is closing. */

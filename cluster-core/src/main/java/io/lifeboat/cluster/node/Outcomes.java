@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.keyvalue.Versioned;
@@ -12,7 +13,6 @@ import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -41,12 +41,6 @@ public final class Outcomes {
   /** Refuses a command that needs a running node, with the state that the node is in. */
   public static CompletableFuture<Outcome> unavailable(NodeHandle handle) {
     return fail(FailReason.WRONG_STATE, handle.unavailableReason(), handle.node());
-  }
-
-  /** Completes a future with the outcome of a command. */
-  public static void complete(
-      Outcome outcome, @Nullable Throwable error, CompletableFuture<Outcome> to) {
-    to.complete(error == null ? outcome : new Outcome.Info(reasonOf(error)));
   }
 
   /** Converts the result of a client operation. */
@@ -119,7 +113,7 @@ public final class Outcomes {
 
   /** The message of an error, without the wrapper exceptions of futures. */
   public static Phrase reasonOf(Throwable error) {
-    return isTimeout(error) && unwrap(error).getMessage() == null
+    return isTimeout(error) && Futures.unwrap(error).getMessage() == null
         ? Explanation.TIME_RAN_OUT.of()
         : Phrase.of(error);
   }
@@ -130,28 +124,23 @@ public final class Outcomes {
       return Outcome.Ok.PLAIN;
     }
     return isRefused(error)
-        ? new Outcome.Fail(FailReason.WRONG_STATE, reasonOf(unwrap(error)))
-        : new Outcome.Info(Explanation.NO_ANSWER_FROM_NODE.of(reasonOf(unwrap(error))));
+        ? new Outcome.Fail(FailReason.WRONG_STATE, reasonOf(Futures.unwrap(error)))
+        : new Outcome.Info(Explanation.NO_ANSWER_FROM_NODE.of(reasonOf(Futures.unwrap(error))));
   }
 
   /** Whether the node refused the request, so that it certainly had no effect. */
   public static boolean isRefused(Throwable error) {
-    return unwrap(error) instanceof RefusedByNodeException;
+    return Futures.unwrap(error) instanceof RefusedByNodeException;
   }
 
   /** Whether no response came in time, so that the request may have had an effect. */
   public static boolean isTimeout(Throwable error) {
-    return unwrap(error) instanceof TimeoutException;
-  }
-
-  public static Throwable unwrap(Throwable error) {
-    Throwable cause = error.getCause();
-    return error instanceof CompletionException && cause != null ? cause : error;
+    return Futures.unwrap(error) instanceof TimeoutException;
   }
 
   /** Why a node did not start. */
   public static Outcome ofStartFailure(Throwable error) {
-    Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+    Throwable cause = Futures.unwrap(error);
     if (cause instanceof SupersededException) {
       return new Outcome.Fail(FailReason.WRONG_STATE, reasonOf(cause));
     }

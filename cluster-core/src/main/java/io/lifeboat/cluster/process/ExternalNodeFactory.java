@@ -4,13 +4,11 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.NodeProcess;
-import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeHandle;
-import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -36,18 +34,7 @@ public record ExternalNodeFactory(
     if (handle.wasAdded() && handle.isLearner()) {
       cluster.addLearner(handle.node());
     }
-    return cluster.open(
-        new NodeSetup(
-            handle.node(),
-            context.config,
-            context.network,
-            context.tcp,
-            context.data.of(handle.node()),
-            handle.tookPart(),
-            context.facts,
-            leaders,
-            isOn,
-            error -> whenDead.accept(Outcomes.reasonOf(error))));
+    return cluster.open(context.setupOf(handle, leaders, isOn, whenDead));
   }
 
   @Override

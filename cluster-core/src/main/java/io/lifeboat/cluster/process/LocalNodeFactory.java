@@ -6,7 +6,6 @@ import io.lifeboat.cluster.engine.EmbeddedEngine;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.NodeProcess;
-import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.model.NodeId;
@@ -17,7 +16,6 @@ import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeHandle;
-import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -58,18 +56,7 @@ public record LocalNodeFactory(
   public NodeProcess open(NodeHandle handle, @Nullable CommandId cause, Consumer<Phrase> whenDead)
       throws IOException {
     check.beforeStart(handle, cause);
-    return engine.open(
-        new NodeSetup(
-            handle.node(),
-            context.config,
-            context.network,
-            context.tcp,
-            context.data.of(handle.node()),
-            handle.tookPart(),
-            context.facts,
-            leaders,
-            isOn,
-            error -> whenDead.accept(Outcomes.reasonOf(error))));
+    return engine.open(context.setupOf(handle, leaders, isOn, whenDead));
   }
 
   @Override

@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.process;
 
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.BehindLeaderException;
 import io.lifeboat.cluster.engine.NoSuchMemberException;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
-import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.concurrent.TimeoutException;
@@ -17,7 +17,7 @@ enum RequestFailure {
   OTHER;
 
   static RequestFailure of(Throwable error) {
-    return switch (Outcomes.unwrap(error)) {
+    return switch (Futures.unwrap(error)) {
       case BehindLeaderException _ -> BEHIND;
       case NoSuchMemberException _ -> NO_MEMBER;
       case RefusedByNodeException _ -> REFUSED;

@@ -97,16 +97,15 @@ public final class AutoRepair {
         context.config.hosting().placement() == Placement.HOSTS
             ? CompletableFuture.completedFuture(null)
             : scrubbing.scan(handle, ScanOccasion.ON_DEMAND, null);
-    scanned.whenComplete(
-        (result, error) ->
-            context.run(
-                () -> {
-                  if (handle.generation() == generation && !repairs.isKnownDamaged(node)) {
-                    repairs.markSuspect(node, context.facts.nowMicros());
-                  }
-                  evenWithoutSwitch.add(node);
-                  startNext();
-                }));
+    context.whenDone(
+        scanned,
+        (result, error) -> {
+          if (handle.generation() == generation && !repairs.isKnownDamaged(node)) {
+            repairs.markSuspect(node, context.facts.nowMicros());
+          }
+          evenWithoutSwitch.add(node);
+          startNext();
+        });
   }
 
   /** Whether a node is being repaired, so that a member may be missing for now. */
@@ -161,7 +160,7 @@ public final class AutoRepair {
   }
 
   private boolean needsRepair(NodeHandle handle) {
-    boolean up = handle.isRunning() && handle.process() != null;
+    boolean up = handle.runningProcess() != null;
     return handle.isQuarantined() || (up && repairs.isKnownDamaged(handle.node()));
   }
 
@@ -200,29 +199,27 @@ public final class AutoRepair {
         .thenCompose(
             stopped ->
                 stopped instanceof Outcome.Ok
-                    ? repairs.runOnConductor(() -> quarantineAndRepair(id, handle))
+                    ? context.call(() -> quarantineAndRepair(id, handle))
                     : CompletableFuture.completedFuture(stopped));
   }
 
   /** The cluster may change while its states are compared, so the conditions are checked again. */
   private void startAutomatically(NodeHandle handle) {
     repairing = true;
-    states
-        .settle()
-        .thenCompose(
-            settled ->
-                repairs.underWay() == null && mayStart(handle)
-                    ? repair(new CommandId("repair-" + ++automatic), handle)
-                    : Outcomes.ok())
-        .whenComplete(
-            (outcome, error) ->
-                context.run(
-                    () -> {
-                      repairing = false;
-                      if (!(outcome instanceof Outcome.Ok)) {
-                        backOff(handle.node());
-                      }
-                    }));
+    context.whenDone(
+        states
+            .settle()
+            .thenCompose(
+                settled ->
+                    repairs.underWay() == null && mayStart(handle)
+                        ? repair(new CommandId("repair-" + ++automatic), handle)
+                        : Outcomes.ok()),
+        (outcome, error) -> {
+          repairing = false;
+          if (!(outcome instanceof Outcome.Ok)) {
+            backOff(handle.node());
+          }
+        });
   }
 
   /**
@@ -247,7 +244,7 @@ public final class AutoRepair {
         .repairRecords(id, handle)
         .thenCompose(
             outcome ->
-                repairs.runOnConductor(
+                context.call(
                     () ->
                         outcome instanceof Outcome.Ok
                             ? processes.startManually(id, handle)

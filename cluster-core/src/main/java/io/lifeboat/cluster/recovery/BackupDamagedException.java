@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.recovery;
 
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown when a backup was changed. The message names the file and the problem. */
 public final class BackupDamagedException extends IOException {
@@ -9,7 +10,11 @@ public final class BackupDamagedException extends IOException {
   private final String file;
 
   BackupDamagedException(String file, String what) {
-    super(file + " " + what);
+    this(file, what, null);
+  }
+
+  BackupDamagedException(String file, String what, @Nullable Throwable cause) {
+    super(file + " " + what, cause);
     this.file = file;
   }
 

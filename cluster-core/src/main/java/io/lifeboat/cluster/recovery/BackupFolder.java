@@ -151,9 +151,7 @@ public final class BackupFolder {
       }
       return Files.readAllBytes(path);
     } catch (NoSuchFileException e) {
-      BackupDamagedException missing = new BackupDamagedException(file, "is missing");
-      missing.initCause(e);
-      throw missing;
+      throw new BackupDamagedException(file, "is missing", e);
     }
   }
 }

@@ -1,16 +1,13 @@
 package io.lifeboat.cluster.recovery;
 
+import com.google.common.hash.Hashing;
 import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.cluster.text.TextChecksum;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 import tools.jackson.core.JacksonException;
 
 /** The text format of a backup's files, which can be read without this program. */
@@ -39,9 +36,7 @@ final class BackupFormat {
         return new KeyValueEntry(read.key, new Versioned(read.value, read.version, read.revision));
       }
     } catch (JacksonException e) {
-      BackupDamagedException damaged = new BackupDamagedException(file, "has a line of no entry");
-      damaged.initCause(e);
-      throw damaged;
+      throw new BackupDamagedException(file, "has a line of no entry", e);
     }
     throw new BackupDamagedException(file, "has a line of no entry");
   }
@@ -60,38 +55,26 @@ final class BackupFormat {
       throw new BackupDamagedException(
           BackupManifest.FILE, "is of another format than " + BackupManifest.FORMAT);
     } catch (JacksonException e) {
-      BackupDamagedException damaged =
-          new BackupDamagedException(BackupManifest.FILE, "is no manifest");
-      damaged.initCause(e);
-      throw damaged;
+      throw new BackupDamagedException(BackupManifest.FILE, "is no manifest", e);
     }
   }
 
   static byte[] formatChecksumFile(byte[] manifest) {
     String line = sha256(manifest) + "  " + BackupManifest.FILE + "\n";
-    return (line + "# crc32c " + crc32c(line) + "\n").getBytes(StandardCharsets.US_ASCII);
+    return (line + "# crc32c " + TextChecksum.crc32c(line) + "\n")
+        .getBytes(StandardCharsets.US_ASCII);
   }
 
   /** The SHA-256 of the manifest, from the file next to it. */
   static String parseChecksumFile(byte[] bytes) throws BackupDamagedException {
     Matcher lines = CHECKSUMS.matcher(new String(bytes, StandardCharsets.ISO_8859_1));
-    if (!lines.matches() || !crc32c(lines.group(1)).equals(lines.group(3))) {
+    if (!lines.matches() || !TextChecksum.crc32c(lines.group(1)).equals(lines.group(3))) {
       throw new BackupDamagedException(BackupManifest.CHECKSUM_FILE, "is not as it was written");
     }
     return lines.group(2);
   }
 
   static String sha256(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
-  }
-
-  private static String crc32c(String text) {
-    CRC32C checksum = new CRC32C();
-    checksum.update(text.getBytes(StandardCharsets.ISO_8859_1));
-    return String.format(Locale.ROOT, "%08x", checksum.getValue());
+    return Hashing.sha256().hashBytes(bytes).toString();
   }
 }

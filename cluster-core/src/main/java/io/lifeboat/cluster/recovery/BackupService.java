@@ -156,9 +156,8 @@ public final class BackupService {
   }
 
   private long lastWrite() {
-    return context.runningNodes().stream()
-        .map(NodeHandle::process)
-        .mapToLong(process -> process == null ? 0 : process.probe().lastWrite())
+    return context.replicas().stream()
+        .mapToLong(replica -> replica.probe().lastWrite())
         .max()
         .orElse(0);
   }
@@ -214,7 +213,7 @@ public final class BackupService {
           .write(replica.index(), replica.root(), replica.state().entries(), now, cause == null);
       return BackupFolder.verify(folder.resolve(name));
     } catch (IOException e) {
-      publish(new Fact.BackupChecked(name, Outcomes.reasonOf(e).toString()), cause);
+      context.publish(new Fact.BackupChecked(name, Outcomes.reasonOf(e).toString()), cause);
       discard(name);
       throw e;
     }
@@ -222,7 +221,7 @@ public final class BackupService {
 
   private void announce(Fact.BackupWritten written, @Nullable CommandId cause) {
     lastIndex = Math.max(lastIndex, written.backup().index());
-    publish(written, cause);
+    context.publish(written, cause);
   }
 
   private void discard(String name) {
@@ -305,7 +304,7 @@ public final class BackupService {
                       return restoration.restore(
                           backup,
                           replaces ? new PreRestoreBackup(id) : null,
-                          fact -> publish(fact, id));
+                          fact -> context.publish(fact, id));
                     }))
         .orElseGet(() -> rejectUnknownBackup(name));
   }
@@ -314,10 +313,10 @@ public final class BackupService {
     String name = String.valueOf(backup.getFileName());
     try {
       BackupInfo info = BackupFolder.verify(backup);
-      publish(new Fact.BackupChecked(name, null), cause);
+      context.publish(new Fact.BackupChecked(name, null), cause);
       return info;
     } catch (BackupDamagedException e) {
-      publish(new Fact.BackupChecked(name, Outcomes.reasonOf(e).toString()), cause);
+      context.publish(new Fact.BackupChecked(name, Outcomes.reasonOf(e).toString()), cause);
       throw e;
     }
   }
@@ -355,9 +354,5 @@ public final class BackupService {
       LOG.warn("The backups in {} cannot be listed", folder, e);
       return List.of();
     }
-  }
-
-  private void publish(Fact fact, @Nullable CommandId cause) {
-    context.publish(fact, cause);
   }
 }

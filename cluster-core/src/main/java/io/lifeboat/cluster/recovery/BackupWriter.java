@@ -1,16 +1,14 @@
 package io.lifeboat.cluster.recovery;
 
+import io.lifeboat.cluster.datadir.DurableFile;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.BackupInfo;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -33,8 +31,6 @@ public final class BackupWriter {
   private static final String UNFINISHED = ".unfinished-";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
-  private static final boolean DIRECTORIES_CAN_BE_FLUSHED =
-      !System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("windows");
 
   private final Path backups;
   private final int fileBytes;
@@ -90,12 +86,12 @@ public final class BackupWriter {
             scheduled,
             files);
     byte[] text = BackupFormat.manifest(manifest);
-    writeAndSync(folder.resolve(BackupManifest.FILE), text);
-    writeAndSync(
+    DurableFile.write(folder.resolve(BackupManifest.FILE), text);
+    DurableFile.write(
         folder.resolve(BackupManifest.CHECKSUM_FILE), BackupFormat.formatChecksumFile(text));
-    syncDirectory(folder);
+    DurableFile.syncDirectory(folder);
     Files.move(folder, whole, StandardCopyOption.ATOMIC_MOVE);
-    syncDirectory(backups);
+    DurableFile.syncDirectory(backups);
     return manifest.info(name);
   }
 
@@ -119,27 +115,8 @@ public final class BackupWriter {
   private static BackupManifest.EntriesFile writeEntriesFile(Path folder, int number, byte[] bytes)
       throws IOException {
     String name = String.format(Locale.ROOT, "entries-%04d.jsonl", number);
-    writeAndSync(folder.resolve(name), bytes);
+    DurableFile.write(folder.resolve(name), bytes);
     return new BackupManifest.EntriesFile(name, bytes.length, BackupFormat.sha256(bytes));
-  }
-
-  private static void writeAndSync(Path file, byte[] bytes) throws IOException {
-    try (FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-      ByteBuffer buffer = ByteBuffer.wrap(bytes);
-      while (buffer.hasRemaining()) {
-        channel.write(buffer);
-      }
-      channel.force(true);
-    }
-  }
-
-  private static void syncDirectory(Path folder) throws IOException {
-    if (DIRECTORIES_CAN_BE_FLUSHED) {
-      try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
-        directory.force(true);
-      }
-    }
   }
 
   /** Deletes the oldest scheduled backups. Manual and damaged backups are kept. */

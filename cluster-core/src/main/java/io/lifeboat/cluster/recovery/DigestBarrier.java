@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.recovery;
 
 import io.lifeboat.cluster.checksum.ReplicaTree;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.gateway.Gateway;
@@ -8,7 +9,6 @@ import io.lifeboat.cluster.keyvalue.MarkedState;
 import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeHandle;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,18 +74,10 @@ public final class DigestBarrier {
   CompletableFuture<MarkResult> mark() {
     long id = lastId.incrementAndGet();
     Map<NodeId, ReplicaView> probes = new TreeMap<>();
-    for (NodeHandle handle : context.runningNodes()) {
-      var process = handle.process();
-      if (process != null) {
-        probes.put(handle.node(), process.probe());
-      }
-    }
+    context.replicas().forEach(replica -> probes.put(replica.node(), replica.probe()));
     Map<NodeId, CompletableFuture<MarkedState>> copies = new TreeMap<>();
     probes.forEach((node, probe) -> copies.put(node, probe.expectMark(id)));
-    return CompletableFuture.allOf(
-            probes.values().stream()
-                .map(ReplicaView::whenReceived)
-                .toArray(CompletableFuture[]::new))
+    return Futures.allOf(probes.values().stream().map(ReplicaView::whenReceived))
         .exceptionally(ended -> null)
         .completeOnTimeout(null, ARRIVAL_LIMIT_MS, TimeUnit.MILLISECONDS)
         .thenCompose(waiting -> sessions.submit(new Operation.Mark(id), ANSWER_LIMIT_MS))

@@ -34,7 +34,7 @@ public final class MemoryDamageHandler {
   /**
    * The maximum number of keys reported for each process. A comparison or a rebuild finds the rest.
    */
-  private static final int KEYS_TOLD = 20;
+  private static final int MAX_KEYS_REPORTED = 20;
 
   private final ClusterContext context;
   private final NodeProcesses processes;
@@ -74,7 +74,7 @@ public final class MemoryDamageHandler {
             ? new KnownDamage(process, new HashSet<>())
             : before;
     known.put(handle.node(), now);
-    if (now.keys.size() >= KEYS_TOLD || !now.keys.add(change.key())) {
+    if (now.keys.size() >= MAX_KEYS_REPORTED || !now.keys.add(change.key())) {
       return;
     }
     copies.markStateDamaged(handle.node());

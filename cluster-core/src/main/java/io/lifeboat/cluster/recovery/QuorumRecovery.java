@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.datadir.PendingRecovery;
 import io.lifeboat.cluster.engine.EngineClient;
@@ -126,8 +127,7 @@ public record QuorumRecovery(
     members.forEach(member -> stop(id, member));
     sessions.abandonSessions();
     CompletableFuture<Void> scannedFiles = survivor.filesFree();
-    return CompletableFuture.allOf(
-            members.stream().map(NodeHandle::filesFree).toArray(CompletableFuture[]::new))
+    return Futures.allOf(members.stream().map(NodeHandle::filesFree))
         .handleAsync((free, closeError) -> prepare(survivor.node()), FILE_THREAD)
         .handleAsync(
             (prepared, error) -> {
@@ -222,10 +222,7 @@ public record QuorumRecovery(
   /** No file has changed, so the old cluster continues. */
   private CompletableFuture<Outcome> giveUp(
       CommandId id, List<NodeHandle> stopped, Throwable error) {
-    return CompletableFuture.allOf(
-            stopped.stream()
-                .map(member -> processes.start(member, id))
-                .toArray(CompletableFuture[]::new))
+    return Futures.allOf(stopped.stream().map(member -> processes.start(member, id)))
         .handle(
             (started, startError) -> new Outcome.Fail(FailReason.UNSAFE, Outcomes.reasonOf(error)));
   }

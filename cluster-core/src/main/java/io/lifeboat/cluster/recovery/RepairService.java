@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,29 +108,25 @@ public final class RepairService {
       RepairKind kind,
       CompletableFuture<Outcome> repair,
       @Nullable Long found) {
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    repair.whenComplete(
-        (outcome, error) ->
-            context.run(
-                () -> {
-                  Outcome end =
-                      error == null ? outcome : new Outcome.Info(Outcomes.reasonOf(error));
-                  underWay = null;
-                  boolean done = end instanceof Outcome.Ok;
-                  if (done) {
+    return repair.handleAsync(
+        (outcome, error) -> {
+          Outcome end = error == null ? outcome : new Outcome.Info(Outcomes.reasonOf(error));
+          underWay = null;
+          boolean done = end instanceof Outcome.Ok;
+          if (done) {
 
-                    var _ = states.settle();
-                  }
-                  publishPhase(
-                      handle,
-                      kind,
-                      done ? RepairPhase.COMPLETED : RepairPhase.FAILED,
-                      end.explanation(),
-                      id,
-                      found);
-                  result.complete(end);
-                }));
-    return result;
+            var _ = states.settle();
+          }
+          publishPhase(
+              handle,
+              kind,
+              done ? RepairPhase.COMPLETED : RepairPhase.FAILED,
+              end.explanation(),
+              id,
+              found);
+          return end;
+        },
+        context::run);
   }
 
   // Rebuild
@@ -228,37 +223,29 @@ public final class RepairService {
   private CompletableFuture<Outcome> joinAsNewMember(
       CommandId id, NodeHandle handle, @Nullable Long found, boolean isLate) {
     boolean wasAdded = handle.wasAdded();
-    return runOnConductor(
-        () -> {
-          forgetDamage(handle.node());
-          RejoinTask rejoining =
-              new RejoinTask(
-                  handle.node(),
-                  () -> handle.isRemoved(),
-                  () -> handle.isRunning() && !handle.isLearner(),
-                  () -> membership.add(id, handle.node()),
-                  context::schedule);
-          rejoining.whenJoined().thenRun(() -> handle.completeRejoin(wasAdded));
-          return rejoining
-              .start()
-              .whenComplete(
-                  (outcome, error) -> {
-                    if (isLate || !(outcome instanceof Outcome.Ok)) {
-                      Phrase joined = Explanation.JOINED_AGAIN.of();
-                      rejoining
-                          .whenJoined()
-                          .thenRun(
-                              () ->
-                                  publishPhase(
-                                      handle,
-                                      RepairKind.REBUILD,
-                                      RepairPhase.COMPLETED,
-                                      joined,
-                                      id,
-                                      found));
-                    }
-                  });
-        });
+    RejoinTask rejoining =
+        new RejoinTask(
+            handle.node(),
+            handle::isRemoved,
+            () -> handle.isRunning() && !handle.isLearner(),
+            () -> membership.add(id, handle.node()),
+            context::schedule);
+    rejoining.whenJoined().thenRun(() -> handle.completeRejoin(wasAdded));
+    Phrase joined = Explanation.JOINED_AGAIN.of();
+    Runnable reportLate =
+        () -> publishPhase(handle, RepairKind.REBUILD, RepairPhase.COMPLETED, joined, id, found);
+    return context
+        .call(
+            () -> {
+              forgetDamage(handle.node());
+              return rejoining.start();
+            })
+        .whenComplete(
+            (outcome, error) -> {
+              if (isLate || !(outcome instanceof Outcome.Ok)) {
+                rejoining.whenJoined().thenRun(reportLate);
+              }
+            });
   }
 
   // Records
@@ -305,7 +292,8 @@ public final class RepairService {
                 return Outcomes.fail(FailReason.UNSAFE, Explanation.REBUILD_INSTEAD.of(refused));
               }
               context.effects.recordChange(id, Explanation.DID_WRITE_RECORDS, handle.node());
-              return runOnConductor(() -> scrubbing.scan(handle, ScanOccasion.ON_DEMAND, id))
+              return context
+                  .call(() -> scrubbing.scan(handle, ScanOccasion.ON_DEMAND, id))
                   .thenApply(scan -> liftQuarantine(id, handle, scan, written));
             });
   }
@@ -320,22 +308,6 @@ public final class RepairService {
         peers,
         members,
         () -> ReplacedFiles.copy(context.data, handle.node()));
-  }
-
-  <T> CompletableFuture<T> runOnConductor(Supplier<CompletableFuture<T>> task) {
-    CompletableFuture<T> result = new CompletableFuture<>();
-    context.run(
-        () ->
-            task.get()
-                .whenComplete(
-                    (value, error) -> {
-                      if (error == null) {
-                        result.complete(value);
-                      } else {
-                        result.completeExceptionally(error);
-                      }
-                    }));
-    return result;
   }
 
   private Outcome liftQuarantine(

@@ -48,8 +48,8 @@ public final class ReplicaComparison {
   /** A returning member or a new write can end a dispute at any time. */
   private static final long WHILE_DISPUTED_MS = 2_000;
 
-  private static final int KEYS_TOLD = 50;
-  private static final int PAIRS_TOLD = 6;
+  private static final int MAX_KEYS_REPORTED = 50;
+  private static final int MAX_PAIRS_REPORTED = 6;
 
   private final ClusterContext context;
   private final DigestBarrier marks;
@@ -69,7 +69,7 @@ public final class ReplicaComparison {
   private List<Symptom> wereSuspicious = List.of();
 
   /** The difference that was reported last, or null when the replicas have agreed since. */
-  private @Nullable ReportedDifference told;
+  private @Nullable ReportedDifference reported;
 
   public ReplicaComparison(
       ClusterContext context,
@@ -98,7 +98,7 @@ public final class ReplicaComparison {
           node,
           reference,
           index,
-          differences.differences().stream().limit(KEYS_TOLD).toList(),
+          differences.differences().stream().limit(MAX_KEYS_REPORTED).toList(),
           differences.differences().size(),
           differences.compared(),
           keys);
@@ -138,7 +138,7 @@ public final class ReplicaComparison {
   /** Whether a symptom came or went, or a repaired or returning replica can settle a difference. */
   private boolean isVerdictOutdated(List<Replica> replicas) {
     return !suspicious(replicas).equals(wereSuspicious)
-        || ((told != null || !wereSuspicious.isEmpty())
+        || ((reported != null || !wereSuspicious.isEmpty())
             && replicas.stream()
                 .anyMatch(
                     each -> !compared.contains(each) && each.probe().lastIndex() >= lastIndex));
@@ -165,33 +165,27 @@ public final class ReplicaComparison {
     if (underWay.isDone()) {
       return startComparison(id);
     }
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    underWay.whenComplete(
-        (done, error) ->
-            context.run(
-                () ->
-                    compare(id)
-                        .whenComplete(
-                            (outcome, failure) -> Outcomes.complete(outcome, failure, result))));
-    return result;
+    return underWay
+        .handleAsync((done, error) -> compare(id), context::run)
+        .thenCompose(compared -> compared)
+        .exceptionally(error -> new Outcome.Info(Outcomes.reasonOf(error)));
   }
 
   private CompletableFuture<Outcome> startComparison(@Nullable CommandId cause) {
     lastMicros = context.facts.nowMicros();
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    underWay = result;
+
     List<Replica> processes = context.replicas();
     wereSuspicious = suspicious(processes);
-    marks
-        .mark()
-        .whenComplete(
-            (marked, error) ->
-                context.run(
-                    () ->
-                        result.complete(
-                            error == null
-                                ? publishResult(evaluate(marked, processes), cause)
-                                : new Outcome.Info(Outcomes.reasonOf(error)))));
+    CompletableFuture<Outcome> result =
+        marks
+            .mark()
+            .handleAsync(
+                (marked, error) ->
+                    error == null
+                        ? publishResult(evaluate(marked, processes), cause)
+                        : new Outcome.Info(Outcomes.reasonOf(error)),
+                context::run);
+    underWay = result;
     return result;
   }
 
@@ -228,7 +222,7 @@ public final class ReplicaComparison {
     }
     List<NodeId> one = verdict.groups().stream().map(group -> group.nodes().getFirst()).toList();
     for (int i = 0; i < one.size(); i++) {
-      for (int j = i + 1; j < one.size() && pairs.size() < PAIRS_TOLD; j++) {
+      for (int j = i + 1; j < one.size() && pairs.size() < MAX_PAIRS_REPORTED; j++) {
         pairs.add(comparePair(marked, one.get(j), one.get(i)));
       }
     }
@@ -289,10 +283,10 @@ public final class ReplicaComparison {
                     pair ->
                         pair.differences.differences().stream().map(each -> each.key()).toList())
                 .toList());
-    if (cause == null && now.equals(told)) {
+    if (cause == null && now.equals(reported)) {
       return;
     }
-    told = now;
+    reported = now;
     long index = judged.marked.index();
     context.publish(new Fact.ReplicasDiffer(index, verdict.groups(), verdict.suspects()), cause);
 
@@ -304,11 +298,11 @@ public final class ReplicaComparison {
    * differing replica is silent and the others agree.
    */
   private void clearIfResolved(List<NodeId> agreeing) {
-    ReportedDifference before = told;
+    ReportedDifference before = reported;
     if (before != null) {
       List<NodeId> concerned = before.groups.stream().flatMap(List::stream).toList();
       if (context.members().stream().filter(concerned::contains).allMatch(agreeing::contains)) {
-        told = null;
+        reported = null;
       }
     }
   }

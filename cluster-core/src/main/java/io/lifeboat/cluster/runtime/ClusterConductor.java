@@ -6,6 +6,7 @@ import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.degradation.control.DegradationController;
 import io.lifeboat.cluster.engine.Engine;
@@ -22,7 +23,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -139,8 +139,7 @@ final class ClusterConductor implements AutoCloseable {
                     if (error == null) {
                       all.complete(null);
                     } else {
-                      all.completeExceptionally(
-                          error instanceof CompletionException ? error.getCause() : error);
+                      all.completeExceptionally(Futures.unwrap(error));
                     }
                   });
         });
@@ -203,10 +202,7 @@ final class ClusterConductor implements AutoCloseable {
               .context
               .nodeHandles()
               .forEach(handle -> parts.processes.terminate(handle, NodeStatus.STOPPED, kept));
-          CompletableFuture.allOf(
-                  parts.context.nodeHandles().stream()
-                      .map(NodeHandle::filesFree)
-                      .toArray(CompletableFuture[]::new))
+          Futures.allOf(parts.context.nodeHandles().stream().map(NodeHandle::filesFree))
               .whenComplete((done, error) -> ended.complete(null));
         });
     parts.sessions.close();

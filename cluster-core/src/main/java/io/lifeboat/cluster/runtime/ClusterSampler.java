@@ -12,13 +12,11 @@ import io.lifeboat.cluster.nemesis.FaultLifecycle;
 import io.lifeboat.cluster.nemesis.LinkFaults;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /** Regularly reads values that change without an event: levels, traffic, digests and suspicions. */
 final class ClusterSampler {
@@ -47,21 +45,12 @@ final class ClusterSampler {
   }
 
   void sampleLevels() {
-    forEachRunning(NodeProcess::sample);
+    context.runningProcesses().values().forEach(NodeProcess::sample);
   }
 
   /** The estimate of an election timer needs these reports ten times a second, even when idle. */
   void sampleContacts() {
-    forEachRunning(NodeProcess::sampleContact);
-  }
-
-  private void forEachRunning(Consumer<NodeProcess> action) {
-    for (NodeHandle handle : context.nodeHandles()) {
-      NodeProcess process = handle.process();
-      if (process != null && handle.isRunning()) {
-        action.accept(process);
-      }
-    }
+    context.runningProcesses().values().forEach(NodeProcess::sampleContact);
   }
 
   void sampleMetrics() {
@@ -91,23 +80,15 @@ final class ClusterSampler {
 
   void sampleDigests() {
     Map<NodeId, ReplicaView> probes = new HashMap<>();
-    for (NodeHandle handle : context.nodeHandles()) {
-      NodeProcess process = handle.process();
-      if (process != null && handle.isRunning()) {
-        probes.put(handle.node(), process.probe());
-      }
-    }
+    context.replicas().forEach(replica -> probes.put(replica.node(), replica.probe()));
     digests.sample(probes).forEach(digest -> context.facts.offer(digest.node().value(), digest));
   }
 
   void sampleSuspicions() {
     List<NodeId> members = context.members();
     List<LinkSuspicion> links = new ArrayList<>();
-    for (NodeHandle handle : context.runningNodes()) {
-      NodeProcess process = handle.process();
-      if (process != null) {
-        links.addAll(process.suspicions(members));
-      }
+    for (NodeProcess process : context.runningProcesses().values()) {
+      links.addAll(process.suspicions(members));
     }
     if (!links.isEmpty()) {
       context.publish(new Fact.Suspicions(links), null);

@@ -44,11 +44,11 @@ import org.slf4j.LoggerFactory;
  */
 final class CommandAudit {
   private static final Logger LOG = LoggerFactory.getLogger(CommandAudit.class);
-  private static final int MOST_WAITING = 4_096;
+  private static final int MAX_WAITING = 4_096;
   private static final long CLOSE_SECONDS = 10;
   private final Access access;
   private final Supplier<Optional<Path>> dataRoot;
-  private final Semaphore room = new Semaphore(MOST_WAITING);
+  private final Semaphore room = new Semaphore(MAX_WAITING);
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("audit").daemon(true).factory());
   private volatile boolean enabled;

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.fact.Fact;
@@ -32,10 +33,10 @@ final class CompactionVerifier {
 
   /** Only a damaged or doubtful state is certain to end a compaction before its first change. */
   static Outcome outcomeWithoutResponse(Throwable error, long timeoutMs) {
-    if (Outcomes.unwrap(error) instanceof StateCopyGuard.InDoubtException) {
+    if (Futures.unwrap(error) instanceof StateCopyGuard.InDoubtException) {
       return new Outcome.Fail(FailReason.UNSAFE, Outcomes.reasonOf(error));
     }
-    if (Outcomes.unwrap(error) instanceof ChangedInMemoryException) {
+    if (Futures.unwrap(error) instanceof ChangedInMemoryException) {
       return new Outcome.Fail(FailReason.ENGINE, Outcomes.reasonOf(error));
     }
     return new Outcome.Info(

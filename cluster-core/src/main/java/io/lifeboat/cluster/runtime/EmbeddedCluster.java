@@ -12,6 +12,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
@@ -118,16 +119,7 @@ public final class EmbeddedCluster implements AuditedCluster {
         }
         conductor = opened;
       }
-      opened
-          .startAll()
-          .whenComplete(
-              (done, error) -> {
-                if (error == null) {
-                  startResult.complete(null);
-                } else {
-                  startResult.completeExceptionally(error);
-                }
-              });
+      Futures.forward(opened.startAll(), startResult);
     } catch (LinkageError e) {
       // Without its --add-opens flags the engine's serializer cannot load, and the engine would
       // hang later.

@@ -1,11 +1,13 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -80,17 +82,10 @@ final class LeaderChanges implements LeaderListener {
   }
 
   private void startLoad() {
-    context.run(
-        () -> {
-          CompletableFuture<?>[] starts =
-              context.nodeHandles().stream()
-                  .map(handle -> handle.started())
-                  .toArray(CompletableFuture[]::new);
-          var _ =
-              CompletableFuture.allOf(starts)
-                  .completeOnTimeout(null, STARTS_LIMIT_MS, TimeUnit.MILLISECONDS)
-                  .whenComplete(
-                      (all, error) -> context.run(() -> workload.apply(workload.settings())));
-        });
+    CompletableFuture<Void> started =
+        context
+            .call(() -> Futures.allOf(context.nodeHandles().stream().map(NodeHandle::started)))
+            .completeOnTimeout(null, STARTS_LIMIT_MS, TimeUnit.MILLISECONDS);
+    context.whenDone(started, (all, error) -> workload.apply(workload.settings()));
   }
 }

@@ -63,27 +63,20 @@ final class LogCommands {
     }
     handle.beginOperation(Explanation.COMPACTING);
     long generation = handle.generation();
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    states
+    return states
         .compact(handle.node(), process, Compaction.Extent.ALL)
         .orTimeout(COMPACT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-        .whenComplete(
-            (compaction, error) ->
-                context.run(
-                    () -> {
-                      if (handle.generation() != generation) {
-                        result.complete(
-                            new Outcome.Info(Explanation.ENDED_WHILE_COMPACTING.of(handle.node())));
-                        return;
-                      }
-                      handle.endOperation();
-                      result.complete(
-                          error == null
-                              ? verifyCompaction(id, handle, compaction)
-                              : CompactionVerifier.outcomeWithoutResponse(
-                                  error, COMPACT_TIMEOUT_MS));
-                    }));
-    return result;
+        .handleAsync(
+            (compaction, error) -> {
+              if (handle.generation() != generation) {
+                return new Outcome.Info(Explanation.ENDED_WHILE_COMPACTING.of(handle.node()));
+              }
+              handle.endOperation();
+              return error == null
+                  ? verifyCompaction(id, handle, compaction)
+                  : CompactionVerifier.outcomeWithoutResponse(error, COMPACT_TIMEOUT_MS);
+            },
+            context::run);
   }
 
   private Outcome verifyCompaction(CommandId id, NodeHandle handle, Compaction compaction) {

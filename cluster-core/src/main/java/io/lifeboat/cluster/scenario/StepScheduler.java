@@ -32,6 +32,8 @@ public final class StepScheduler {
   @FunctionalInterface
   public interface Readiness {
     /**
+     * Whether the step can run now.
+     *
      * @param waitedMs how long ago the step was due, so that it can give up waiting
      */
     boolean isReady(long waitedMs);

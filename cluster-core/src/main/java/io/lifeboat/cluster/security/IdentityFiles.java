@@ -31,7 +31,7 @@ public record IdentityFiles(Path folder) {
   private static final String KEY = "PRIVATE KEY";
   private static final String CERTIFICATE = "CERTIFICATE";
   private static final int PEM_LINE = 64;
-  private static final int MOST_BYTES = 16 * 1024;
+  private static final int MAX_BYTES = 16 * 1024;
 
   /**
    * The stored identity, or a new one if there is none or it has expired. A file that cannot be
@@ -49,7 +49,7 @@ public record IdentityFiles(Path folder) {
       return renew(owner, number, now);
     }
     try (InputStream in = Files.newInputStream(file)) {
-      String text = TextFile.read(in, MOST_BYTES);
+      String text = TextFile.read(in, MAX_BYTES);
       Identity identity = new Identity(pemSection(text, KEY), pemSection(text, CERTIFICATE));
       var _ = identity.privateKey();
       return identity;

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 final class AcknowledgedHistories {
   /** Later writes of a history are recognised by their versions alone. */
-  private static final int MOST_VALUES = 50_000;
+  private static final int MAX_VALUES = 50_000;
 
   private final List<Branch> branches = new ArrayList<>(List.of(new Branch(0, 0)));
   private final Set<String> keys = new HashSet<>();
@@ -78,7 +78,7 @@ final class AcknowledgedHistories {
             .max()
             .orElse(0);
     long kept = source.inherited + source.indices.countUpTo(newest);
-    branches.add(new Branch(kept, MOST_VALUES));
+    branches.add(new Branch(kept, MAX_VALUES));
     return branches.stream().mapToLong(branch -> branch.indices.count()).sum() - kept;
   }
 }

@@ -1,8 +1,7 @@
 package io.lifeboat.cluster.workload;
 
+import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -53,12 +52,7 @@ public final class ShortValue {
   }
 
   private static String hash(String value) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(value.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    byte[] digest = Hashing.sha256().hashString(value, StandardCharsets.UTF_8).asBytes();
+    return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
   }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the reason why a few operations contradict each other. */
 final class ConflictClassifier {
   /** Above this number of operations, no single pair is reported as the reason. */
-  private static final int MOST_FOR_A_PAIR = 4;
+  private static final int MAX_FOR_A_PAIR = 4;
 
   private final List<ClientOperation> operations;
   private final ClientOperation culprit;
@@ -50,7 +50,7 @@ final class ConflictClassifier {
           ? ConflictReason.READ_WENT_BACK
           : ConflictReason.NO_ORDER;
     }
-    if (operations.size() > MOST_FOR_A_PAIR) {
+    if (operations.size() > MAX_FOR_A_PAIR) {
       return ConflictReason.NO_ORDER;
     }
     return ObservedWrites.isFailedCompareAndSet(culprit)
@@ -62,7 +62,7 @@ final class ConflictClassifier {
    * Whether one pair can explain the conflict: there are few operations, or only reads and appends.
    */
   private boolean isPairEnough() {
-    return operations.size() <= MOST_FOR_A_PAIR
+    return operations.size() <= MAX_FOR_A_PAIR
         || operations.stream()
             .allMatch(
                 one -> one.action() == ClientAction.READ || one.action() == ClientAction.APPEND);

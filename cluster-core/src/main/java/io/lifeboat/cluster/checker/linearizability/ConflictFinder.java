@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  * saw stay with it; see {@link ObservedWrites}.
  */
 final class ConflictFinder {
-  private static final long MOST_NANOS = Duration.ofSeconds(3).toNanos();
-  private static final long MOST_CONFIGURATIONS = 2_000_000;
+  private static final long MAX_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long MAX_CONFIGURATIONS = 2_000_000;
 
   private static final int LONG_HISTORY = 500;
 
   private final String key;
   private final StartingValue start;
-  private final long deadline = System.nanoTime() + MOST_NANOS;
+  private final long deadline = System.nanoTime() + MAX_NANOS;
 
   ConflictFinder(String key, StartingValue start) {
     this.key = key;
@@ -118,7 +118,7 @@ final class ConflictFinder {
   private @Nullable ClientOperation findUnexplained(List<ClientOperation> history) {
     try {
       return ConfigurationSearch.firstUnexplained(
-          history, start, new SearchBudget(MOST_CONFIGURATIONS, deadline, System::nanoTime));
+          history, start, new SearchBudget(MAX_CONFIGURATIONS, deadline, System::nanoTime));
     } catch (ExceededException e) {
       return null; // The rest is not known to be broken, so this group of operations stays.
     }

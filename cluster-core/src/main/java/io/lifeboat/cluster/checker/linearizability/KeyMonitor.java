@@ -12,9 +12,9 @@ final class KeyMonitor {
   /**
    * The maximum number of operations to buffer while waiting for a moment at which none is open.
    */
-  private static final int MOST_WAITING = 20_000;
+  private static final int MAX_WAITING = 20_000;
 
-  private static final int MOST_REMEMBERED = 10_000;
+  private static final int MAX_REMEMBERED = 10_000;
 
   private final String key;
   private final CheckLimits limits;
@@ -55,7 +55,7 @@ final class KeyMonitor {
       waiting.addAll(history.subList(closed, history.size()));
       check(segment, mostRecent);
     }
-    if (waiting.size() > MOST_WAITING || judge.retainedSize() > MOST_REMEMBERED) {
+    if (waiting.size() > MAX_WAITING || judge.retainedSize() > MAX_REMEMBERED) {
       giveUp(Bound.OPERATIONS);
     }
   }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Searches for the longest legal order of a few operations, with the plain search of Wing and Gong.
  */
 final class LegalOrderSearch {
-  private static final int MOST_STATES = 200_000;
+  private static final int MAX_STATES = 200_000;
 
   private record State(Slots placed, boolean known, @Nullable String value) {}
 
@@ -33,7 +33,7 @@ final class LegalOrderSearch {
   }
 
   private void extend(State now) {
-    if (seen.size() >= MOST_STATES || longest.size() == operations.size() || !seen.add(now)) {
+    if (seen.size() >= MAX_STATES || longest.size() == operations.size() || !seen.add(now)) {
       return;
     }
     if (order.size() > longest.size()) {

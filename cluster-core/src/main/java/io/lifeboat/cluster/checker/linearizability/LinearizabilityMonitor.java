@@ -19,13 +19,13 @@ public final class LinearizabilityMonitor {
   /** Limits for the live console, where a pause of a second would be noticeable. */
   public static final CheckLimits LIVE = new CheckLimits(50_000, Duration.ofMillis(200));
 
-  private static final int MOST_KEYS = 20_000;
+  private static final int MAX_KEYS = 20_000;
 
   /** The keys share this many recent operations, so that many keys need no more memory than few. */
   static final int RECENT_OF_ALL_KEYS = 20_000;
 
   private static final int FEWEST_RECENT = 4;
-  private static final int MOST_RECENT = 100;
+  private static final int MAX_RECENT = 100;
 
   private final CheckLimits limits;
   private final StartingValue start;
@@ -53,7 +53,7 @@ public final class LinearizabilityMonitor {
     }
     for (ClientOperation operation : ended) {
       KeyMonitor key = keys.get(operation.key());
-      if (key == null && keys.size() < MOST_KEYS) {
+      if (key == null && keys.size() < MAX_KEYS) {
         key = new KeyMonitor(operation.key(), limits, start);
         keys.put(operation.key(), key);
       }
@@ -66,7 +66,7 @@ public final class LinearizabilityMonitor {
       }
     }
     int recent =
-        Math.clamp(RECENT_OF_ALL_KEYS / Math.max(1, keys.size()), FEWEST_RECENT, MOST_RECENT);
+        Math.clamp(RECENT_OF_ALL_KEYS / Math.max(1, keys.size()), FEWEST_RECENT, MAX_RECENT);
     for (KeyMonitor key : Set.copyOf(changed)) {
       key.check(completeUntilMicros, recent);
       conflict = conflict == null ? key.conflict() : conflict;

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.degradation.ActivePolicy;
 import io.lifeboat.cluster.degradation.BuiltInPolicy;
 import io.lifeboat.cluster.degradation.ChosenLevel;
@@ -38,7 +39,6 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,7 @@ public final class DegradationController implements AutoCloseable {
   /** Health is reported twice a second. Ticks jitter, so this is a little less. */
   private static final long HEALTH_MICROS = 450_000;
 
-  private static final int MOST_WORDS = 200;
+  private static final int MAX_WORDS = 200;
 
   private final ClusterContext context;
   private final Gateway gateway;
@@ -260,8 +260,7 @@ public final class DegradationController implements AutoCloseable {
   }
 
   private static PolicyFault faultOf(PolicySource source, Throwable error) {
-    Throwable cause =
-        error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+    Throwable cause = Futures.unwrap(error);
     if (cause instanceof PolicyFaultException refused) {
       return refused.fault();
     }
@@ -308,8 +307,8 @@ public final class DegradationController implements AutoCloseable {
   }
 
   private static @Nullable Outcome refusal(String by, String reason) {
-    return by.isBlank() || by.length() > MOST_WORDS || reason.length() > MOST_WORDS
-        ? new Outcome.Fail(FailReason.BAD_ARGUMENT, Explanation.NAME_NEEDED.of(MOST_WORDS))
+    return by.isBlank() || by.length() > MAX_WORDS || reason.length() > MAX_WORDS
+        ? new Outcome.Fail(FailReason.BAD_ARGUMENT, Explanation.NAME_NEEDED.of(MAX_WORDS))
         : null;
   }
 

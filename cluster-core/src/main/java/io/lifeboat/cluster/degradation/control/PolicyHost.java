@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.degradation.control;
 
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.degradation.BuiltInPolicy;
 import io.lifeboat.cluster.degradation.DecidingInputs;
 import io.lifeboat.cluster.degradation.PolicyResult;
@@ -271,8 +272,7 @@ public final class PolicyHost implements AutoCloseable {
 
   /** The engine itself failed, for example because of a full stack or heap. */
   private static Evaluation engineFailure(Policy by, Throwable error) {
-    Throwable cause =
-        error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+    Throwable cause = Futures.unwrap(error);
     LOG.warn("The policy {} failed", by.source().name(), cause);
     return new Evaluation(
         by, null, PolicyFault.of(by.source(), 0, PolicyFault.Kind.ENGINE, cause.toString()));

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.BehindLeaderException;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.model.NodeId;
@@ -146,17 +147,7 @@ final class LeadershipTransfer {
     }
 
     private void handOver() {
-      var _ =
-          stepDown
-              .get()
-              .whenComplete(
-                  (done, error) -> {
-                    if (error == null) {
-                      result.complete(done);
-                    } else {
-                      result.completeExceptionally(error);
-                    }
-                  });
+      Futures.forward(stepDown.get(), result);
     }
   }
 }

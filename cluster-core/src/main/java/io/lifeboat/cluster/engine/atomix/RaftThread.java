@@ -2,6 +2,7 @@ package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.utils.concurrent.ThreadContext;
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import java.time.Duration;
@@ -81,15 +82,7 @@ final class RaftThread {
             return;
           }
           try {
-            task.get()
-                .whenComplete(
-                    (result, error) -> {
-                      if (error == null) {
-                        answer.complete(result);
-                      } else {
-                        answer.completeExceptionally(error);
-                      }
-                    });
+            Futures.forward(task.get(), answer);
           } catch (RuntimeException e) {
             answer.completeExceptionally(e);
           }

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.engine.atomix;
 import io.atomix.protocols.raft.RaftError;
 import io.atomix.protocols.raft.protocol.QueryResponse;
 import io.atomix.protocols.raft.protocol.RaftResponse;
+import io.lifeboat.cluster.concurrent.Futures;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -139,17 +140,7 @@ final class ReadGate {
     }
 
     void answer() {
-      var _ =
-          state
-              .get()
-              .whenComplete(
-                  (response, error) -> {
-                    if (error == null) {
-                      result.complete(response);
-                    } else {
-                      result.completeExceptionally(error);
-                    }
-                  });
+      Futures.forward(state.get(), result);
     }
   }
 }

@@ -4,12 +4,12 @@ import io.atomix.primitive.PrimitiveException;
 import io.atomix.protocols.raft.RaftError;
 import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.atomix.protocols.raft.protocol.TransferResponse;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.BehindLeaderException;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.history.PhraseJson;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * Encodes why a leader refused a leadership transfer: the engine's response has one text field for
@@ -22,7 +22,7 @@ final class TransferRefusalCodec {
 
   /** Encodes the reason at the leader. */
   static TransferResponse encode(Throwable error) {
-    Throwable cause = unwrap(error);
+    Throwable cause = Futures.unwrap(error);
     return TransferResponse.builder()
         .withStatus(RaftResponse.Status.ERROR)
         .withError(
@@ -33,7 +33,7 @@ final class TransferRefusalCodec {
 
   /** Decodes the reason at the node that asked. */
   static <T> CompletableFuture<T> decode(Throwable error) {
-    Throwable cause = unwrap(error);
+    Throwable cause = Futures.unwrap(error);
     return CompletableFuture.failedFuture(
         switch (cause) {
           case PrimitiveException.CommandFailure behind ->
@@ -42,10 +42,5 @@ final class TransferRefusalCodec {
               new RefusedByNodeException(PhraseJson.read(String.valueOf(refused.getMessage())));
           default -> cause;
         });
-  }
-
-  private static Throwable unwrap(Throwable error) {
-    Throwable cause = error.getCause();
-    return error instanceof CompletionException && cause != null ? cause : error;
   }
 }

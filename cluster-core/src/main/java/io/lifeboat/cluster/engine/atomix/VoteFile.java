@@ -2,17 +2,16 @@ package io.lifeboat.cluster.engine.atomix;
 
 import io.lifeboat.cluster.datadir.DurableFile;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.TextChecksum;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 
 /**
  * The file with a node's {@link VotePromise}: a few lines of text with a checksum. A new promise
@@ -63,8 +62,6 @@ final class VoteFile {
   private static String format(VotePromise promise) {
     NodeId candidate = Objects.requireNonNull(promise.candidate(), "a vote is for somebody");
     String lines = "lifeboat-vote 1\nterm " + promise.term() + "\ncandidate " + candidate + "\n";
-    CRC32C checksum = new CRC32C();
-    checksum.update(lines.getBytes(StandardCharsets.ISO_8859_1));
-    return lines + "crc32c " + String.format(Locale.ROOT, "%08x", checksum.getValue()) + "\n";
+    return lines + "crc32c " + TextChecksum.crc32c(lines) + "\n";
   }
 }

@@ -26,7 +26,7 @@ final class ClusterChanges {
   private static final long PATIENCE_MS = 7_000;
 
   private static final int BALLAST_BYTES = 256 * 1024;
-  private static final int MOST_BALLAST_WRITES = 200;
+  private static final int MAX_BALLAST_WRITES = 200;
 
   private final EtcdPorts ports;
   private final MemberList list;
@@ -165,7 +165,7 @@ final class ClusterChanges {
             EtcdApi.toBase64(".".repeat(BALLAST_BYTES)));
     return async(
             () -> {
-              for (int writes = 0; writes < MOST_BALLAST_WRITES; writes++) {
+              for (int writes = 0; writes < MAX_BALLAST_WRITES; writes++) {
                 try {
                   via.api.post("kv/put", put, ANSWER_MS);
                 } catch (EtcdApi.ErrorAnswer e) {

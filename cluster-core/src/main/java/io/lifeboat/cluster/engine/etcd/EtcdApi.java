@@ -23,8 +23,8 @@ import tools.jackson.databind.JsonNode;
  * 64-bit numbers are strings or unsigned, and zeros are left out. Every call blocks. Thread-safe.
  */
 final class EtcdApi implements AutoCloseable {
-  private static final int MOST_ANSWER_BYTES = 16 << 20;
-  private static final int MOST_IDLE = 40;
+  private static final int MAX_ANSWER_BYTES = 16 << 20;
+  private static final int MAX_IDLE = 40;
 
   private final Port client;
   private final Port peer;
@@ -100,8 +100,8 @@ final class EtcdApi implements AutoCloseable {
       connection.socket.setSoTimeout(Math.clamp(timeoutMs, 1, Integer.MAX_VALUE));
       connection.socket.getOutputStream().write(encode(line, request));
       Http.Head head = Http.Head.read(connection.in);
-      byte[] body = head.body(connection.in).readNBytes(MOST_ANSWER_BYTES);
-      isReusable = body.length < MOST_ANSWER_BYTES && head.header("Connection").isEmpty();
+      byte[] body = head.body(connection.in).readNBytes(MAX_ANSWER_BYTES);
+      isReusable = body.length < MAX_ANSWER_BYTES && head.header("Connection").isEmpty();
       return decode(head.subject(), body);
     } finally {
       release(port, connection, isReusable);
@@ -109,7 +109,7 @@ final class EtcdApi implements AutoCloseable {
   }
 
   private void release(Port port, Connection connection, boolean isReusable) {
-    if (!isReusable || port.idle.size() >= MOST_IDLE) {
+    if (!isReusable || port.idle.size() >= MAX_IDLE) {
       Http.close(connection.socket);
       return;
     }

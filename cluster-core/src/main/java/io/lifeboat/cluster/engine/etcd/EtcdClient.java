@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class EtcdClient implements EngineClient {
   private static final int IN_FLIGHT = 32;
-  private static final int MOST_OPERATIONS = 2_048;
+  private static final int MAX_OPERATIONS = 2_048;
   private static final long RETRY_MS = 20;
   private static final long READ_ATTEMPT_MS = 1_000;
 
@@ -49,7 +49,7 @@ final class EtcdClient implements EngineClient {
   private final Supplier<List<NodeId>> members;
   private final BooleanSupplier readsNeedQuorum;
   private final BooleanSupplier isOutOfSpace;
-  private final Semaphore places = new Semaphore(MOST_OPERATIONS);
+  private final Semaphore places = new Semaphore(MAX_OPERATIONS);
   private final AtomicInteger turn = new AtomicInteger();
   private final Set<Attempt> open = new HashSet<>();
   private @Nullable NodeId leader;

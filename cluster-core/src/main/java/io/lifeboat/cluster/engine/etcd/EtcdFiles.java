@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /** Recognises the files of etcd. Only etcd itself reads them. */
 final class EtcdFiles implements EngineFiles {
   private static final Pattern PEER_URLS = Pattern.compile("peerURLs\\W+?\\[([^\\]]{1,500})]");
-  private static final int MOST_SNAPSHOT_BYTES = 1 << 20;
+  private static final int MAX_SNAPSHOT_BYTES = 1 << 20;
 
   @Override
   public boolean isOwnFile(String path) {
@@ -51,8 +51,7 @@ final class EtcdFiles implements EngineFiles {
         for (Path file : files) {
           try (InputStream in = Files.newInputStream(file)) {
             PEER_URLS
-                .matcher(
-                    new String(in.readNBytes(MOST_SNAPSHOT_BYTES), StandardCharsets.ISO_8859_1))
+                .matcher(new String(in.readNBytes(MAX_SNAPSHOT_BYTES), StandardCharsets.ISO_8859_1))
                 .results()
                 .forEach(found -> urls.add(found.group(1).replaceAll("[\\\\\"]", "")));
           }

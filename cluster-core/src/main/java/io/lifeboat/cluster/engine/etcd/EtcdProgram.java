@@ -26,7 +26,7 @@ record EtcdProgram(Path path, String version) {
   private static final Pattern VERSION =
       Pattern.compile("etcd Version: (3\\.(\\d{1,3})\\.[\\w.+-]{1,30})");
   private static final int OLDEST_MINOR = 4;
-  private static final int MOST_OUTPUT_BYTES = 4_096;
+  private static final int MAX_OUTPUT_BYTES = 4_096;
   private static final long ANSWER_SECONDS = 20;
 
   /** Asking for the version takes a process, and the console asks often whether etcd is there. */
@@ -78,7 +78,7 @@ record EtcdProgram(Path path, String version) {
         .execute(process::destroyForcibly);
     try (InputStream output = process.getInputStream()) {
       Matcher found =
-          VERSION.matcher(new String(output.readNBytes(MOST_OUTPUT_BYTES), StandardCharsets.UTF_8));
+          VERSION.matcher(new String(output.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8));
       if (!found.find() || Integer.parseInt(found.group(2)) < OLDEST_MINOR) {
         throw new ExplainedIOException(unusable);
       }

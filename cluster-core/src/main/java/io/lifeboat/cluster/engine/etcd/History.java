@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class History {
   static final String MARKER = "member/lifeboat-history";
-  private static final int MOST_BYTES = 100;
+  private static final int MAX_BYTES = 100;
 
   private final Set<NodeId> ran = new HashSet<>();
   private @Nullable String current;
@@ -42,7 +42,7 @@ final class History {
       throws IOException {
     Path marker = directory.resolve(MARKER);
     boolean hasLog = new EtcdFiles().hasLog(directory);
-    String own = hasLog && Files.exists(marker) ? TextFile.read(marker, MOST_BYTES).strip() : null;
+    String own = hasLog && Files.exists(marker) ? TextFile.read(marker, MAX_BYTES).strip() : null;
     HistoryOrigin origin = null;
     if (hasLog && start.forcesNewCluster()) {
       origin = HistoryOrigin.SURVIVOR;

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Http {
   private static final Logger LOG = LoggerFactory.getLogger(Http.class);
-  private static final int MOST_LINE_CHARS = 4_096;
-  private static final int MOST_HEADERS = 64;
+  private static final int MAX_LINE_CHARS = 4_096;
+  private static final int MAX_HEADERS = 64;
   private static final int CONNECT_MS = 1_000;
 
   private Http() {}
@@ -33,7 +33,7 @@ final class Http {
       String first = readLine(in);
       List<String> headers = new ArrayList<>();
       for (String line = readLine(in); !line.isEmpty(); line = readLine(in)) {
-        if (headers.size() == MOST_HEADERS) {
+        if (headers.size() == MAX_HEADERS) {
           throw new IOException("too many headers");
         }
         headers.add(line);
@@ -142,7 +142,7 @@ final class Http {
   private static String readLine(InputStream in) throws IOException {
     StringBuilder line = new StringBuilder();
     for (int next = in.read(); next != '\n'; next = in.read()) {
-      if (next < 0 || line.length() == MOST_LINE_CHARS) {
+      if (next < 0 || line.length() == MAX_LINE_CHARS) {
         throw new EOFException("the connection ended, or a line is too long");
       }
       line.append((char) next);

@@ -30,8 +30,8 @@ final class MemberLog {
               + " (\\d{1,18})\"");
   private static final Pattern OPENED =
       Pattern.compile("\"msg\":\"newRaft .* lastindex: (\\d{1,18})");
-  private static final long MOST_FILE_BYTES = 4 << 20;
-  private static final int MOST_REASON_CHARS = 300;
+  private static final long MAX_FILE_BYTES = 4 << 20;
+  private static final int MAX_REASON_CHARS = 300;
   private static final int SIGNALS = 128;
 
   private final Path file;
@@ -97,7 +97,7 @@ final class MemberLog {
 
   private void append(String line) {
     try {
-      if (Files.exists(file) && Files.size(file) > MOST_FILE_BYTES) {
+      if (Files.exists(file) && Files.size(file) > MAX_FILE_BYTES) {
         Files.move(
             file,
             file.resolveSibling(file.getFileName() + ".old"),
@@ -113,7 +113,7 @@ final class MemberLog {
     String reason = failure;
     if (reason != null) {
       return Explanation.ETCD_EXITED.of(
-          reason.substring(0, Math.min(reason.length(), MOST_REASON_CHARS)));
+          reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS)));
     }
     return code > SIGNALS
         ? Explanation.EXIT_BY_SIGNAL.of(code - SIGNALS)

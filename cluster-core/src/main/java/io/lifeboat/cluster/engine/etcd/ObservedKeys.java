@@ -17,8 +17,8 @@ import tools.jackson.databind.JsonNode;
  */
 final class ObservedKeys {
   private static final String SETTINGS = "lifeboat/";
-  private static final int MOST_KEYS = 32;
-  private static final int MOST_CHARS = 256;
+  private static final int MAX_KEYS = 32;
+  private static final int MAX_CHARS = 256;
   private static final long ANSWER_MS = 1_000;
 
   private final FactSink facts;
@@ -76,7 +76,7 @@ final class ObservedKeys {
             "range_end",
             EtcdApi.rangeEnd(prefix),
             "limit",
-            MOST_KEYS,
+            MAX_KEYS,
             "count_only",
             countOnly,
             "serializable",
@@ -93,7 +93,7 @@ final class ObservedKeys {
   }
 
   private static String shorten(String text) {
-    return text.substring(0, Math.min(text.length(), MOST_CHARS));
+    return text.substring(0, Math.min(text.length(), MAX_CHARS));
   }
 
   /** Call this while there is no leader. */
@@ -112,7 +112,7 @@ final class ObservedKeys {
     List<String> deleted =
         reported.keySet().stream().filter(key -> !values.containsKey(key)).sorted().toList();
     // Beyond the limit, a key may only have left the range that is read.
-    if (!deleted.isEmpty() && values.size() < MOST_KEYS) {
+    if (!deleted.isEmpty() && values.size() < MAX_KEYS) {
       facts.offer(FactRecord.CONDUCTOR, new Fact.KeysDeleted(deleted));
     }
     if (!values.equals(reported)) {

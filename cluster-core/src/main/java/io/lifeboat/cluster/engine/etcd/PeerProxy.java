@@ -40,8 +40,8 @@ final class PeerProxy implements AutoCloseable {
 
   private static final int CHECK_MS = 20;
   private static final int SNAPSHOT_WAIT_SECONDS = 60;
-  private static final int MOST_CONNECTIONS = 2_048;
-  private static final int MOST_FRAMES = 1_024;
+  private static final int MAX_CONNECTIONS = 2_048;
+  private static final int MAX_FRAMES = 1_024;
   private static final byte[] ACCEPTED =
       new Http.Head("HTTP/1.1 204 No Content", List.of()).toClosingBytes();
 
@@ -94,7 +94,7 @@ final class PeerProxy implements AutoCloseable {
   private void accept(NodeId node, ServerSocket server) throws IOException {
     while (!server.isClosed()) {
       Socket caller = server.accept();
-      if (open.size() < MOST_CONNECTIONS) {
+      if (open.size() < MAX_CONNECTIONS) {
         open.add(caller);
         spawn(() -> serve(node, caller), caller);
       } else {
@@ -239,7 +239,7 @@ final class PeerProxy implements AutoCloseable {
         response.body(in).transferTo(out);
         return;
       }
-      BlockingQueue<byte[]> frames = new ArrayBlockingQueue<>(MOST_FRAMES);
+      BlockingQueue<byte[]> frames = new ArrayBlockingQueue<>(MAX_FRAMES);
       Thread writer =
           spawn(
               () -> {

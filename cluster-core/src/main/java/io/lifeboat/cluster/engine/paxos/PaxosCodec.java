@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.engine.paxos;
 
+import io.lifeboat.cluster.keyvalue.KeyValueCodec;
 import io.lifeboat.cluster.model.NodeId;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -20,7 +20,7 @@ final class PaxosCodec {
   // Messages
 
   static byte[] write(PaxosMessage message) {
-    return toBytes(out -> write(out, message));
+    return KeyValueCodec.write(out -> write(out, message));
   }
 
   private static void write(DataOutputStream out, PaxosMessage message) throws IOException {
@@ -173,7 +173,7 @@ final class PaxosCodec {
   // Records
 
   static byte[] write(DiskRecord written) {
-    return toBytes(out -> write(out, written));
+    return KeyValueCodec.write(out -> write(out, written));
   }
 
   private static void write(DataOutputStream out, DiskRecord written) throws IOException {
@@ -247,7 +247,7 @@ final class PaxosCodec {
   // Client requests
 
   static byte[] write(Decree request) {
-    return toBytes(out -> write(out, request));
+    return KeyValueCodec.write(out -> write(out, request));
   }
 
   static Decree readDecree(byte[] bytes) {
@@ -292,16 +292,6 @@ final class PaxosCodec {
 
   // Streams
 
-  private static byte[] toBytes(Body body) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(64);
-    try (DataOutputStream out = new DataOutputStream(bytes)) {
-      body.write(out);
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory cannot fail", e);
-    }
-    return bytes.toByteArray();
-  }
-
   private static <T> T read(byte[] bytes, Reader<T> reader) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       T value = reader.read(in);
@@ -312,11 +302,6 @@ final class PaxosCodec {
     } catch (IOException e) {
       throw new UncheckedIOException("not written by Paxos: " + e.getMessage(), e);
     }
-  }
-
-  @FunctionalInterface
-  private interface Body {
-    void write(DataOutputStream out) throws IOException;
   }
 
   @FunctionalInterface

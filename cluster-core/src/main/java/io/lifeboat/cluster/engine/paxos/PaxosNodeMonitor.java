@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * as a term has one leader. Runs on the node's thread.
  */
 final class PaxosNodeMonitor {
-  private static final int MOST_SLOTS_REPORTED = 4_096;
+  private static final int MAX_SLOTS_REPORTED = 4_096;
 
   private final NodeId self;
   private final PaxosNode node;
@@ -55,7 +55,7 @@ final class PaxosNodeMonitor {
   /** Call this after each step. */
   void afterStep(Effects step) {
     // The whole log is replayed at startup. Only its end is reported, so that no queue overflows.
-    long reportedFrom = node.decidedSlot() - MOST_SLOTS_REPORTED;
+    long reportedFrom = node.decidedSlot() - MAX_SLOTS_REPORTED;
     for (Effects.Slot slot : step.decrees()) {
       Fact.LogBlock block = slot.number() > reportedFrom ? slots.addDecided(slot) : null;
       if (block != null) {

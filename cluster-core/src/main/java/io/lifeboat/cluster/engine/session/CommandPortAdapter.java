@@ -22,6 +22,7 @@ import io.atomix.protocols.raft.protocol.QueryResponse;
 import io.atomix.protocols.raft.protocol.RaftClientProtocol;
 import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.atomix.protocols.raft.protocol.ResetRequest;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -99,7 +100,7 @@ final class CommandPortAdapter implements RaftClientProtocol {
             builder.withResult(result);
             return builder.build();
           }
-          Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+          Throwable cause = Futures.unwrap(error);
           if (cause instanceof CommandPort.RetryLaterException) {
             builder.withStatus(RaftResponse.Status.ERROR);
             builder.withError(new RaftError(RaftError.Type.NO_LEADER, cause.getMessage()));

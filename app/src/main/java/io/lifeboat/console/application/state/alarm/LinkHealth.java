@@ -35,7 +35,7 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
   private static final int COMPARED_LINKS = 4;
 
   private static final int SLOWER_THAN_MOST = 3;
-  private static final int MOST_HEARTBEATS = 5;
+  private static final int MAX_HEARTBEATS = 5;
 
   static final LinkHealth NONE = new LinkHealth(Map.of(), LinkMap.empty(), Set.of());
 
@@ -138,7 +138,7 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
     Arrays.sort(usual, 0, timed);
     long median = timed < COMPARED_LINKS ? 0 : usual[timed / 2];
     return Math.max(
-        heartbeatMicros, Math.min(SLOWER_THAN_MOST * median, MOST_HEARTBEATS * heartbeatMicros));
+        heartbeatMicros, Math.min(SLOWER_THAN_MOST * median, MAX_HEARTBEATS * heartbeatMicros));
   }
 
   /**

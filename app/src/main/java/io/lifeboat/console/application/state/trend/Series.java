@@ -11,7 +11,7 @@ public final class Series {
   public static final Series EMPTY = new Series(new long[0], new double[0]);
 
   /** How many points are added before all of them are copied. */
-  private static final int MOST_RECENT = 24;
+  private static final int MAX_RECENT = 24;
 
   // A new series is made for many facts, so it shares arrays with the previous one. Its points are
   // the older ones from the index "first", then the recent ones.
@@ -62,7 +62,7 @@ public final class Series {
 
   /** Returns a copy with another point at the end, and without this many at the start. */
   Series plus(long at, double value, int dropped) {
-    if (recent.size() >= MOST_RECENT || first + dropped > older.size()) {
+    if (recent.size() >= MAX_RECENT || first + dropped > older.size()) {
       Points added = new Points(new long[] {at}, new double[] {value});
       return new Series(from(dropped), 0, added, value);
     }
