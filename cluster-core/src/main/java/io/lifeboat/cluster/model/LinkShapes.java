@@ -18,17 +18,23 @@ public final class LinkShapes {
 
   private LinkShapes() {}
 
-  /** All links between the two groups. */
-  public static Set<Link> between(Collection<NodeId> groupA, Collection<NodeId> groupB) {
+  /** All links from one group to the other. The groups may overlap. */
+  public static Set<Link> oneWay(Collection<NodeId> from, Collection<NodeId> to) {
     Set<Link> links = new HashSet<>();
-    for (NodeId a : groupA) {
-      for (NodeId b : groupB) {
-        if (!a.equals(b)) {
-          links.add(new Link(a, b));
-          links.add(new Link(b, a));
+    for (NodeId sender : from) {
+      for (NodeId receiver : to) {
+        if (!sender.equals(receiver)) {
+          links.add(new Link(sender, receiver));
         }
       }
     }
+    return Set.copyOf(links);
+  }
+
+  /** All links between the two groups, in both directions. */
+  public static Set<Link> between(Collection<NodeId> groupA, Collection<NodeId> groupB) {
+    Set<Link> links = new HashSet<>(oneWay(groupA, groupB));
+    links.addAll(oneWay(groupB, groupA));
     return Set.copyOf(links);
   }
 

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.quorum;
 
 import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.Quorum;
@@ -237,16 +238,7 @@ public record Topology(
 
   /** Cuts all links between the two groups in both directions. */
   public Topology withCut(Collection<NodeId> groupA, Collection<NodeId> groupB) {
-    Set<Link> next = new HashSet<>(cut);
-    for (NodeId a : groupA) {
-      for (NodeId b : groupB) {
-        if (!a.equals(b)) {
-          next.add(new Link(a, b));
-          next.add(new Link(b, a));
-        }
-      }
-    }
-    return withOnlyCut(next);
+    return withCutLinks(LinkShapes.between(groupA, groupB));
   }
 
   /** Cuts these links. */

@@ -20,9 +20,6 @@ import java.util.stream.Collectors;
  * doing. Not thread-safe.
  */
 final class InFlightCommands {
-  /** Stands for any node, because the node of a role is not known in advance. */
-  private static final NodeId SOME_NODE = NodeId.of(1);
-
   private final Map<CommandId, Command> underWay = new HashMap<>();
   private final Set<CommandId> requested = new HashSet<>();
 
@@ -52,21 +49,13 @@ final class InFlightCommands {
 
   /** Whether a step must wait for an earlier command. */
   boolean isBlocking(StepAction action) {
-    return switch (action) {
-      case StepAction.OnNodes on ->
-          isBlocking(on.verb().command(SOME_NODE, on.durationMs()), on.target());
-      case StepAction.OnEach on -> isBlocking(on.command().apply(SOME_NODE), on.target());
-      case StepAction.Restart restart ->
-          isBlocking(new OperatorCommand.RestartNode(SOME_NODE, 0), restart.target());
-      case StepAction.Fixed(Command command) ->
-          hasConflictWith(command) || isAnyBusy(nodesOccupiedBy(command));
-      case StepAction.Partition _,
-          StepAction.OnLinks _,
-          StepAction.OnPair _,
-          StepAction.Revert _,
-          StepAction.AwaitRecovery _ ->
-          false;
-    };
+    if (action instanceof StepAction.Fixed(Command command)) {
+      return hasConflictWith(command) || isAnyBusy(nodesOccupiedBy(command));
+    }
+    return action
+        .sampleCommand()
+        .filter(command -> isBlocking(command, action.targets().getFirst()))
+        .isPresent();
   }
 
   private boolean isBlocking(Command command, Target target) {

@@ -6,7 +6,6 @@ import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
-import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Placement;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -77,27 +76,10 @@ public record Step(
 
   /** Like {@link #notOfferedBy(Algorithm, Placement)}, for any engine. */
   public Optional<Explanation> notOfferedBy(EngineKind engine, Placement placement) {
-    NodeId any = NodeId.of(1);
     Optional<Explanation> never =
         when == null ? Optional.empty() : when.event().unsupportedReason(engine);
-    if (never.isPresent()) {
-      return never;
-    }
-    Command command =
-        switch (action) {
-          case StepAction.OnNodes each -> each.verb().command(any, each.durationMs());
-          case StepAction.OnEach each -> each.command().apply(any);
-          case StepAction.OnPair pair -> pair.command().apply(any, NodeId.of(2));
-          case StepAction.Fixed fixed -> fixed.command();
-          case StepAction.Restart _,
-              StepAction.Partition _,
-              StepAction.OnLinks _,
-              StepAction.Revert _,
-              StepAction.AwaitRecovery _ ->
-              null;
-        };
-    return command == null || expect != Expectation.OK
-        ? Optional.empty()
-        : NotOffered.by(engine, placement, command);
+    return never.isPresent() || expect != Expectation.OK
+        ? never
+        : action.sampleCommand().flatMap(command -> NotOffered.by(engine, placement, command));
   }
 }

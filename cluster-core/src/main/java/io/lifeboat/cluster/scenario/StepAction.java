@@ -4,13 +4,37 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The action of a step, before its nodes are chosen. */
 public sealed interface StepAction {
+  /** The targets that are chosen when the step runs. */
+  default List<Target> targets() {
+    return switch (this) {
+      case OnNodes on -> List.of(on.target());
+      case OnEach on -> List.of(on.target());
+      case Restart restart -> List.of(restart.target());
+      case Partition cut -> List.of(cut.groupA(), cut.groupB());
+      case OnLinks on -> on.to() == null ? List.of(on.from()) : List.of(on.from(), on.to());
+      case OnPair on -> List.of(on.from(), on.to());
+      case Revert _, AwaitRecovery _, Fixed _ -> List.of();
+    };
+  }
+
+  /** Its command for arbitrary nodes, for questions that come before the nodes are chosen. */
+  default Optional<Command> sampleCommand() {
+    AtomicInteger number = new AtomicInteger();
+    return StepOrder.of(this, (_, _) -> List.of(NodeId.of(number.incrementAndGet())))
+        .commands()
+        .stream()
+        .findFirst();
+  }
 
   /** One command for each chosen node. */
   record OnNodes(Verb verb, Target target, long durationMs) implements StepAction {}

@@ -4,8 +4,8 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -86,17 +86,7 @@ public record StepOrder(
     Target others = on.to() == null ? EVERYBODY : on.to();
     List<NodeId> from = finder.find(on.from(), Set.of());
     List<NodeId> to = finder.find(others, others.isTheRest() ? Set.copyOf(from) : Set.of());
-    Set<Link> links = new HashSet<>();
-    for (NodeId one : from) {
-      for (NodeId other : to) {
-        if (!one.equals(other)) {
-          links.add(new Link(one, other));
-          if (on.both()) {
-            links.add(new Link(other, one));
-          }
-        }
-      }
-    }
+    Set<Link> links = on.both() ? LinkShapes.between(from, to) : LinkShapes.oneWay(from, to);
     if (links.isEmpty()) {
       return nobody(from.isEmpty() || on.to() == null ? on.from() : others);
     }

@@ -44,15 +44,7 @@ public final class TargetResolver {
 
   /** Whether all targets of a step can be resolved now. */
   public boolean isReady(StepAction action) {
-    return switch (action) {
-      case StepAction.OnNodes on -> isReady(on.target());
-      case StepAction.OnEach on -> isReady(on.target());
-      case StepAction.Restart restart -> isReady(restart.target());
-      case StepAction.Partition cut -> isReady(cut.groupA()) && isReady(cut.groupB());
-      case StepAction.OnLinks on -> isReady(on.from()) && (on.to() == null || isReady(on.to()));
-      case StepAction.OnPair on -> isReady(on.from()) && isReady(on.to());
-      case StepAction.Revert _, StepAction.AwaitRecovery _, StepAction.Fixed _ -> true;
-    };
+    return action.targets().stream().allMatch(this::isReady);
   }
 
   /**
@@ -64,8 +56,7 @@ public final class TargetResolver {
     // start.
     boolean lacksLeader =
         picture.leader() == null
-            && action instanceof StepAction.OnEach each
-            && each.command().apply(NodeId.of(1)) instanceof OperatorCommand.RebuildNode;
+            && action.sampleCommand().orElse(null) instanceof OperatorCommand.RebuildNode;
     return !lacksLeader && !picture.commands().isBlocking(action);
   }
 

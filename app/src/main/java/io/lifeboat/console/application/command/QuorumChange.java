@@ -10,7 +10,6 @@ import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
-import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import java.time.Duration;
@@ -76,7 +75,7 @@ record QuorumChange(Effect effect, Topology after) {
       case PAUSES_NODE -> new QuorumChange(Effect.PAUSE, now.withoutRunning(arguments.node()));
       case ISOLATES_NODE -> new QuorumChange(Effect.LOSS, now.withIsolated(arguments.node()));
       case CUTS_LINKS -> {
-        Set<Link> cut = CutLinks.by(command, state.members().all());
+        Set<Link> cut = AffectedLinks.cutBy(command, state.members().all());
         yield new QuorumChange(cut.isEmpty() ? Effect.NONE : Effect.SIDES, now.withCutLinks(cut));
       }
     };
@@ -108,23 +107,15 @@ record QuorumChange(Effect effect, Topology after) {
       if (fault.id().equals(id)) {
         next = withProcessesRestored(next, fault);
       } else {
-        Command command = commandOf(fault, state);
+        Command command = state.commandOf(fault).orElse(null);
         if (command == null) {
           return next;
         }
-        staysCut.addAll(CutLinks.by(command, state.members().all()));
+        staysCut.addAll(AffectedLinks.cutBy(command, state.members().all()));
       }
     }
     staysCut.retainAll(now.cut());
     return next.withOnlyCut(staysCut);
-  }
-
-  private static @Nullable Command commandOf(FaultView fault, ConsoleState state) {
-    return state.commands().stream()
-        .filter(command -> command.id().equals(fault.cause()))
-        .map(CommandView::command)
-        .findFirst()
-        .orElse(null);
   }
 
   /** The state without any fault: all links work, and killed and frozen nodes run again. */
@@ -137,12 +128,9 @@ record QuorumChange(Effect effect, Topology after) {
   }
 
   private static Topology withProcessesRestored(Topology topology, FaultView fault) {
-    return fault.kind() == FaultKind.KILL || fault.kind() == FaultKind.FREEZE
-        ? withAllRunning(topology, fault)
-        : topology;
-  }
-
-  private static Topology withAllRunning(Topology topology, FaultView fault) {
+    if (fault.kind() != FaultKind.KILL && fault.kind() != FaultKind.FREEZE) {
+      return topology;
+    }
     Topology next = topology;
     for (NodeId node : fault.targets()) {
       next = next.withRunning(node);

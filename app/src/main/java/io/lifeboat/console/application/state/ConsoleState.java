@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Failover;
@@ -190,14 +191,20 @@ public record ConsoleState(
     return record.commands();
   }
 
+  /** The command that caused a fault, as long as it is in the log. */
+  public Optional<Command> commandOf(FaultView fault) {
+    return commands().stream()
+        .filter(each -> each.id().equals(fault.cause()))
+        .map(CommandView::command)
+        .findFirst();
+  }
+
   /** The factor of the visible overload, as long as its command is in the log. */
   public Optional<Double> overloadFactor() {
     return ledger()
         .overload()
-        .flatMap(
-            fault ->
-                commands().stream().filter(each -> each.id().equals(fault.cause())).findFirst())
-        .map(asked -> asked.command() instanceof NemesisCommand.Overload c ? c.factor() : null);
+        .flatMap(this::commandOf)
+        .map(command -> command instanceof NemesisCommand.Overload c ? c.factor() : null);
   }
 
   /** Whether requests are deliberately given up, or wait in a long queue. */

@@ -14,7 +14,6 @@ import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.SlowClient;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageKind;
-import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
@@ -38,17 +37,10 @@ public final class FaultNames {
    * and targets.
    */
   public static Text of(FaultView fault, ConsoleState state) {
-    return cause(fault, state)
+    return state
+        .commandOf(fault)
         .flatMap(FaultNames::of)
         .orElseGet(() -> FaultKindNames.label(fault.kind(), fault.targets()));
-  }
-
-  /** The command that caused the fault, if it is still in the command log. */
-  public static Optional<Command> cause(FaultView fault, ConsoleState state) {
-    return state.commands().stream()
-        .filter(command -> command.id().equals(fault.cause()))
-        .map(CommandView::command)
-        .findFirst();
   }
 
   private static Optional<Text> of(Command command) {

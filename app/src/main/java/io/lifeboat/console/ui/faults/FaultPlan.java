@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand.CatchMessage;
 import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.command.NumberInput;
 import io.lifeboat.console.application.command.RoleTargets.Targets;
@@ -108,20 +109,11 @@ record FaultPlan(List<Command> commands, @Nullable Text problem) {
     if (others.isEmpty() && !form.sideA().isEmpty()) {
       others.addAll(Endpoints.all(state));
     }
-    Set<Link> links = new TreeSet<>();
-    for (NodeId a : form.sideA()) {
-      for (NodeId b : others) {
-        if (!a.equals(b)) {
-          if (form.direction() != FaultForm.Direction.BACK) {
-            links.add(new Link(a, b));
-          }
-          if (form.direction() != FaultForm.Direction.THERE) {
-            links.add(new Link(b, a));
-          }
-        }
-      }
-    }
-    return links;
+    return switch (form.direction()) {
+      case BOTH -> LinkShapes.between(form.sideA(), others);
+      case THERE -> LinkShapes.oneWay(form.sideA(), others);
+      case BACK -> LinkShapes.oneWay(others, form.sideA());
+    };
   }
 
   private static FaultPlan forMessage(FaultForm form, long durationMs) {

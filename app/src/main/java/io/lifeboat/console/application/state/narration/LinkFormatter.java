@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -11,7 +12,6 @@ import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -32,7 +32,7 @@ public final class LinkFormatter {
     Set<Link> set = new TreeSet<>(links);
     Set<NodeId> from = set.stream().map(Link::from).collect(Collectors.toCollection(TreeSet::new));
     Set<NodeId> to = set.stream().map(Link::to).collect(Collectors.toCollection(TreeSet::new));
-    if (set.equals(linksBetween(from, to))) {
+    if (set.equals(LinkShapes.oneWay(from, to))) {
       return from.equals(to)
           ? Text.of(FactsMsg.LINKS_AMONG, Wording.of(from))
           : Text.of(FactsMsg.LINKS_FROM_TO, Wording.of(from), Wording.of(to));
@@ -71,27 +71,13 @@ public final class LinkFormatter {
             .map(Link::to)
             .collect(Collectors.toCollection(TreeSet::new));
     Set<NodeId> side = minus(endpoints, other);
-    Set<Link> expected = new HashSet<>(linksBetween(side, other));
-    expected.addAll(linksBetween(other, side));
-    return links.equals(expected) ? side : null;
+    return links.equals(LinkShapes.between(side, other)) ? side : null;
   }
 
   private static Set<NodeId> minus(Set<NodeId> all, Set<NodeId> without) {
     Set<NodeId> rest = new TreeSet<>(all);
     rest.removeAll(without);
     return rest;
-  }
-
-  private static Set<Link> linksBetween(Set<NodeId> from, Set<NodeId> to) {
-    Set<Link> links = new HashSet<>();
-    for (NodeId a : from) {
-      for (NodeId b : to) {
-        if (!a.equals(b)) {
-          links.add(new Link(a, b));
-        }
-      }
-    }
-    return links;
   }
 
   /** The kinds of messages in the plural; all messages when no kind is given. */

@@ -17,7 +17,6 @@ import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,11 +35,43 @@ public final class RecordingToDrillConverter {
   private static final long ROUND_MS = 100;
   private static final long AFTER_MS = 180_000;
   private static final long LOAD_MS = 60_000;
+  private static final long CUE_AFTER_MS = 3_000;
   private static final long REPAIR_MS = 4_000;
   private static final long WRITE_AFTER_MS = 200;
 
   /** The load never writes keys that start so, so a wrong value lasts until it is repaired. */
   private static final String LASTING_KEY = "ledger-";
+
+  /**
+   * What every draft has. Its arguments are the time of the cue, the time limit and the verdicts.
+   */
+  private static final String TASKS_AND_RULE =
+      """
+      {"tasks": [
+        {"id": "diagnose",
+         "cue": {"brokenMs": %1$s, "en": "Say what is wrong, and where.", "zh": "指出问题及其位置。"},
+         "standard": {"do": "diagnose", "withinMs": 90000},
+         "points": 30, %3$s},
+        {"id": "restore",
+         "cue": {"after": "diagnose", "en": "Get all nodes running again.", "zh": "让所有节点恢复运行。"},
+         "standard": {"do": "nodes-running", "withinMs": 90000},
+         "points": 30, %3$s},
+        {"id": "data",
+         "cue": {"atMs": 0, "en": "Throughout: put no acknowledged data at risk.",
+                 "zh": "全程要求：不得使已确认的数据陷入危险。"},
+         "standard": {"do": "keep-data"},
+         "points": 10, %3$s}],
+       "actions": [{"do": "start"}, {"do": "kill"}, {"do": "unfreeze"}, {"do": "restart"},
+                   {"do": "rebuild"}, {"do": "repair-records"}],
+       "limits": {"timeMs": %2$s},
+       "rule": {"en": "Find out what is wrong before you repair anything.",
+                "zh": "先查明问题，再动手修复。", "section": "Raft §5"}}
+      """;
+
+  private static final String VERDICTS =
+      """
+      "met": {"en": "Well done.", "zh": "做得好。"}, "notMet": {"en": "Not done.", "zh": "未完成。"}
+      """;
 
   private RecordingToDrillConverter() {}
 
@@ -93,9 +124,9 @@ public final class RecordingToDrillConverter {
     Map<String, Object> step =
         createStep(
             switch (kind) {
-              case LEADER_KILLED, NODE_KILLED -> "kill";
-              case NODE_FROZEN -> "freeze";
-              case NODE_ISOLATED -> "isolate";
+              case LEADER_KILLED, NODE_KILLED -> CommandKind.KILL;
+              case NODE_FROZEN -> CommandKind.FREEZE;
+              case NODE_ISOLATED -> CommandKind.ISOLATE;
               default -> throw new IllegalArgumentException(kind.word());
             });
     step.put("target", kind == MalfunctionKind.LEADER_KILLED ? "leader" : "follower");
@@ -126,7 +157,7 @@ public final class RecordingToDrillConverter {
   private static Map<String, Object> createDescribedStep(Command command, @Nullable NodeId leader) {
     CommandKind kind = CommandKind.of(command);
     Arguments arguments = Arguments.of(command);
-    Map<String, Object> step = createStep(kind.word());
+    Map<String, Object> step = createStep(kind);
     if (kind.description().targets().isNode()) {
       // The leader is named by its role, because another node may lead next time.
       step.put("target", arguments.node().equals(leader) ? "leader" : arguments.node().value());
@@ -147,10 +178,10 @@ public final class RecordingToDrillConverter {
     return withDuration(step, addsLoad && durationMs == 0 ? LOAD_MS : durationMs);
   }
 
-  private static Map<String, Object> createStep(String word) {
+  private static Map<String, Object> createStep(CommandKind kind) {
     Map<String, Object> step = new LinkedHashMap<>();
     step.put("atMs", 0L);
-    step.put("do", word);
+    step.put("do", kind.word());
     return step;
   }
 
@@ -180,7 +211,7 @@ public final class RecordingToDrillConverter {
     }
     Link first = c.links().iterator().next();
     LinkEffect effect = c.effect();
-    Map<String, Object> step = createStep("disturb-links");
+    Map<String, Object> step = createStep(CommandKind.DISTURB_LINKS);
     step.put("from", first.from().value());
     step.put("to", both ? first.to().value() : names(to));
     step.put("both", both);
@@ -242,78 +273,18 @@ public final class RecordingToDrillConverter {
       drill.put("preparation", preparation);
     }
     drill.put("malfunctions", malfunctions);
-    drill.put("tasks", tasks(last - firstMs));
-    Set<Map<String, String>> actions = new LinkedHashSet<>();
-    for (String word :
-        List.of("start", "kill", "unfreeze", "restart", "rebuild", "repair-records")) {
-      actions.add(Map.of("do", word));
-    }
-    drill.put("actions", actions);
-    drill.put("limits", Map.of("timeMs", last + AFTER_MS));
-    Map<String, Object> rule =
-        new LinkedHashMap<>(
-            phrase("Find out what is wrong before you repair anything.", "先查明问题，再动手修复。"));
-    rule.put("section", "Raft §5");
-    drill.put("rule", rule);
+    String rest =
+        TASKS_AND_RULE.formatted(last - firstMs + CUE_AFTER_MS, last + AFTER_MS, VERDICTS);
+    JsonMappers.ONE_LINE.readTree(rest).forEachEntry(drill::put);
     return drill;
   }
 
   private static Map<String, Object> createWriteStep(String key, long atMs) {
-    Map<String, Object> write = createStep("client-write");
+    Map<String, Object> write = createStep(CommandKind.CLIENT_WRITE);
     write.put("atMs", atMs);
     write.put("key", key);
     write.put("value", "1250");
     return write;
-  }
-
-  private static List<Object> tasks(long spanMs) {
-    Map<String, Object> diagnose = new LinkedHashMap<>();
-    diagnose.put("do", "diagnose");
-    diagnose.put("withinMs", 90_000);
-    Map<String, Object> restore = new LinkedHashMap<>();
-    restore.put("do", "nodes-running");
-    restore.put("withinMs", 90_000);
-    List<Object> tasks = new ArrayList<>();
-    tasks.add(
-        task(
-            "diagnose",
-            Map.of("brokenMs", spanMs + 3_000),
-            phrase("Say what is wrong, and where.", "指出问题及其位置。"),
-            diagnose,
-            30));
-    tasks.add(
-        task(
-            "restore",
-            Map.of("after", "diagnose"),
-            phrase("Get all nodes running again.", "让所有节点恢复运行。"),
-            restore,
-            30));
-    tasks.add(
-        task(
-            "data",
-            Map.of("atMs", 0),
-            phrase("Throughout: put no acknowledged data at risk.", "全程要求：不得使已确认的数据陷入危险。"),
-            Map.of("do", "keep-data"),
-            10));
-    return tasks;
-  }
-
-  private static Map<String, Object> task(
-      String id,
-      Map<String, Object> when,
-      Map<String, Object> words,
-      Map<String, Object> standard,
-      int points) {
-    Map<String, Object> cue = new LinkedHashMap<>(when);
-    cue.putAll(words);
-    Map<String, Object> task = new LinkedHashMap<>();
-    task.put("id", id);
-    task.put("cue", cue);
-    task.put("standard", standard);
-    task.put("points", points);
-    task.put("met", phrase("Well done.", "做得好。"));
-    task.put("notMet", phrase("Not done.", "未完成。"));
-    return task;
   }
 
   private static Map<String, Object> phrase(String english, String chinese) {
