@@ -7,14 +7,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Passes on facts until the process ends, and ignores later ones from its threads. */
-public final class ProcessScopedFactSink implements FactSink {
-  private final BooleanSupplier alive;
-  private final FactSink sink;
-
-  public ProcessScopedFactSink(BooleanSupplier alive, FactSink sink) {
-    this.alive = alive;
-    this.sink = sink;
-  }
+public record ProcessScopedFactSink(BooleanSupplier alive, FactSink sink) implements FactSink {
 
   @Override
   public void offer(String observer, @Nullable CommandId cause, Fact fact) {

@@ -19,17 +19,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a node's files before the engine opens them. Never runs on the conductor's thread. */
-public final class StartCheck {
-
-  private final ClusterContext context;
-  private final ScanFindings scans;
-  private final Predicate<SwitchName> isOn;
-
-  public StartCheck(ClusterContext context, ScanFindings scans, Predicate<SwitchName> isOn) {
-    this.context = context;
-    this.scans = scans;
-    this.isOn = isOn;
-  }
+public record StartCheck(ClusterContext context, ScanFindings scans, Predicate<SwitchName> isOn) {
 
   /**
    * Wipes the files if a rebuild has ordered that, scans them, and prepares them for the start.

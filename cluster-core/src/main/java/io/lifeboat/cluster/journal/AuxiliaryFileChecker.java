@@ -54,48 +54,25 @@ final class AuxiliaryFileChecker {
   }
 
   private void checkSnapshot(NodeFiles.NumberedFile named) throws IOException {
+    CheckedFile file = new CheckedFile(FilePart.SNAPSHOT, named.file());
     SnapshotHeader header = SnapshotHeader.read(named.file());
-    String changed = describeMismatch(named.file());
-    if (changed != null) {
-      findings.add(
-          FilePart.SNAPSHOT,
-          FindingKind.BAD_SNAPSHOT,
-          named.name(),
-          changed,
-          describeStoredChecksum(named.file()));
-    } else if (header == null && SnapshotHeader.wasNeverWritten(named.file())) {
+    if (file.reportIfChanged(FindingKind.BAD_SNAPSHOT)) {
+      return;
+    }
+    if (header == null && SnapshotHeader.wasNeverWritten(named.file())) {
       // A full disk leaves such files. The engine deletes them when it starts.
       if (!running) {
-        findings.add(
-            FilePart.SNAPSHOT,
-            FindingKind.INCOMPLETE_SNAPSHOT,
-            named.name(),
-            "too short",
-            "complete");
+        file.report(FindingKind.INCOMPLETE_SNAPSHOT, "too short", "complete");
       }
     } else if (header == null || header.isInvalidFor(named.number())) {
-      findings.add(
-          FilePart.SNAPSHOT,
-          FindingKind.BAD_SNAPSHOT,
-          named.name(),
-          header == null ? "too short" : header.describe(),
-          "version 1, index " + named.number());
+      String found = header == null ? "too short" : header.describe();
+      file.report(FindingKind.BAD_SNAPSHOT, found, "version 1, index " + named.number());
     } else if (!header.complete()) {
       if (!running) {
-        findings.add(
-            FilePart.SNAPSHOT,
-            FindingKind.INCOMPLETE_SNAPSHOT,
-            named.name(),
-            header.describe(),
-            "complete");
+        file.report(FindingKind.INCOMPLETE_SNAPSHOT, header.describe(), "complete");
       }
     } else if (!SnapshotImage.read(named.file()).isIntact()) {
-      findings.add(
-          FilePart.SNAPSHOT,
-          FindingKind.BAD_SNAPSHOT,
-          named.name(),
-          "not as it was written",
-          "a valid checksum");
+      file.report(FindingKind.BAD_SNAPSHOT, "not as it was written", "a valid checksum");
     } else {
       snapshotIndex = Math.max(snapshotIndex, header.index());
     }
@@ -103,98 +80,75 @@ final class AuxiliaryFileChecker {
 
   private void checkVote(@Nullable Long lastTerm, boolean hasEntries) throws IOException {
     TermFiles kept = TermFiles.read(files);
-    String meta = files.metaFile().getFileName().toString();
-    String own = files.promiseFile().getFileName().toString();
+    CheckedFile meta = new CheckedFile(FilePart.VOTE, files.metaFile());
+    CheckedFile own = new CheckedFile(FilePart.VOTE, files.promiseFile());
     if (kept.promiseIsDamaged()) {
-      findings.add(
-          FilePart.VOTE, FindingKind.BAD_VOTE, own, "not as it was written", "a valid checksum");
+      own.report(FindingKind.BAD_VOTE, "not as it was written", "a valid checksum");
     }
-    String changed = describeMismatch(files.metaFile());
-    if (changed != null) {
-      findings.add(
-          FilePart.VOTE,
-          FindingKind.BAD_VOTE,
-          meta,
-          changed,
-          describeStoredChecksum(files.metaFile()));
-    } else if (!kept.metaExists()) {
+    if (!meta.reportIfChanged(FindingKind.BAD_VOTE)) {
+      checkTerm(meta, kept, lastTerm, hasEntries);
+    }
+    if (!kept.promiseIsDamaged()) {
+      own.reportIfChanged(FindingKind.CHANGED_SINCE_SEALED);
+    }
+  }
+
+  private static void checkTerm(
+      CheckedFile meta, TermFiles kept, @Nullable Long lastTerm, boolean hasEntries) {
+    if (!kept.metaExists()) {
       if (hasEntries) {
-        findings.add(FilePart.VOTE, FindingKind.LOST_VOTE, meta, "no file", "a term");
+        meta.report(FindingKind.LOST_VOTE, "no file", "a term");
       }
     } else if (kept.metaIsImpossible()) {
-      findings.add(FilePart.VOTE, FindingKind.BAD_VOTE, meta, kept.describe(), "a term and a vote");
+      meta.report(FindingKind.BAD_VOTE, kept.describe(), "a term and a vote");
     } else if (lastTerm != null && kept.term() < lastTerm) {
-      findings.add(
-          FilePart.VOTE,
-          FindingKind.LOST_VOTE,
-          meta,
-          kept.describe(),
-          "term " + lastTerm + " or later: the log has entries of it");
+      String expected = "term " + lastTerm + " or later: the log has entries of it";
+      meta.report(FindingKind.LOST_VOTE, kept.describe(), expected);
     } else if (kept.term() < kept.promisedTerm()) {
-      findings.add(
-          FilePart.VOTE,
-          FindingKind.LOST_VOTE,
-          meta,
-          kept.describe(),
-          "term " + kept.promisedTerm() + " or later: the node voted in it");
+      String expected = "term " + kept.promisedTerm() + " or later: the node voted in it";
+      meta.report(FindingKind.LOST_VOTE, kept.describe(), expected);
     } else if (kept.hasConflictingVotes()) {
-      findings.add(
-          FilePart.VOTE,
-          FindingKind.BAD_VOTE,
-          meta,
-          kept.describe(),
-          "a vote for " + kept.promised());
-    }
-    String ownChanged = describeMismatch(files.promiseFile());
-    if (ownChanged != null && !kept.promiseIsDamaged()) {
-      findings.add(
-          FilePart.VOTE,
-          FindingKind.CHANGED_SINCE_SEALED,
-          own,
-          ownChanged,
-          describeStoredChecksum(files.promiseFile()));
+      meta.report(FindingKind.BAD_VOTE, kept.describe(), "a vote for " + kept.promised());
     }
   }
 
   private void checkConfiguration() throws IOException {
-    Path file = files.configuration();
-    String name = file.getFileName().toString();
-    String changed = describeMismatch(file);
-    if (changed != null) {
-      findings.add(
-          FilePart.CONFIGURATION,
-          FindingKind.BAD_CONFIGURATION,
-          name,
-          changed,
-          describeStoredChecksum(file));
-      return;
-    }
-    String problem = ConfigurationFileValidator.findProblem(file);
-    if (problem != null) {
-      findings.add(
-          FilePart.CONFIGURATION,
-          FindingKind.BAD_CONFIGURATION,
-          name,
-          problem,
-          "members that can be read");
+    CheckedFile file = new CheckedFile(FilePart.CONFIGURATION, files.configuration());
+    if (!file.reportIfChanged(FindingKind.BAD_CONFIGURATION)) {
+      String problem = ConfigurationFileValidator.findProblem(files.configuration());
+      if (problem != null) {
+        file.report(FindingKind.BAD_CONFIGURATION, problem, "members that can be read");
+      }
     }
   }
 
-  /** How a file differs from its stored checksum; null when it does not, or when none is stored. */
-  private @Nullable String describeMismatch(Path file) throws IOException {
-    StoredChecksums.FileChecksum seal =
-        seals == null ? null : seals.file(file.getFileName().toString());
-    if (seal == null || !Files.exists(file)) {
-      return null;
-    }
-    StoredChecksums.FileChecksum now = FileHash.of(file);
-    return now.equals(seal) ? null : describeChecksum(now);
-  }
+  /** One file, and the part of the node that its findings concern. */
+  private final class CheckedFile {
+    private final FilePart part;
+    private final Path path;
 
-  private String describeStoredChecksum(Path file) {
-    StoredChecksums.FileChecksum seal =
-        seals == null ? null : seals.file(file.getFileName().toString());
-    return seal == null ? "" : describeChecksum(seal);
+    CheckedFile(FilePart part, Path path) {
+      this.part = part;
+      this.path = path;
+    }
+
+    void report(FindingKind kind, String found, String expected) {
+      findings.add(part, kind, FileDigits.asciiName(path), found, expected);
+    }
+
+    /** Whether the file differs from its stored checksum, which is then reported. */
+    boolean reportIfChanged(FindingKind kind) throws IOException {
+      StoredChecksums.FileChecksum stored =
+          seals == null ? null : seals.file(path.getFileName().toString());
+      if (stored == null || !Files.exists(path)) {
+        return false;
+      }
+      StoredChecksums.FileChecksum now = FileHash.of(path);
+      if (!now.equals(stored)) {
+        report(kind, describeChecksum(now), describeChecksum(stored));
+      }
+      return !now.equals(stored);
+    }
   }
 
   private static String describeChecksum(StoredChecksums.FileChecksum file) {

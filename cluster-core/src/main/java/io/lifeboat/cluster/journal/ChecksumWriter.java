@@ -1,8 +1,5 @@
 package io.lifeboat.cluster.journal;
 
-import io.lifeboat.cluster.model.FilePart;
-import io.lifeboat.cluster.model.Finding;
-import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
@@ -126,7 +123,7 @@ public final class ChecksumWriter {
     if (term != null) {
       TermFiles kept = TermFiles.read(files);
       if (!kept.agreesWith(term, known.vote())) {
-        scan = withBadVote(scan, files, kept, term);
+        scan = NodeScanner.withFinding(scan, kept.asBadVote(files, "term " + term));
       }
     }
     if (scan.verdict() == ScanVerdict.DAMAGED || scan.verdict() == ScanVerdict.NO_JOURNAL) {
@@ -155,22 +152,5 @@ public final class ChecksumWriter {
             stopped, Math.min(committed, scan.lastIndex()), scanner.checksumsToStore(), whole);
     permit.run(() -> seals.write(directory));
     return new Outcome(true, scan);
-  }
-
-  private static ScanResult withBadVote(
-      ScanResult scan, NodeFiles files, TermFiles kept, long term) {
-    List<Finding> findings = new ArrayList<>(scan.findings());
-    findings.add(
-        new Finding(
-            FilePart.VOTE,
-            FindingKind.BAD_VOTE,
-            files.metaFile().getFileName().toString(),
-            null,
-            0,
-            0,
-            kept.describe(),
-            "term " + term,
-            0));
-    return NodeScanner.withVerdict(scan, ScanVerdict.DAMAGED, findings, scan.totalFindings() + 1);
   }
 }

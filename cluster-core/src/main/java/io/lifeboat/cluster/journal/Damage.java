@@ -16,25 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record Damage(
     Path file,
-    Kind kind,
     @Nullable Long index,
     long offset,
     int length,
     int changedBits,
     String before,
     String after) {
-
-  /** The kinds of damage. */
-  public enum Kind {
-    FLIPPED_BITS,
-    TORN_TAIL,
-    ZEROED_PAGE,
-    MISDIRECTED_WRITE,
-    SNAPSHOT,
-    SEGMENT_HEADER,
-    ENGINE_VOTE,
-    OWN_VOTE
-  }
 
   /** Reads the file again and compares it with the damage. */
   public boolean isPresentOnDisk() throws IOException {

@@ -46,14 +46,7 @@ public final class FileCorruptor {
       throws IOException {
     Random random = new Random(seed);
     RecordLocations.Location place = choose(directory, choice, random);
-    return flipBits(
-        Damage.Kind.FLIPPED_BITS,
-        place.file(),
-        place.index(),
-        place.offset(),
-        (int) place.bytes(),
-        bits,
-        random);
+    return flipBits(place.file(), place.index(), place.offset(), (int) place.bytes(), bits, random);
   }
 
   /** Fills the end of the last record with zeros, as after an incomplete write. */
@@ -72,8 +65,7 @@ public final class FileCorruptor {
       end--;
     }
     int kept = random.nextInt(end);
-    return overwrite(
-        Damage.Kind.TORN_TAIL, file, index, offset + kept, new byte[content.length - kept]);
+    return overwrite(file, index, offset + kept, new byte[content.length - kept]);
   }
 
   /** Writes zeros over a page of 4 KiB that holds records. */
@@ -89,8 +81,7 @@ public final class FileCorruptor {
         break;
       }
     }
-    return overwrite(
-        Damage.Kind.ZEROED_PAGE, place.file(), first, from, new byte[(int) (to - from)]);
+    return overwrite(place.file(), first, from, new byte[(int) (to - from)]);
   }
 
   /** Writes the bytes of one record over another, as in a misdirected disk write. */
@@ -102,7 +93,6 @@ public final class FileCorruptor {
     byte[] bytes = read(source.file(), source.offset(), source.bytes());
     long room = Files.size(target.file()) - target.offset();
     return overwrite(
-        Damage.Kind.MISDIRECTED_WRITE,
         target.file(),
         over,
         target.offset(),
@@ -120,15 +110,9 @@ public final class FileCorruptor {
         int begin = AuxiliaryFileChecker.SnapshotHeader.BYTES + Integer.BYTES;
         // Leaves out the time in the header, because it has no effect.
         return where == SnapshotRegion.HEADER
-            ? flipBits(Damage.Kind.SNAPSHOT, snapshot.file(), null, 0, 8, 1, new Random(seed))
+            ? flipBits(snapshot.file(), null, 0, 8, 1, new Random(seed))
             : flipBits(
-                Damage.Kind.SNAPSHOT,
-                snapshot.file(),
-                null,
-                begin,
-                Math.max(1, header.length()),
-                1,
-                new Random(seed));
+                snapshot.file(), null, begin, Math.max(1, header.length()), 1, new Random(seed));
       }
     }
     throw new IOException("there is no complete snapshot in " + directory);
@@ -142,7 +126,7 @@ public final class FileCorruptor {
     }
     Random random = new Random(seed);
     Path file = segments.get(random.nextInt(segments.size())).file();
-    return flipBits(Damage.Kind.SEGMENT_HEADER, file, null, 0, SegmentHeader.USED_BYTES, 1, random);
+    return flipBits(file, null, 0, SegmentHeader.USED_BYTES, 1, random);
   }
 
   /** Flips a bit of the term or the vote in the engine's file, which has no checksum. */
@@ -150,21 +134,13 @@ public final class FileCorruptor {
     TermFiles kept = TermFiles.read(NodeFiles.list(directory));
     String vote = kept.vote();
     int used = vote == null ? Long.BYTES + 1 : Long.BYTES + 1 + Short.BYTES + vote.length();
-    return flipBits(
-        Damage.Kind.ENGINE_VOTE,
-        NodeFiles.list(directory).metaFile(),
-        null,
-        0,
-        used,
-        1,
-        new Random(seed));
+    return flipBits(NodeFiles.list(directory).metaFile(), null, 0, used, 1, new Random(seed));
   }
 
   /** Flips a bit in Lifeboat's own file with the vote. */
   public static Damage damageOwnVote(Path directory, long seed) throws IOException {
     Path file = NodeFiles.list(directory).promiseFile();
-    return flipBits(
-        Damage.Kind.OWN_VOTE, file, null, 0, (int) Files.size(file), 1, new Random(seed));
+    return flipBits(file, null, 0, (int) Files.size(file), 1, new Random(seed));
   }
 
   private static List<RecordLocations.Location> recordLocations(Path directory) throws IOException {
@@ -196,13 +172,7 @@ public final class FileCorruptor {
 
   /** Flips different bits in a range of a file. */
   public static Damage flipBits(
-      Damage.Kind kind,
-      Path file,
-      @Nullable Long index,
-      long offset,
-      int length,
-      int bits,
-      Random random)
+      Path file, @Nullable Long index, long offset, int length, int bits, Random random)
       throws IOException {
     int most = length * Byte.SIZE;
     if (bits < 1 || bits > most) {
@@ -217,12 +187,11 @@ public final class FileCorruptor {
         bytes[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
       }
     }
-    return overwrite(kind, file, index, offset, bytes);
+    return overwrite(file, index, offset, bytes);
   }
 
   /** Replaces a range of a file. */
-  public static Damage overwrite(
-      Damage.Kind kind, Path file, @Nullable Long index, long offset, byte[] bytes)
+  public static Damage overwrite(Path file, @Nullable Long index, long offset, byte[] bytes)
       throws IOException {
     byte[] before = read(file, offset, bytes.length);
     int changed = 0;
@@ -238,7 +207,7 @@ public final class FileCorruptor {
       channel.force(false);
     }
     return new Damage(
-        file, kind, index, offset, bytes.length, changed, FileHash.of(before), FileHash.of(bytes));
+        file, index, offset, bytes.length, changed, FileHash.of(before), FileHash.of(bytes));
   }
 
   /** A range of bytes in a file. */

@@ -29,24 +29,24 @@ public final class NodeScanner {
   public static ScanResult scanBeforeStart(
       NodeId node, Path directory, ScanOptions options, boolean mustHaveLog) throws IOException {
     ScanResult scan = JournalScanner.scan(directory, options);
-    AcknowledgedState.State said;
+    AcknowledgedState.State reported;
     try {
       Optional<AcknowledgedState.State> kept = AcknowledgedState.read(node, directory);
       if (kept.isEmpty()) {
         return evaluateWithoutAcknowledgedState(node, directory, scan, mustHaveLog);
       }
-      said = withInterruptedChange(node, directory, kept.get());
+      reported = withInterruptedChange(node, directory, kept.get());
     } catch (AcknowledgedState.MarkDamagedException e) {
       return withFinding(
           scan, finding(FilePart.SEALS, FindingKind.BAD_SEALS, node + ".mark", null));
     }
-    ScanResult judged = withoutRefusedVote(scan, directory, said);
-    judged = verifyRecordChecksums(node, directory, judged, said.acknowledged());
-    Optional<Finding> forgotten = findLostEntries(node, judged, said);
+    ScanResult judged = withoutRefusedVote(scan, directory, reported);
+    judged = verifyRecordChecksums(node, directory, judged, reported.acknowledged());
+    Optional<Finding> forgotten = findLostEntries(node, judged, reported);
     if (forgotten.isPresent()) {
       judged = withFinding(judged, forgotten.get());
     }
-    Optional<Finding> term = termFinding(directory, said);
+    Optional<Finding> term = termFinding(directory, reported);
     return term.isPresent() && !hasFindingIn(judged, FilePart.VOTE)
         ? withFinding(judged, term.get())
         : judged;
@@ -57,19 +57,19 @@ public final class NodeScanner {
    * mark. No message has reported that change yet.
    */
   private static AcknowledgedState.State withInterruptedChange(
-      NodeId node, Path directory, AcknowledgedState.State said) throws IOException {
-    Long term = said.term();
+      NodeId node, Path directory, AcknowledgedState.State reported) throws IOException {
+    Long term = reported.term();
     if (term == null || !AcknowledgedState.wasChangingTerm(node, directory)) {
-      return said;
+      return reported;
     }
     TermFiles kept = TermFiles.read(NodeFiles.list(directory));
     String vote = kept.vote();
     boolean isNextStep =
-        vote == null ? kept.term() > term : kept.term() == term && said.vote() == null;
+        vote == null ? kept.term() > term : kept.term() == term && reported.vote() == null;
     return isNextStep && !kept.metaIsImpossible()
         ? new AcknowledgedState.State(
-            said.acknowledged(), kept.term(), vote == null ? null : new NodeId(vote))
-        : said;
+            reported.acknowledged(), kept.term(), vote == null ? null : new NodeId(vote))
+        : reported;
   }
 
   /** Compares the records before the first damage with their stored checksums. */
@@ -106,9 +106,9 @@ public final class NodeScanner {
   }
 
   private static Optional<Finding> findLostEntries(
-      NodeId node, ScanResult scan, AcknowledgedState.State said) {
+      NodeId node, ScanResult scan, AcknowledgedState.State reported) {
     long has = Math.max(scan.readableIndex(), scan.snapshotIndex());
-    if (has >= said.acknowledged() || scan.verdict() == ScanVerdict.DAMAGED) {
+    if (has >= reported.acknowledged() || scan.verdict() == ScanVerdict.DAMAGED) {
       return Optional.empty();
     }
     String file = scan.segments().isEmpty() ? node + "-1.log" : scan.segments().getLast().file();
@@ -122,7 +122,7 @@ public final class NodeScanner {
             offset,
             0,
             "last index " + has,
-            "last index " + said.acknowledged() + ": it acknowledged that",
+            "last index " + reported.acknowledged() + ": it acknowledged that",
             0));
   }
 
@@ -131,28 +131,20 @@ public final class NodeScanner {
    * vote is not a problem: the engine forgets its vote within a term, and Lifeboat's own file keeps
    * it.
    */
-  public static Optional<Finding> termFinding(Path directory, AcknowledgedState.State said)
+  public static Optional<Finding> termFinding(Path directory, AcknowledgedState.State reported)
       throws IOException {
-    Long term = said.term();
+    Long term = reported.term();
     NodeFiles files = NodeFiles.list(directory);
     TermFiles kept = TermFiles.read(files);
     if (term == null
-        || kept.agreesWith(term, said.vote())
+        || kept.agreesWith(term, reported.vote())
         || kept.agreesWith(term, null)
         || (!kept.metaExists() && term == 0)) {
       return Optional.empty();
     }
-    return Optional.of(
-        new Finding(
-            FilePart.VOTE,
-            FindingKind.BAD_VOTE,
-            String.valueOf(files.metaFile().getFileName()),
-            null,
-            0,
-            0,
-            kept.describe(),
-            "term " + term + (said.vote() == null ? ", no vote" : ", vote for " + said.vote()),
-            0));
+    String expected =
+        "term " + term + (reported.vote() == null ? ", no vote" : ", vote for " + reported.vote());
+    return Optional.of(kept.asBadVote(files, expected));
   }
 
   /**
@@ -160,10 +152,10 @@ public final class NodeScanner {
    * rejected a second vote of the engine, and both files are correct.
    */
   private static ScanResult withoutRefusedVote(
-      ScanResult scan, Path directory, AcknowledgedState.State said) throws IOException {
-    Long term = said.term();
+      ScanResult scan, Path directory, AcknowledgedState.State reported) throws IOException {
+    Long term = reported.term();
     TermFiles kept = TermFiles.read(NodeFiles.list(directory));
-    if (term == null || !kept.hasConflictingVotes() || !kept.agreesWith(term, said.vote())) {
+    if (term == null || !kept.hasConflictingVotes() || !kept.agreesWith(term, reported.vote())) {
       return scan;
     }
     List<Finding> findings =
@@ -205,11 +197,6 @@ public final class NodeScanner {
         }
       }
     }
-    return withVerdict(scan, verdict, findings, total);
-  }
-
-  static ScanResult withVerdict(
-      ScanResult scan, ScanVerdict verdict, List<Finding> findings, long total) {
     return new ScanResult(
         verdict,
         scan.records(),

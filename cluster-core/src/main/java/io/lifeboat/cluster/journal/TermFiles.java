@@ -1,6 +1,9 @@
 package io.lifeboat.cluster.journal;
 
 import io.lifeboat.cluster.datadir.FileLease;
+import io.lifeboat.cluster.model.FilePart;
+import io.lifeboat.cluster.model.Finding;
+import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.TextChecksum;
 import java.io.IOException;
@@ -96,5 +99,12 @@ record TermFiles(
 
   String describe() {
     return "term " + term + (vote == null ? ", no vote" : ", vote for " + vote);
+  }
+
+  /** The finding that the engine's file does not have the expected term and vote. */
+  Finding asBadVote(NodeFiles files, String expected) {
+    String file = String.valueOf(files.metaFile().getFileName());
+    return new Finding(
+        FilePart.VOTE, FindingKind.BAD_VOTE, file, null, 0, 0, describe(), expected, 0);
   }
 }

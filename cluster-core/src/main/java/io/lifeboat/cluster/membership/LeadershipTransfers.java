@@ -20,14 +20,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Transfers leadership to the node that an operator chooses. */
-public final class LeadershipTransfers {
+public record LeadershipTransfers(ClusterContext context) {
   private static final long TIMEOUT_MS = 3_000;
-
-  private final ClusterContext context;
-
-  public LeadershipTransfers(ClusterContext context) {
-    this.context = context;
-  }
 
   public CompletableFuture<Outcome> transferTo(NodeHandle handle) {
     NodeProcess process = handle.runningProcess();

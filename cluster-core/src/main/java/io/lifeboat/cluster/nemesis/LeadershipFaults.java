@@ -27,18 +27,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Faults that change the leader without touching processes. Runs on the conductor's thread. */
-public final class LeadershipFaults {
+public record LeadershipFaults(ClusterContext context, FaultLifecycle faults, LinkFaults links) {
   private static final int LEAST_VOTERS = 3;
-
-  private final ClusterContext context;
-  private final FaultLifecycle faults;
-  private final LinkFaults links;
-
-  public LeadershipFaults(ClusterContext context, FaultLifecycle faults, LinkFaults links) {
-    this.context = context;
-    this.faults = faults;
-    this.links = links;
-  }
 
   public CompletableFuture<Outcome> stepDown(CommandId id, NodeHandle handle) {
     return injectOneShot(

@@ -21,16 +21,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Kills and freezes the node processes. Runs on the conductor's thread. */
-public final class ProcessFaults {
-  private final ClusterContext context;
-  private final FaultLifecycle faults;
-  private final ProcessControl processes;
-
-  public ProcessFaults(ClusterContext context, FaultLifecycle faults, ProcessControl processes) {
-    this.context = context;
-    this.faults = faults;
-    this.processes = processes;
-  }
+public record ProcessFaults(
+    ClusterContext context, FaultLifecycle faults, ProcessControl processes) {
 
   public CompletableFuture<Outcome> kill(CommandId id, NodeHandle handle, long durationMs) {
     if (!handle.isUpOrStarting()) {

@@ -11,16 +11,7 @@ import java.util.function.BiFunction;
  * The network of one process, for an algorithm that addresses nodes by name. Messages and requests
  * are bytes, and all faults on links apply to them.
  */
-public final class PeerMessaging {
-  private final NodeId self;
-  private final ClusterNetwork network;
-  private final FaultyMessaging messaging;
-
-  public PeerMessaging(NodeId self, ClusterNetwork network, FaultyMessaging messaging) {
-    this.self = self;
-    this.network = network;
-    this.messaging = messaging;
-  }
+public record PeerMessaging(NodeId self, ClusterNetwork network, FaultyMessaging messaging) {
 
   public static PeerMessaging of(NodeId self, ClusterNetwork network, TcpEndpoints tcp) {
     return new PeerMessaging(

@@ -12,20 +12,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Pauses the load while a backup replaces the state, and records the restore for the checks. */
-public final class RestoreClientGate implements RestoreCoordinator.Clients {
+public record RestoreClientGate(
+    WorkloadGenerator workload, OperationRecorder operations, WriteLedger writes)
+    implements RestoreCoordinator.Clients {
   private static final long LIMIT_MS = 10_000;
   private static final long GLANCE_MS = 10;
-
-  private final WorkloadGenerator workload;
-  private final OperationRecorder operations;
-  private final WriteLedger writes;
-
-  public RestoreClientGate(
-      WorkloadGenerator workload, OperationRecorder operations, WriteLedger writes) {
-    this.workload = workload;
-    this.operations = operations;
-    this.writes = writes;
-  }
 
   @Override
   public int pause() throws InterruptedException {

@@ -18,30 +18,14 @@ import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.concurrent.CompletableFuture;
 
 /** Client requests outside the load: those of an operator or an audit. */
-final class ClientRequests {
+record ClientRequests(
+    ClusterContext context,
+    Gateway gateway,
+    EngineClient sessions,
+    OperationRecorder operations,
+    WriteLedger writes,
+    ValueSampler values) {
   private static final long LOCAL_READ_TIMEOUT_MS = 1_000;
-
-  private final ClusterContext context;
-  private final Gateway gateway;
-  private final EngineClient sessions;
-  private final OperationRecorder operations;
-  private final WriteLedger writes;
-  private final ValueSampler values;
-
-  ClientRequests(
-      ClusterContext context,
-      Gateway gateway,
-      EngineClient sessions,
-      OperationRecorder operations,
-      WriteLedger writes,
-      ValueSampler values) {
-    this.context = context;
-    this.gateway = gateway;
-    this.sessions = sessions;
-    this.operations = operations;
-    this.writes = writes;
-    this.values = values;
-  }
 
   CompletableFuture<Outcome> read(CommandId id, String key) {
     return submitAsOperator(id, new Operation.Get(key)).thenApply(Outcomes::of);

@@ -20,16 +20,7 @@ import io.lifeboat.cluster.recovery.StateCopyGuard;
 import java.io.IOException;
 
 /** Verifies and reports a compaction that an operator asked for. */
-final class CompactionVerifier {
-  private final ClusterConfig config;
-  private final DataDirectory data;
-  private final FactSink facts;
-
-  CompactionVerifier(ClusterConfig config, DataDirectory data, FactSink facts) {
-    this.config = config;
-    this.data = data;
-    this.facts = facts;
-  }
+record CompactionVerifier(ClusterConfig config, DataDirectory data, FactSink facts) {
 
   /** Only a damaged or doubtful state is certain to end a compaction before its first change. */
   static Outcome outcomeWithoutResponse(Throwable error, long timeoutMs) {

@@ -16,24 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Compacts and reads the logs of nodes on request. */
-final class LogCommands {
+record LogCommands(
+    ClusterContext context,
+    CompactionVerifier judge,
+    BackgroundScanner scrubbing,
+    StateCopyGuard states) {
   private static final long COMPACT_TIMEOUT_MS = 45_000;
-
-  private final ClusterContext context;
-  private final CompactionVerifier judge;
-  private final BackgroundScanner scrubbing;
-  private final StateCopyGuard states;
-
-  LogCommands(
-      ClusterContext context,
-      CompactionVerifier judge,
-      BackgroundScanner scrubbing,
-      StateCopyGuard states) {
-    this.context = context;
-    this.judge = judge;
-    this.scrubbing = scrubbing;
-    this.states = states;
-  }
 
   CompletableFuture<Outcome> inspect(CommandId id, OperatorCommand.InspectLog command) {
     JournaledNodeProcess process = context.nodeHandle(command.node()).journal();

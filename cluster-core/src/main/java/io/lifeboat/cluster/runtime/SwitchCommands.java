@@ -18,28 +18,17 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out commands for the switches of the tolerance level and of degradation. */
-final class SwitchCommands {
+/**
+ * Carries out commands for the switches of the tolerance level and of degradation.
+ *
+ * @param switchesOn may be read on any thread
+ */
+record SwitchCommands(
+    ClusterContext context,
+    Set<SwitchName> switchesOn,
+    DegradationController degradation,
+    SecurityPolicy security) {
   private static final Logger LOG = LoggerFactory.getLogger(SwitchCommands.class);
-
-  private final ClusterContext context;
-  private final Set<SwitchName> switchesOn;
-  private final DegradationController degradation;
-  private final SecurityPolicy security;
-
-  /**
-   * @param switchesOn may be read on any thread
-   */
-  SwitchCommands(
-      ClusterContext context,
-      Set<SwitchName> switchesOn,
-      DegradationController degradation,
-      SecurityPolicy security) {
-    this.security = security;
-    this.context = context;
-    this.switchesOn = switchesOn;
-    this.degradation = degradation;
-  }
 
   CompletableFuture<Outcome> set(CommandId id, SwitchCommand command) {
     return switch (command) {

@@ -20,9 +20,9 @@ final class SchedulingDelayMeter implements AutoCloseable {
 
   /** Starts measuring. */
   static SchedulingDelayMeter start() {
-    SchedulingDelayMeter wait = new SchedulingDelayMeter();
-    Thread.ofPlatform().name("processor-wait").daemon(true).start(wait::measure);
-    return wait;
+    SchedulingDelayMeter meter = new SchedulingDelayMeter();
+    Thread.ofPlatform().name("processor-wait").daemon(true).start(meter::measure);
+    return meter;
   }
 
   private void measure() {

@@ -101,8 +101,8 @@ public record ConsoleState(
 
   /** Returns a copy with different alarms and their events. */
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
-  public ConsoleState withAlarms(AlarmsView next, Chronicle<ClusterEvent> told) {
-    boolean sameEvents = told == record.occurrences();
+  public ConsoleState withAlarms(AlarmsView next, Chronicle<ClusterEvent> events) {
+    boolean sameEvents = events == record.occurrences();
     if (sameEvents && next == alarms) {
       return this;
     }
@@ -126,7 +126,7 @@ public record ConsoleState(
         detection,
         degradation,
         next,
-        sameEvents ? record : new RecordView(told, record.failovers(), record.commands()));
+        sameEvents ? record : new RecordView(events, record.failovers(), record.commands()));
   }
 
   /** The alarms to show, one for each cause. A trainee must also acknowledge brief ones. */

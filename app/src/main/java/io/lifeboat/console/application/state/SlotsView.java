@@ -4,7 +4,6 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.SlotRow;
-import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +20,7 @@ public record SlotsView(Map<NodeId, SlotRow> rows, Fact.@Nullable SlotsTakenOver
   }
 
   public SlotsView with(SlotRow row) {
-    Map<NodeId, SlotRow> next = new HashMap<>(rows);
-    next.put(row.node(), row);
-    return new SlotsView(next, takeover);
+    return new SlotsView(NodeMap.copyOf(rows).with(row.node(), row), takeover);
   }
 
   public SlotsView with(Fact.SlotsTakenOver next) {

@@ -16,14 +16,7 @@ import java.util.function.BooleanSupplier;
  * date (dissertation §4.1): for a member that it has not heard of, and as a learner that has missed
  * its promotion. The {@link VoteGuard} stores them like any other. Confined to the Raft thread.
  */
-final class CandidateGuard {
-  private final GuardedContext context;
-  private final BooleanSupplier on;
-
-  CandidateGuard(GuardedContext context, BooleanSupplier on) {
-    this.context = context;
-    this.on = on;
-  }
+record CandidateGuard(GuardedContext context, BooleanSupplier on) {
 
   CompletableFuture<PollResponse> onPoll(PollRequest request) {
     if (!on.getAsBoolean() || !isAddedLearner()) {

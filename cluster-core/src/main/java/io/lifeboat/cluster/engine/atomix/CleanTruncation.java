@@ -9,18 +9,10 @@ import java.io.IOException;
  * start of the first removed entry with a zero. When it appends there again, readers that look one
  * entry ahead can mistake the stale bytes for entries or lengths, and fail. Confined to the node's
  * Raft thread.
+ *
+ * @param longestEntry the longest possible entry in bytes
  */
-final class CleanTruncation {
-  private final RaftLog log;
-  private final long longestEntry;
-
-  /**
-   * @param longestEntry the longest possible entry in bytes
-   */
-  CleanTruncation(RaftLog log, long longestEntry) {
-    this.log = log;
-    this.longestEntry = longestEntry;
-  }
+record CleanTruncation(RaftLog log, long longestEntry) {
 
   /** Truncates the log as the engine does, and overwrites the remaining bytes. */
   void truncate(long lastKept) throws IOException {

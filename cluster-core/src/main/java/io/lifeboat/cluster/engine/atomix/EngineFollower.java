@@ -6,16 +6,8 @@ import io.atomix.protocols.raft.impl.RaftContext;
 import java.time.Duration;
 
 /** The engine's follower role and its election timer. */
-final class EngineFollower implements ProcessPauseGuard.Follower {
-  private final RaftContext context;
-  private final RaftThread thread;
-  private final LeaderContactTracker leader;
-
-  EngineFollower(RaftContext context, RaftThread thread, LeaderContactTracker leader) {
-    this.context = context;
-    this.thread = thread;
-    this.leader = leader;
-  }
+record EngineFollower(RaftContext context, RaftThread thread, LeaderContactTracker leader)
+    implements ProcessPauseGuard.Follower {
 
   @Override
   public long nanoTime() {

@@ -18,17 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** The engine as seen by linearizable reads and leadership transfers. */
-final class LeaderReplica
+record LeaderReplica(RaftContext context, RaftThread thread, RaftServerProtocol protocol)
     implements ReadGate.Replica, LeadershipConfirmation.Voters, LeadershipTransfer.Log {
-  private final RaftContext context;
-  private final RaftThread thread;
-  private final RaftServerProtocol protocol;
-
-  LeaderReplica(RaftContext context, RaftThread thread, RaftServerProtocol protocol) {
-    this.context = context;
-    this.thread = thread;
-    this.protocol = protocol;
-  }
 
   @Override
   public long commitIndex() {

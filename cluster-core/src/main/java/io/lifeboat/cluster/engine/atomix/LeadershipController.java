@@ -9,14 +9,7 @@ import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.model.NodeId;
 
 /** Changes a node's leadership on request, on its Raft thread. */
-final class LeadershipController {
-  private final NodeId self;
-  private final RaftContext context;
-
-  LeadershipController(NodeId self, RaftContext context) {
-    this.self = self;
-    this.context = context;
-  }
+record LeadershipController(NodeId self, RaftContext context) {
 
   /**
    * Makes the leader a follower of the same term that knows no leader, as the engine does when it

@@ -18,22 +18,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** Configuration changes made by the leader, on its Raft thread. */
-final class MembershipController {
+record MembershipController(NodeId self, GuardedContext context, ConfigurationChangeGate gate) {
   /**
    * The time limit for a change of the configuration. It is one log entry and takes milliseconds
    * with a majority.
    */
   static final Duration CHANGE_LIMIT = Duration.ofSeconds(10);
-
-  private final NodeId self;
-  private final GuardedContext context;
-  private final ConfigurationChangeGate gate;
-
-  MembershipController(NodeId self, GuardedContext context, ConfigurationChangeGate gate) {
-    this.self = self;
-    this.context = context;
-    this.gate = gate;
-  }
 
   /**
    * Removes a member from the configuration, whether it runs or not, by sending the request to

@@ -30,14 +30,8 @@ import org.slf4j.LoggerFactory;
  * Handles the requests that a server receives, in place of the engine's handlers or around them.
  * Each method is called on a network thread, and passes work on the log to the Raft thread.
  */
-final class RequestHandlers {
+record RequestHandlers(AtomixComponents node) {
   private static final Logger LOG = LoggerFactory.getLogger(RequestHandlers.class);
-
-  private final AtomixComponents node;
-
-  RequestHandlers(AtomixComponents node) {
-    this.node = node;
-  }
 
   // From a leader
 

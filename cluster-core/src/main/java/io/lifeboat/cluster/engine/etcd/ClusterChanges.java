@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /** The calls that change the cluster: its members, its leader and its alarms. Thread-safe. */
-final class ClusterChanges {
+record ClusterChanges(EtcdPorts ports, MemberList list, Supplier<Optional<EtcdMember>> leader) {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterChanges.class);
   private static final long ANSWER_MS = 10_000;
   private static final long RETRY_MS = 100;
@@ -28,18 +28,8 @@ final class ClusterChanges {
   private static final int BALLAST_BYTES = 256 * 1024;
   private static final int MAX_BALLAST_WRITES = 200;
 
-  private final EtcdPorts ports;
-  private final MemberList list;
-  private final Supplier<Optional<EtcdMember>> leader;
-
   interface Call<T> {
     T run() throws IOException, InterruptedException;
-  }
-
-  ClusterChanges(EtcdPorts ports, MemberList list, Supplier<Optional<EtcdMember>> leader) {
-    this.ports = ports;
-    this.list = list;
-    this.leader = leader;
   }
 
   /** Runs a call on a new thread. An error that rules out any effect becomes a refusal. */

@@ -58,7 +58,7 @@ public final class PaxosCorruptor {
     return switch (command.damage()) {
       case FLIP_BITS -> {
         long slot = chooseSlot(command.index(), decided);
-        yield flip(Damage.Kind.FLIPPED_BITS, slot, recordOf(slot), Math.max(1, command.bits()));
+        yield flip(slot, recordOf(slot), Math.max(1, command.bits()));
       }
       case TRUNCATE_TAIL -> {
         PaxosFile.RecordLocation last = lastOf(DiskRecord.class, Explanation.NO_COMMITTED_RECORD);
@@ -68,20 +68,10 @@ public final class PaxosCorruptor {
       case ZERO_PAGE -> zeroPage(recordOf(chooseSlot(command.index(), decided)));
       case MISDIRECT_RECORD -> misdirect(chooseSlot(command.index(), decided));
       case CORRUPT_SNAPSHOT ->
-          flip(
-              Damage.Kind.SNAPSHOT,
-              null,
-              lastOf(DiskRecord.Checkpoint.class, Explanation.PAXOS_NO_SNAPSHOT),
-              1);
-      case CORRUPT_HEADER ->
-          FileCorruptor.flipBits(
-              Damage.Kind.SEGMENT_HEADER, path, null, 0, file.headerBytes(), 1, random);
+          flip(null, lastOf(DiskRecord.Checkpoint.class, Explanation.PAXOS_NO_SNAPSHOT), 1);
+      case CORRUPT_HEADER -> FileCorruptor.flipBits(path, null, 0, file.headerBytes(), 1, random);
       case CORRUPT_VOTE ->
-          flip(
-              Damage.Kind.OWN_VOTE,
-              null,
-              lastOf(DiskRecord.Promised.class, Explanation.PAXOS_NO_PROMISE),
-              1);
+          flip(null, lastOf(DiskRecord.Promised.class, Explanation.PAXOS_NO_PROMISE), 1);
     };
   }
 
@@ -113,17 +103,16 @@ public final class PaxosCorruptor {
         .orElseThrow(() -> new ExplainedIOException(missing.of()));
   }
 
-  private Damage flip(
-      Damage.Kind kind, @Nullable Long slot, PaxosFile.RecordLocation place, int bits)
+  private Damage flip(@Nullable Long slot, PaxosFile.RecordLocation place, int bits)
       throws IOException {
-    return FileCorruptor.flipBits(kind, path, slot, place.offset(), place.bytes(), bits, random);
+    return FileCorruptor.flipBits(path, slot, place.offset(), place.bytes(), bits, random);
   }
 
   private Damage zeroPage(PaxosFile.RecordLocation place) throws IOException {
     int page = place.offset() / FileCorruptor.PAGE * FileCorruptor.PAGE;
     int from = Math.max(file.headerBytes(), page);
     int to = Math.min(page + FileCorruptor.PAGE, file.size());
-    return FileCorruptor.overwrite(Damage.Kind.ZEROED_PAGE, path, null, from, new byte[to - from]);
+    return FileCorruptor.overwrite(path, null, from, new byte[to - from]);
   }
 
   /** Takes another record, of the same length if possible, so that the result looks valid. */
@@ -140,10 +129,6 @@ public final class PaxosCorruptor {
     PaxosFile.RecordLocation source = sources.get(random.nextInt(sources.size()));
     int length = Math.min(source.bytes(), file.size() - target.offset());
     return FileCorruptor.overwrite(
-        Damage.Kind.MISDIRECTED_WRITE,
-        path,
-        slot,
-        target.offset(),
-        FileCorruptor.read(path, source.offset(), length));
+        path, slot, target.offset(), FileCorruptor.read(path, source.offset(), length));
   }
 }

@@ -21,22 +21,22 @@ final class AlarmsAndEvents {
   /** The latest state. Its alarms and events are replaced by the other fields. */
   private ConsoleReducer core;
 
-  private AlarmEngine desk;
+  private AlarmEngine engine;
   private NarrationHistory story;
   private Chronicle<ClusterEvent> events;
 
   /** Continues from this complete state. */
   AlarmsAndEvents(ConsoleReducer start) {
     core = start;
-    desk = start.memory().alarms();
+    engine = start.memory().alarms();
     story = start.memory().story();
     events = start.state().record().occurrences();
   }
 
   /** The complete state; the first one if nothing has changed. */
   ConsoleReducer result() {
-    ConsoleState state = core.state().withAlarms(desk.view(), events);
-    ReducerMemory memory = core.memory().with(desk, story);
+    ConsoleState state = core.state().withAlarms(engine.view(), events);
+    ReducerMemory memory = core.memory().with(engine, story);
     return state == core.state() && memory == core.memory()
         ? core
         : new ConsoleReducer(state, memory);
@@ -44,10 +44,10 @@ final class AlarmsAndEvents {
 
   /** Lets the time up to this moment pass, so that each alarm changes when it is due. */
   void advanceTo(long micros) {
-    long due = desk.nextDueMicros();
+    long due = engine.nextDueMicros();
     while (due <= micros) {
       jumpTo(due);
-      long next = desk.nextDueMicros();
+      long next = engine.nextDueMicros();
       if (next <= due) {
         jumpTo(micros);
         return;
@@ -58,13 +58,13 @@ final class AlarmsAndEvents {
 
   /** Lets the time up to this moment pass in one step. */
   void jumpTo(long micros) {
-    if (micros >= desk.nextDueMicros()) {
-      apply(desk.next(micros));
+    if (micros >= engine.nextDueMicros()) {
+      apply(engine.next(micros));
     }
   }
 
   void applyAction(AlarmAction action, long micros) {
-    apply(desk.next(action, micros));
+    apply(engine.next(action, micros));
   }
 
   /**
@@ -99,8 +99,8 @@ final class AlarmsAndEvents {
         && hasNoNewViolation(core.state().safety(), before.safety())) {
       return;
     }
-    apply(desk.next(record, AlarmDataExtractor.situation(core.state())));
-    AlarmAction action = AlarmDataExtractor.action(record.fact(), desk.view());
+    apply(engine.next(record, AlarmDataExtractor.situation(core.state())));
+    AlarmAction action = AlarmDataExtractor.action(record.fact(), engine.view());
     if (action != null) {
       applyAction(action, record.atMicros());
     }
@@ -114,7 +114,7 @@ final class AlarmsAndEvents {
   }
 
   private void apply(AlarmEngine.Step step) {
-    desk = step.desk();
+    engine = step.desk();
     if (!step.transitions().isEmpty()) {
       for (AlarmTransition transition : step.transitions()) {
         events = events.plus(AlarmDataExtractor.toEvent(transition, core.state().lastSequence()));

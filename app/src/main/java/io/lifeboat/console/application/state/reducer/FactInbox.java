@@ -7,8 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +19,6 @@ final class FactInbox {
   private final int levelsBound;
   private final int occurrencesBound;
 
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition arrived = lock.newCondition();
   private List<FactRecord> queue = new ArrayList<>();
   private Map<Subject, FactRecord> coalesced = new HashMap<>();
   private long dropped;
@@ -45,25 +42,20 @@ final class FactInbox {
   private record Subject(Class<?> kind, String name) {}
 
   /** Adds a fact. Both sides hold the lock only for a moment. */
-  void offer(FactRecord record) {
-    lock.lock();
-    try {
-      if (closed) {
-        return;
-      }
-      if (queue.size() < levelsBound) {
-        queue.add(record);
-      } else if (record.fact() instanceof Fact.Level level) {
-        coalesced.merge(subject(level), record, FactInbox::merge);
-      } else if (queue.size() < occurrencesBound) {
-        queue.add(record);
-      } else {
-        dropped++;
-      }
-      arrived.signal();
-    } finally {
-      lock.unlock();
+  synchronized void offer(FactRecord record) {
+    if (closed) {
+      return;
     }
+    if (queue.size() < levelsBound) {
+      queue.add(record);
+    } else if (record.fact() instanceof Fact.Level level) {
+      coalesced.merge(subject(level), record, FactInbox::merge);
+    } else if (queue.size() < occurrencesBound) {
+      queue.add(record);
+    } else {
+      dropped++;
+    }
+    notifyAll();
   }
 
   /**
@@ -71,62 +63,44 @@ final class FactInbox {
    *
    * @param longestNanos the longest wait, after which the result may be empty
    */
-  @Nullable Batch take(long longestNanos) throws InterruptedException {
-    lock.lock();
-    try {
-      long left = longestNanos;
-      while (queue.isEmpty() && coalesced.isEmpty() && dropped == 0 && !woken && left > 0) {
-        if (closed) {
-          return null;
-        }
-        left = arrived.awaitNanos(left);
+  synchronized @Nullable Batch take(long longestNanos) throws InterruptedException {
+    long deadline = System.nanoTime() + longestNanos;
+    long left = longestNanos;
+    while (queue.isEmpty() && coalesced.isEmpty() && dropped == 0 && !woken && left > 0) {
+      if (closed) {
+        return null;
       }
-      woken = false;
-      List<FactRecord> facts = queue;
-      if (!coalesced.isEmpty()) {
-        facts.addAll(coalesced.values());
-        facts.sort(Comparator.comparingLong(FactRecord::sequence));
-        coalesced = new HashMap<>();
-      }
-      queue = new ArrayList<>();
-      Batch batch = new Batch(facts, dropped);
-      dropped = 0;
-      return batch;
-    } finally {
-      lock.unlock();
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+      left = deadline - System.nanoTime();
     }
+    woken = false;
+    List<FactRecord> facts = queue;
+    if (!coalesced.isEmpty()) {
+      facts.addAll(coalesced.values());
+      facts.sort(Comparator.comparingLong(FactRecord::sequence));
+      coalesced = new HashMap<>();
+    }
+    queue = new ArrayList<>();
+    Batch batch = new Batch(facts, dropped);
+    dropped = 0;
+    return batch;
   }
 
   /** Counts something else that the reader has missed. */
-  void countDropped() {
-    lock.lock();
-    try {
-      dropped++;
-    } finally {
-      lock.unlock();
-    }
+  synchronized void countDropped() {
+    dropped++;
   }
 
   /** Wakes the reader even though no fact has arrived. */
-  void wake() {
-    lock.lock();
-    try {
-      woken = true;
-      arrived.signal();
-    } finally {
-      lock.unlock();
-    }
+  synchronized void wake() {
+    woken = true;
+    notifyAll();
   }
 
   /** Stops accepting facts. Those that have arrived can still be read. */
-  void close() {
-    lock.lock();
-    try {
-      closed = true;
-      arrived.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  synchronized void close() {
+    closed = true;
+    notifyAll();
   }
 
   private static Subject subject(Fact.Level level) {
@@ -178,18 +152,16 @@ final class FactInbox {
               b.p50Micros(),
               Math.max(a.p99Micros(), b.p99Micros()),
               Math.max(a.maxMicros(), b.maxMicros()));
-      return new FactRecord(
-          later.sequence(), later.atMicros(), later.observer(), later.cause(), sum);
+      return withFact(later, sum);
     }
     if (earlier.fact() instanceof Fact.GatewayFigures a
         && later.fact() instanceof Fact.GatewayFigures b) {
-      return new FactRecord(
-          later.sequence(),
-          later.atMicros(),
-          later.observer(),
-          later.cause(),
-          GatewayFiguresMerger.merge(a, b));
+      return withFact(later, GatewayFiguresMerger.merge(a, b));
     }
     return later;
+  }
+
+  private static FactRecord withFact(FactRecord later, Fact sum) {
+    return new FactRecord(later.sequence(), later.atMicros(), later.observer(), later.cause(), sum);
   }
 }

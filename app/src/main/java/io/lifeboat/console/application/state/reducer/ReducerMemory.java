@@ -42,8 +42,8 @@ record ReducerMemory(
 
   /** Replaces the data for alarms and events. */
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
-  ReducerMemory with(AlarmEngine desk, NarrationHistory history) {
-    return desk == alarms && history == story
+  ReducerMemory with(AlarmEngine engine, NarrationHistory history) {
+    return engine == alarms && history == story
         ? this
         : new ReducerMemory(
             failovers,
@@ -51,7 +51,7 @@ record ReducerMemory(
             downSinceMicros,
             digests,
             buffers,
-            desk,
+            engine,
             checker,
             reachability,
             history);
