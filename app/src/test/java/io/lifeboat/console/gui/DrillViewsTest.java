@@ -128,7 +128,7 @@ class DrillViewsTest extends GuiTest {
     reveal("drill-hint-diagnose");
     click("drill-hint-diagnose");
     assertThat(isThere("drill-hint-diagnose")).isFalse();
-    click("drill-hint-pay-diagnose");
+    click("drill-hint-diagnose-confirm");
     until("the hint", () -> words(find("drill-task-diagnose")).contains("What was its role"));
 
     assertThat(find("drill-say").isDisabled()).isTrue();

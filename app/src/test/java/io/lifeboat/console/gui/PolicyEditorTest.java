@@ -97,12 +97,12 @@ class PolicyEditorTest extends GuiTest {
     files.next = mine;
     click("policy-open");
     await("asks", () -> isThere("policy-ask"));
-    assertThat(textOf("policy-ask-words")).contains("conservative.lua").contains("mine.lua");
+    assertThat(textOf("policy-ask-question")).contains("conservative.lua").contains("mine.lua");
     assertThat(find("policy-ask-cancel").isFocused()).isTrue();
     click("policy-ask-cancel");
     assertThat(text()).startsWith("x-- Conservative");
     click("policy-open");
-    click("policy-ask-discard");
+    click("policy-ask-confirm");
     await("opened", () -> textOf("policy-name").equals("mine.lua"));
 
     Path text = folder.resolve("notes.txt");

@@ -41,7 +41,7 @@ class PolicyPictures extends GuiTest {
     click("example-cost-first-lua");
     await("asks", () -> isThere("policy-ask"));
     shot("policy-asks-zh-dark-1000x700");
-    click("policy-ask-discard");
+    click("policy-ask-confirm");
     click("policy-page-dry-run");
     await("tried", () -> isThere("mine-write-normal"));
     shot("policy-dry-run-zh-dark-1000x700");

@@ -50,7 +50,6 @@ public final class ClassClient implements AutoCloseable {
   private volatile String name;
   private volatile ClassMessage.Notice notice = ClassMessage.Notice.NONE;
   private volatile @Nullable ClassAttempt attempt;
-  private volatile boolean uploaded = true;
   private volatile @Nullable Socket socket;
   private volatile boolean leaving;
 
@@ -114,11 +113,6 @@ public final class ClassClient implements AutoCloseable {
 
   ClassMessage.Notice notice() {
     return notice;
-  }
-
-  /** Whether the instructor has all recordings so far. */
-  public boolean isUploaded() {
-    return uploaded;
   }
 
   /**
@@ -217,7 +211,6 @@ public final class ClassClient implements AutoCloseable {
       boolean last = leaving;
       List<TraineeProgress> now = updateProgress(outbox);
       ClassMessage.Chunk chunk = outbox.next();
-      uploaded = chunk == null;
       channel.send(new ClassMessage.Report(round, now, chunk, chunk == null));
       ClassMessage answer = channel.receive(ClassChannel.MAX_BYTES);
       if (!(answer instanceof ClassMessage.Orders orders)) {

@@ -4,16 +4,17 @@ import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.stream.Collectors;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.StackPane;
-import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ final class AlarmAdvice extends StackPane {
   private final Label guidance;
   private final Label evidence = new Label();
   private final Label following;
-  private final Button open = new Button();
+  private final Button open;
   private @Nullable AlarmKey alarm;
 
   AlarmAdvice(String id, AlarmOperator operator, I18n i18n) {
@@ -44,16 +45,26 @@ final class AlarmAdvice extends StackPane {
     following = createLabel(id + "-following");
     evidence.setId(id + "-evidence");
     evidence.setWrapText(true);
-    open.setId(id + "-open-display");
-    open.getStyleClass().add("small");
-    open.setOnAction(e -> openDisplay());
+    open = Buttons.of(id + "-open-display", this::openDisplay, "small");
     getChildren()
         .add(
             new ResponsiveColumns(
                 COLUMN_WIDTH,
-                column(heading(AlarmBoardMsg.CAUSE), cause, evidence),
-                column(heading(AlarmBoardMsg.CONSEQUENCE), consequence, following),
-                column(heading(AlarmBoardMsg.WHAT_TO_DO), guidance, open)));
+                Boxes.column(
+                    "alarm-advice-column",
+                    Labels.line(i18n.bind(AlarmBoardMsg.CAUSE), "column-head"),
+                    cause,
+                    evidence),
+                Boxes.column(
+                    "alarm-advice-column",
+                    Labels.line(i18n.bind(AlarmBoardMsg.CONSEQUENCE), "column-head"),
+                    consequence,
+                    following),
+                Boxes.column(
+                    "alarm-advice-column",
+                    Labels.line(i18n.bind(AlarmBoardMsg.WHAT_TO_DO), "column-head"),
+                    guidance,
+                    open)));
   }
 
   /** The button that opens the related display. */
@@ -61,24 +72,9 @@ final class AlarmAdvice extends StackPane {
     return open;
   }
 
-  private static VBox column(Node... lines) {
-    VBox column = new VBox(lines);
-    column.getStyleClass().add("alarm-advice-column");
-    return column;
-  }
-
   private static Label createLabel(String id) {
-    Label label = new Label();
+    Label label = Labels.wrapping();
     label.setId(id);
-    label.setWrapText(true);
-    label.setMinHeight(USE_PREF_SIZE);
-    return label;
-  }
-
-  private Label heading(AlarmBoardMsg key) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(key));
-    label.getStyleClass().add("column-head");
     return label;
   }
 
@@ -91,18 +87,15 @@ final class AlarmAdvice extends StackPane {
     cause.setText(i18n.text(kind.cause()));
     consequence.setText(i18n.text(kind.consequence()));
     guidance.setText(i18n.text(kind.guidance()));
-    evidence.setText(seen == null ? "" : i18n.text(AlarmBoardMsg.EVIDENCE, seen));
-    evidence.setVisible(seen != null);
-    evidence.setManaged(seen != null);
+    Labels.showOrHide(evidence, seen == null ? null : i18n.text(AlarmBoardMsg.EVIDENCE, seen));
     open.setText(i18n.text(AlarmBoardMsg.OPEN_DISPLAY, kind.display().label()));
   }
 
   private void showFollowing(List<AlarmLine> lines) {
     String titles =
         lines.stream().map(line -> i18n.text(line.title())).collect(Collectors.joining("; "));
-    following.setText(titles.isEmpty() ? "" : i18n.text(AlarmBoardMsg.FOLLOWING, titles));
-    following.setVisible(!titles.isEmpty());
-    following.setManaged(!titles.isEmpty());
+    Labels.showOrHide(
+        following, titles.isEmpty() ? null : i18n.text(AlarmBoardMsg.FOLLOWING, titles));
   }
 
   private void openDisplay() {

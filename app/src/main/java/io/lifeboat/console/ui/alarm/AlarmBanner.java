@@ -8,8 +8,11 @@ import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.SteadyButton;
+import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
@@ -48,17 +51,17 @@ public final class AlarmBanner extends HBox {
   private final AlarmOperator operator;
   private final I18n i18n;
   private final AlarmMark mark = new AlarmMark();
-  private final Label priority = new Label();
-  private final Label title = new Label();
-  private final Label since = new Label();
-  private final Label flood = new Label();
-  private final Label news = new Label();
+  private final Label priority = Labels.plain("alarm-priority");
+  private final Label title = Labels.plain("alarm-title");
+  private final Label since = Labels.plain("alarm-since");
+  private final Label flood = Labels.plain("alarm-flood");
+  private final Label news = Labels.plain("alarm-news");
   private final StringProperty allNews = new SimpleStringProperty("");
-  private final VBox words = new VBox();
-  private final Button more = new Button();
+  private final VBox words = Boxes.column("alarm-words");
+  private final Button more;
   private final ToggleButton whatToDo = new ToggleButton();
   private final Tooltip when = new Tooltip();
-  private final Tooltip whole = new Tooltip();
+  private final Tooltip whole = Tooltips.wrapping(520);
   private final AlarmAdvice advice;
   private final AlarmBlink beat = new AlarmBlink(this);
   private @Nullable AlarmBannerModel last;
@@ -72,19 +75,13 @@ public final class AlarmBanner extends HBox {
     setId("alarm-banner");
     getStyleClass().add("alarm-banner");
     setAccessibleRole(AccessibleRole.TEXT);
-    priority.getStyleClass().add("alarm-priority");
     priority.setId("banner-priority");
-    title.getStyleClass().add("alarm-title");
     title.setId("banner-title");
     title.setMinWidth(0);
-    since.getStyleClass().add("alarm-since");
     since.setId("banner-since");
     since.setTooltip(when);
     flood.setId("banner-flood");
-    flood.getStyleClass().add("alarm-flood");
-    more.setId("banner-more");
-    more.getStyleClass().addAll("flat", "small");
-    more.setOnAction(e -> operator.openList());
+    more = Buttons.of("banner-more", operator::openList, "flat", "small");
     whatToDo.setId("banner-what-to-do");
     whatToDo.textProperty().bind(i18n.bind(AlarmBoardMsg.WHAT_TO_DO));
     whatToDo.setOnAction(e -> showAdvice(whatToDo.isSelected()));
@@ -92,21 +89,16 @@ public final class AlarmBanner extends HBox {
     since.setMinWidth(USE_PREF_SIZE);
     flood.setMinWidth(USE_PREF_SIZE);
     news.setId("banner-news");
-    news.getStyleClass().add("alarm-news");
     news.setMinWidth(0);
     news.setPrefWidth(0);
-    news.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(news, Priority.ALWAYS);
+    Boxes.stretched(news);
     news.textProperty()
         .bind(
             Bindings.createStringBinding(
                 this::fittingNews, allNews, news.widthProperty(), news.fontProperty()));
-    whole.setWrapText(true);
-    whole.setMaxWidth(520);
     Tooltip.install(words, whole);
     more.setMinWidth(USE_PREF_SIZE);
     words.getChildren().addAll(title, new HBox(8, priority, since, flood, news));
-    words.getStyleClass().add("alarm-words");
     words.setMinWidth(0);
     HBox.setHgrow(words, Priority.ALWAYS);
     whatToDo.setMinWidth(USE_PREF_SIZE);
@@ -212,18 +204,12 @@ public final class AlarmBanner extends HBox {
 
     since.setText(i18n.text(model.since()));
     when.setText(i18n.text(AlarmBoardMsg.RAISED_AT, Clock.formatAbsolute(line.raisedMicros())));
-    show(more, model.more() == null ? "" : i18n.text(model.more()));
-    show(flood, model.flood() == null ? "" : i18n.text(model.flood()));
+    Labels.showOrHide(more, i18n, model.more());
+    Labels.showOrHide(flood, i18n, model.flood());
 
     setAccessibleText(priority.getText() + ": " + i18n.text(line.title()) + ", " + since.getText());
     advice.show(line.key(), line);
     setShown(true);
-  }
-
-  private static void show(javafx.scene.control.Labeled label, String text) {
-    label.setText(text);
-    label.setVisible(!text.isEmpty());
-    label.setManaged(!text.isEmpty());
   }
 
   private void setShown(boolean shown) {
@@ -264,8 +250,7 @@ public final class AlarmBanner extends HBox {
 
   private void showAdvice(boolean shown) {
     whatToDo.setSelected(shown);
-    advice.setVisible(shown);
-    advice.setManaged(shown);
+    Labels.setShown(advice, shown);
   }
 
   /** An alarm that has just replaced another one cannot have been read yet. */

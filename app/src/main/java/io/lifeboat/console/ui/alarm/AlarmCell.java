@@ -7,17 +7,16 @@ import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
-import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import org.jspecify.annotations.Nullable;
 
 /** One alarm row: priority, time, state, name and the button to acknowledge it. */
@@ -27,13 +26,14 @@ final class AlarmCell extends ListCell<AlarmRow> {
   private final LongFunction<String> time;
   private final BooleanSupplier compact;
   private final AlarmMark mark = new AlarmMark();
-  private final Label priority = new Label();
-  private final Label when = new Label();
-  private final Label state = new Label();
+  private final Label priority = Labels.plain("alarm-cell-priority");
+  private final Label when = Labels.plain("alarm-cell-time");
+  private final Label state = Labels.plain("alarm-cell-state");
   private final Label title = new Label();
-  private final Label repeats = new Label();
+  private final Label repeats = Labels.plain("muted");
   private final Button acknowledge = new Button();
-  private final HBox box = new HBox(8, mark, priority, when, title, repeats, state, acknowledge);
+  private final HBox box =
+      Boxes.centredRow(8, mark, priority, when, title, repeats, state, acknowledge);
 
   /**
    * Creates a cell.
@@ -47,18 +47,12 @@ final class AlarmCell extends ListCell<AlarmRow> {
     this.time = time;
     this.compact = compact;
     getStyleClass().add("alarm-cell");
-    priority.getStyleClass().add("alarm-cell-priority");
-    when.getStyleClass().add("alarm-cell-time");
-    state.getStyleClass().add("alarm-cell-state");
-    repeats.getStyleClass().add("muted");
     repeats.setMinWidth(USE_PREF_SIZE);
     acknowledge.getStyleClass().add("small");
     acknowledge.setMinWidth(USE_PREF_SIZE);
     acknowledge.setFocusTraversable(false);
     title.setMinWidth(0);
-    title.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(title, Priority.ALWAYS);
-    box.setAlignment(Pos.CENTER_LEFT);
+    Boxes.stretched(title);
     setPrefWidth(0);
   }
 
@@ -82,9 +76,9 @@ final class AlarmCell extends ListCell<AlarmRow> {
   private void show(AlarmLine line) {
     show(line.priority(), line.state(), line.raisedMicros(), describeState(line), line.title());
     boolean narrow = compact.getAsBoolean();
-    show(repeats, narrow ? "" : AlarmFormatter.describeRepeats(line, i18n));
+    Labels.showOrHide(repeats, narrow ? "" : AlarmFormatter.describeRepeats(line, i18n));
     boolean waits = !narrow && line.state().needsAcknowledgement();
-    show(acknowledge, waits ? i18n.text(AlarmBoardMsg.ACKNOWLEDGE) : "");
+    Labels.showOrHide(acknowledge, waits ? i18n.text(AlarmBoardMsg.ACKNOWLEDGE) : "");
     acknowledge.setId("acknowledge-" + line.key().kind().id());
     acknowledge.setOnAction(e -> operator.submit(new AlarmAction.Acknowledge(line.key())));
   }
@@ -103,8 +97,8 @@ final class AlarmCell extends ListCell<AlarmRow> {
         happened.atMicros(),
         Text.of(AlarmFormatter.transitionLabel(happened.reason())),
         happened.title());
-    show(repeats, "");
-    show(acknowledge, "");
+    Labels.showOrHide(repeats, "");
+    Labels.showOrHide(acknowledge, "");
   }
 
   private void show(
@@ -117,18 +111,8 @@ final class AlarmCell extends ListCell<AlarmRow> {
     setAccessibleText(
         String.join(", ", priority.getText(), when.getText(), state.getText(), title.getText()));
     boolean narrow = compact.getAsBoolean();
-    for (Node extra : new Node[] {priority, state}) {
-      extra.setVisible(!narrow);
-      extra.setManaged(!narrow);
-    }
+    Labels.setShown(priority, !narrow);
+    Labels.setShown(state, !narrow);
     setGraphic(box);
-  }
-
-  private static void show(Node node, String text) {
-    if (node instanceof javafx.scene.control.Labeled labeled) {
-      labeled.setText(text);
-    }
-    node.setVisible(!text.isEmpty());
-    node.setManaged(!text.isEmpty());
   }
 }

@@ -8,21 +8,22 @@ import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
 import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -34,13 +35,13 @@ final class AlarmDetail extends VBox {
   private final I18n i18n;
   private final LongFunction<String> time;
   private final AlarmMark mark = new AlarmMark();
-  private final Label title = new Label();
-  private final Label state = new Label();
+  private final Label title = Labels.wrapping("detail-title");
+  private final Label state = Labels.wrapping("muted");
   private final ActionButton acknowledge;
   private final ActionButton unshelve;
   private final Map<ShelvingPeriod, ActionButton> shelve = new EnumMap<>(ShelvingPeriod.class);
   private final AlarmAdvice advice;
-  private final Label past = new Label();
+  private final Label past = Labels.wrapping();
   private @Nullable AlarmKey alarm;
 
   AlarmDetail(AlarmOperator operator, I18n i18n, LongFunction<String> time, Runnable close) {
@@ -49,33 +50,16 @@ final class AlarmDetail extends VBox {
     this.time = time;
     setId("alarm-detail");
     getStyleClass().addAll("occurrence-detail");
-    title.getStyleClass().add("detail-title");
-    title.setWrapText(true);
-    title.setMinHeight(USE_PREF_SIZE);
-    title.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(title, Priority.ALWAYS);
+    Boxes.stretched(title);
     state.setId("alarm-detail-state");
-    state.getStyleClass().add("muted");
-    state.setWrapText(true);
-    state.setMinHeight(USE_PREF_SIZE);
     past.setId("alarm-detail-past");
-    past.setWrapText(true);
-    past.setMinHeight(USE_PREF_SIZE);
-    acknowledge = new ActionButton("alarm-acknowledge", () -> submit(AlarmAction.Acknowledge::new));
-    unshelve = new ActionButton("alarm-unshelve", () -> submit(AlarmAction.Unshelve::new));
+    acknowledge =
+        new ActionButton("alarm-acknowledge", () -> submit(AlarmAction.Acknowledge::new), "small");
+    unshelve = new ActionButton("alarm-unshelve", () -> submit(AlarmAction.Unshelve::new), "small");
     advice = new AlarmAdvice("alarm-detail", operator, i18n);
-    getChildren().addAll(createHeader(close), state, actions(), advice, heading(), past);
-  }
-
-  private HBox createHeader(Runnable close) {
-    Button button = new Button("×");
-    button.setId("alarm-detail-close");
-    button.getStyleClass().addAll("flat", "small");
-    button.accessibleTextProperty().bind(i18n.bind(UiMsg.CLOSE));
-    button.setOnAction(e -> close.run());
-    HBox head = new HBox(8, mark, title, button);
-    head.setAlignment(Pos.TOP_LEFT);
-    return head;
+    Label history = Labels.line(i18n.bind(AlarmBoardMsg.HISTORY_OF_IT), "column-head");
+    HBox head = new HBox(8, mark, title, Buttons.close("alarm-detail-close", i18n, close));
+    getChildren().addAll(head, state, actions(), advice, history, past);
   }
 
   private FlowPane actions() {
@@ -84,32 +68,20 @@ final class AlarmDetail extends VBox {
     for (ShelvingPeriod each : ShelvingPeriod.values()) {
       ActionButton button =
           new ActionButton(
-              "shelve-" + each.minutes(), () -> submit(key -> new AlarmAction.Shelve(key, each)));
+              "shelve-" + each.minutes(),
+              () -> submit(key -> new AlarmAction.Shelve(key, each)),
+              "small");
       shelve.put(each, button);
       row.getChildren().add(button);
     }
     row.getChildren().add(unshelve);
-    Stream.concat(Stream.of(acknowledge, unshelve), shelve.values().stream())
-        .forEach(button -> button.button().getStyleClass().add("small"));
     return row;
   }
 
-  private Label heading() {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(AlarmBoardMsg.HISTORY_OF_IT));
-    label.getStyleClass().add("column-head");
-    return label;
-  }
-
-  @FunctionalInterface
-  private interface ActionFactory {
-    AlarmAction create(AlarmKey key);
-  }
-
-  private void submit(ActionFactory deed) {
+  private void submit(Function<AlarmKey, AlarmAction> action) {
     AlarmKey key = alarm;
     if (key != null) {
-      operator.submit(deed.create(key));
+      operator.submit(action.apply(key));
     }
   }
 
@@ -132,8 +104,9 @@ final class AlarmDetail extends VBox {
   private void showActions(AlarmState now) {
     boolean waits = now.needsAcknowledgement();
     acknowledge.show(
-        i18n.text(AlarmBoardMsg.ACKNOWLEDGE),
-        i18n.text(waits ? AlarmBoardMsg.ACKNOWLEDGE_LINE : AlarmBoardMsg.ACKNOWLEDGE_NOT),
+        i18n,
+        AlarmBoardMsg.ACKNOWLEDGE,
+        waits ? AlarmBoardMsg.ACKNOWLEDGE_LINE : AlarmBoardMsg.ACKNOWLEDGE_NOT,
         waits);
     shelve.forEach(
         (each, button) ->
@@ -143,8 +116,9 @@ final class AlarmDetail extends VBox {
                 true));
     boolean shelved = now == AlarmState.SHELVED;
     unshelve.show(
-        i18n.text(AlarmBoardMsg.UNSHELVE),
-        i18n.text(shelved ? AlarmBoardMsg.UNSHELVE_LINE : AlarmBoardMsg.UNSHELVE_NOT),
+        i18n,
+        AlarmBoardMsg.UNSHELVE,
+        shelved ? AlarmBoardMsg.UNSHELVE_LINE : AlarmBoardMsg.UNSHELVE_NOT,
         shelved);
   }
 

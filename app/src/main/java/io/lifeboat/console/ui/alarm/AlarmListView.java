@@ -6,6 +6,9 @@ import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.ui.alarm.AlarmRow.Filter;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
@@ -49,8 +52,8 @@ public final class AlarmListView extends BorderPane {
   private final ToggleGroup choice = new ToggleGroup();
   private final Map<Filter, ToggleButton> choices = new EnumMap<>(Filter.class);
   private final ActionButton acknowledgeAll;
-  private final Label summary = new Label();
-  private final Label empty = new Label();
+  private final Label summary = Labels.plain("muted");
+  private final Label empty = Labels.plain("empty-words");
   private final AlarmBlink beat = new AlarmBlink(this);
   private AlarmsView alarms = AlarmsView.NONE;
   private @Nullable Long originMicros;
@@ -66,13 +69,10 @@ public final class AlarmListView extends BorderPane {
     detail = new AlarmDetail(operator, i18n, this::time, this::closeDetail);
     acknowledgeAll =
         new ActionButton(
-            "acknowledge-all", () -> operator.submit(new AlarmAction.AcknowledgeAll()));
-    acknowledgeAll.button().getStyleClass().add("small");
+            "acknowledge-all", () -> operator.submit(new AlarmAction.AcknowledgeAll()), "small");
     buildList();
     setTop(createToolbar());
-    ScrollPane scroll = new ScrollPane(detail);
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    ScrollPane scroll = LiveScrollPane.vertical(detail);
     pane.setMasterNode(list);
     pane.setDetailNode(scroll);
     pane.setShowDetailNode(false);
@@ -105,7 +105,6 @@ public final class AlarmListView extends BorderPane {
     list.getStyleClass().add("dense");
     list.setCellFactory(l -> cell());
     empty.setId("alarms-empty");
-    empty.getStyleClass().add("empty-words");
     list.setPlaceholder(empty);
     list.getSelectionModel()
         .selectedItemProperty()
@@ -136,8 +135,7 @@ public final class AlarmListView extends BorderPane {
   }
 
   private Region createToolbar() {
-    HBox toggles = new HBox();
-    toggles.getStyleClass().add("category-toggles");
+    HBox toggles = Boxes.row("category-toggles");
     for (Filter each : Filter.values()) {
       ToggleButton button = new ToggleButton();
       button.setId("alarms-" + each.name().toLowerCase(Locale.ROOT));
@@ -150,7 +148,6 @@ public final class AlarmListView extends BorderPane {
     choice.selectToggle(choices.get(Filter.ACTIVE));
     choice.selectedToggleProperty().addListener((o, was, is) -> onFilterChanged(was, is));
     summary.setId("alarms-summary");
-    summary.getStyleClass().add("muted");
     FlowPane flow = new FlowPane(8, 6, toggles, acknowledgeAll, summary);
     flow.getStyleClass().add("occurrence-bar");
     flow.setRowValignment(VPos.CENTER);
@@ -226,8 +223,9 @@ public final class AlarmListView extends BorderPane {
                 }));
     boolean waiting = alarms.unacknowledgedCount() > 0;
     acknowledgeAll.show(
-        i18n.text(AlarmBoardMsg.ACKNOWLEDGE_ALL),
-        i18n.text(waiting ? AlarmBoardMsg.ACKNOWLEDGE_ALL_LINE : AlarmBoardMsg.ACKNOWLEDGE_ALL_NOT),
+        i18n,
+        AlarmBoardMsg.ACKNOWLEDGE_ALL,
+        waiting ? AlarmBoardMsg.ACKNOWLEDGE_ALL_LINE : AlarmBoardMsg.ACKNOWLEDGE_ALL_NOT,
         waiting);
     summary.setText(
         alarms.flood()

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.alarm;
 
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.alarm.AlarmState;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
@@ -20,12 +21,11 @@ final class AlarmMark extends StackPane {
       List.of(AlarmPriority.values()).stream().map(AlarmMark::styleClass).toList();
 
   private final Region shape = new Region();
-  private final Label letter = new Label();
+  private final Label letter = Labels.plain("alarm-letter");
 
   AlarmMark() {
     getStyleClass().add("alarm-mark");
     shape.getStyleClass().add("alarm-shape");
-    letter.getStyleClass().add("alarm-letter");
     letter.setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
     getChildren().addAll(shape, letter);
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);

@@ -58,13 +58,13 @@ final class AddressBar extends ClassToolbar {
             && (server == null || !chosen.equals(server.address()));
     if (server == null) {
       advice.setText(i18n.text(ClassMsg.INTERRUPTED));
-      show(listen, ClassMsg.RESUME_CLASS, ClassMsg.RESUME_CLASS_MEANS, possible);
+      listen.show(i18n, ClassMsg.RESUME_CLASS, ClassMsg.RESUME_CLASS_MEANS, possible);
     } else {
       String usual = server.isLocal() ? i18n.text(ClassMsg.LINE_LOCAL) : "";
       advice.setText(isUrgent() ? i18n.text(ClassMsg.ADDRESS_LOST, line.host()) : usual);
-      show(listen, ClassMsg.MOVE, ClassMsg.MOVE_MEANS, possible);
+      listen.show(i18n, ClassMsg.MOVE, ClassMsg.MOVE_MEANS, possible);
     }
-    show(copy, ClassMsg.COPY, ClassMsg.COPY_MEANS, true);
+    copy.show(i18n, ClassMsg.COPY, ClassMsg.COPY_MEANS, true);
     Labels.setShown(copy, !isUrgent());
     Labels.setTroubled(this, isUrgent());
   }

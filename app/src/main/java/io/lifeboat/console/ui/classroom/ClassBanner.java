@@ -4,12 +4,12 @@ import io.lifeboat.console.application.classroom.TraineeClassController;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 
 /** The instructor's message, or the loss of the connection, above every page of a trainee. */
 public final class ClassBanner extends HBox {
@@ -23,8 +23,7 @@ public final class ClassBanner extends HBox {
     this.i18n = i18n;
     setId("class-banner");
     words.setId("class-banner-words");
-    words.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(words, Priority.ALWAYS);
+    Boxes.stretched(words);
     dismiss = new ActionButton("class-dismiss", attending::dismissBanner);
     dismiss.setMinWidth(USE_PREF_SIZE);
     getChildren().addAll(words, dismiss);
@@ -41,7 +40,7 @@ public final class ClassBanner extends HBox {
     Labels.setShown(this, text != null);
     words.setText(text == null ? "" : i18n.text(text));
     if (text != null) {
-      dismiss.show(i18n.text(ClassMsg.DISMISS), i18n.text(ClassMsg.DISMISS_MEANS), true);
+      dismiss.show(i18n, ClassMsg.DISMISS, ClassMsg.DISMISS_MEANS, true);
     }
   }
 }

@@ -176,7 +176,6 @@ final class ClassRosterView extends BorderPane {
   }
 
   private void showText(Label label, List<Text> parts) {
-    label.setText(parts.stream().map(i18n::text).collect(Collectors.joining(" · ")));
-    Labels.setShown(label, !parts.isEmpty());
+    Labels.showOrHide(label, parts.stream().map(i18n::text).collect(Collectors.joining(" · ")));
   }
 }

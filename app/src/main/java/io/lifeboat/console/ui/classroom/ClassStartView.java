@@ -3,10 +3,11 @@ package io.lifeboat.console.ui.classroom;
 import io.lifeboat.console.application.classroom.InstructorClassController;
 import io.lifeboat.console.application.classroom.TraineeClassController;
 import io.lifeboat.console.application.text.ClassMsg;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.scene.Node;
@@ -18,7 +19,6 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 
 /** The forms that open and join a class, and the list of past classes. */
 final class ClassStartView extends BorderPane {
@@ -53,16 +53,11 @@ final class ClassStartView extends BorderPane {
     open = new ActionButton("class-open", () -> teaching.open(address.getValue()));
     join = new ActionButton("class-join", this::join);
     leave = new ActionButton("class-leave", attending::leave);
-    HBox head = new HBox(Labels.bound(i18n.bind(ClassMsg.PAGE), "page-title"));
-    head.getStyleClass().add("page-head");
-    VBox teach = new VBox(createOpenForm(), past);
-    teach.getStyleClass().add("class-column");
+    HBox head = Boxes.row("page-head", Labels.bound(i18n.bind(ClassMsg.PAGE), "page-title"));
+    VBox teach = Boxes.column("class-column", createOpenForm(), past);
     Region forms = new ResponsiveColumns(LEAST_COLUMN, createJoinForm(), teach);
     forms.getStyleClass().add("drill-columns");
-    ScrollPane scroll = new ScrollPane(forms);
-    scroll.getStyleClass().add("on-ground");
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    ScrollPane scroll = LiveScrollPane.vertical(forms, "on-ground");
     setTop(head);
     setCenter(scroll);
   }
@@ -98,11 +93,11 @@ final class ClassStartView extends BorderPane {
 
   private Region card(ClassMsg heading, ClassMsg about, Node... parts) {
     VBox card =
-        new VBox(
+        Boxes.column(
+            "class-card",
             Labels.bound(i18n.bind(heading), "drill-card-title"),
             Labels.bound(i18n.bind(about), "muted"));
     card.getChildren().addAll(parts);
-    card.getStyleClass().add("class-card");
     return card;
   }
 
@@ -110,9 +105,7 @@ final class ClassStartView extends BorderPane {
     Label words = Labels.bound(i18n.bind(label), "drill-state");
     words.setLabelFor(control);
     control.accessibleTextProperty().bind(i18n.bind(label));
-    VBox both = new VBox(words, control);
-    both.getStyleClass().add("class-field");
-    return both;
+    return Boxes.column("class-field", words, control);
   }
 
   private void join() {
@@ -130,26 +123,23 @@ final class ClassStartView extends BorderPane {
     address.show(teaching.addresses(), null);
     boolean joined = attending.isJoined();
     open.show(
-        i18n.text(ClassMsg.OPEN),
-        i18n.text(ClassMsg.OPEN_MEANS),
+        i18n,
+        ClassMsg.OPEN,
+        ClassMsg.OPEN_MEANS,
         address.getValue() != null && !teaching.isBusy() && !joined);
     boolean connected = attending.isConnected();
     past.show(!joined);
     line.setEditable(!connected);
     name.setEditable(!joined);
     join.show(
-        i18n.text(joined ? ClassMsg.REJOIN : ClassMsg.JOIN),
-        i18n.text(joined ? ClassMsg.REJOIN_MEANS : ClassMsg.JOIN_MEANS),
+        i18n,
+        joined ? ClassMsg.REJOIN : ClassMsg.JOIN,
+        joined ? ClassMsg.REJOIN_MEANS : ClassMsg.JOIN_MEANS,
         !connected);
-    leave.show(i18n.text(ClassMsg.LEAVE), i18n.text(ClassMsg.LEAVE_MEANS), joined);
+    leave.show(i18n, ClassMsg.LEAVE, ClassMsg.LEAVE_MEANS, joined);
     Labels.setShown(leave, joined);
     Labels.setShown(join, !connected);
-    showNote(openNote, teaching.statusMessage());
-    showNote(joinNote, attending.statusMessage());
-  }
-
-  private void showNote(Label label, @Nullable Text note) {
-    label.setText(note == null ? "" : i18n.text(note));
-    Labels.setShown(label, note != null);
+    Labels.showOrHide(openNote, i18n, teaching.statusMessage());
+    Labels.showOrHide(joinNote, i18n, attending.statusMessage());
   }
 }

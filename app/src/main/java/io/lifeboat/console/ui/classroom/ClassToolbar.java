@@ -2,14 +2,11 @@ package io.lifeboat.console.ui.classroom;
 
 import io.lifeboat.console.application.classroom.InstructorClassController;
 import io.lifeboat.console.application.classroom.Roster;
-import io.lifeboat.console.application.text.ClassMsg;
-import io.lifeboat.console.application.text.MessageKey;
-import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 /**
@@ -30,15 +27,10 @@ abstract class ClassToolbar extends HBox {
     Stream.of(parts).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
     wide.setMinWidth(0);
     wide.setPrefWidth(0);
-    wide.setMaxWidth(Double.MAX_VALUE);
-    setHgrow(wide, Priority.ALWAYS);
+    Boxes.stretched(wide);
   }
 
   final Roster roster() {
     return Objects.requireNonNull(teaching.shown()).roster();
-  }
-
-  final void show(ActionButton button, ClassMsg name, MessageKey meaning, boolean possible) {
-    button.show(i18n.text(name), i18n.text(meaning), possible);
   }
 }

@@ -36,7 +36,8 @@ final class DrillBar extends ClassToolbar {
   private final Confirmation confirmation;
   private final ComboBox<Drill> drill = new ComboBox<>();
   private final TextField seed = new TextField();
-  private final ActionButton startAll = new ActionButton("class-start", () -> start(List.of()));
+  private final ActionButton startAll =
+      new ActionButton("class-start", () -> start(List.of()), "kit-primary");
   private final ActionButton startSelected;
   private final ActionButton hold = new ActionButton("class-hold", this::toggleHold);
   private final ActionButton end = new ActionButton("class-end-drill", this::end);
@@ -53,7 +54,6 @@ final class DrillBar extends ClassToolbar {
     this.drills = drills;
     this.confirmation = confirmation;
     startSelected = new ActionButton("class-start-selected", () -> start(selected));
-    startAll.button().getStyleClass().add("kit-primary");
     drill.setId("class-drill");
     drill.accessibleTextProperty().bind(i18n.bind(ClassMsg.DRILL));
     Converters.follow(drill, i18n, one -> i18n.text(ClassFormatter.title(one)));
@@ -124,24 +124,21 @@ final class DrillBar extends ClassToolbar {
     boolean idle = !teaching.isBusy();
     ClassPlan plan = roster.plan();
     boolean running = plan.latest().filter(round -> !plan.hasEnded(round)).isPresent();
-    show(
-        startAll,
-        ClassMsg.START,
-        valid ? ClassMsg.START_MEANS : DrillMsg.START_SEED,
-        valid && idle);
+    startAll.show(
+        i18n, ClassMsg.START, valid ? ClassMsg.START_MEANS : DrillMsg.START_SEED, valid && idle);
     MessageKey meaning = selected.isEmpty() ? ClassMsg.SELECT_ONE : ClassMsg.START_SELECTED_MEANS;
-    show(
-        startSelected,
+    startSelected.show(
+        i18n,
         ClassMsg.START_SELECTED,
         valid ? meaning : DrillMsg.START_SEED,
         valid && idle && !selected.isEmpty());
-    show(
-        hold,
+    hold.show(
+        i18n,
         held ? ClassMsg.RESUME : ClassMsg.HOLD,
         held ? ClassMsg.RESUME_MEANS : ClassMsg.HOLD_MEANS,
         true);
-    show(
-        end,
+    end.show(
+        i18n,
         ClassMsg.END_DRILL,
         running ? ClassMsg.END_DRILL_MEANS : ClassMsg.END_DRILL_NONE,
         running && idle);

@@ -71,7 +71,6 @@ final class PastClassList extends Card {
     list.setFixedCellSize(row);
     list.setPrefHeight(row * Math.min(MOST_VISIBLE, list.getItems().size()) + 4);
     Labels.setShown(this, allowed && !list.getItems().isEmpty());
-    view.show(
-        i18n.text(ClassMsg.PAST_VIEW), i18n.text(ClassMsg.PAST_VIEW_MEANS), !teaching.isBusy());
+    view.show(i18n, ClassMsg.PAST_VIEW, ClassMsg.PAST_VIEW_MEANS, !teaching.isBusy());
   }
 }

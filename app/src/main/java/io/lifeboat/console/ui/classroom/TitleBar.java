@@ -67,9 +67,9 @@ final class TitleBar extends ClassToolbar {
               rows.size(),
               rows.stream().filter(ClassRow::isDone).count()));
     }
-    show(save, ClassMsg.SAVE, ClassMsg.SAVE_MEANS, !teaching.isBusy());
-    show(end, ClassMsg.END, ClassMsg.END_MEANS, !teaching.isBusy());
-    show(back, ClassMsg.BACK, ClassMsg.BACK_MEANS, !teaching.isBusy());
+    save.show(i18n, ClassMsg.SAVE, ClassMsg.SAVE_MEANS, !teaching.isBusy());
+    end.show(i18n, ClassMsg.END, ClassMsg.END_MEANS, !teaching.isBusy());
+    back.show(i18n, ClassMsg.BACK, ClassMsg.BACK_MEANS, !teaching.isBusy());
     Labels.setShown(end, !shown.hasEnded());
     Labels.setShown(back, !shown.isOpen());
   }

@@ -47,13 +47,14 @@ final class TraineeBar extends ClassToolbar {
     boolean hasMessage = !message.getText().isBlank();
     boolean recorded = selected.size() == 1 && selected.getFirst().recording() != null;
     ClassMsg sending = hasMessage ? ClassMsg.SEND_MEANS : ClassMsg.SEND_EMPTY;
-    show(watch, ClassMsg.WATCH, recorded ? ClassMsg.WATCH_MEANS : ClassMsg.WATCH_NOTHING, recorded);
-    show(
-        sendSelected,
+    watch.show(
+        i18n, ClassMsg.WATCH, recorded ? ClassMsg.WATCH_MEANS : ClassMsg.WATCH_NOTHING, recorded);
+    sendSelected.show(
+        i18n,
         ClassMsg.SEND_ONE,
         selected.isEmpty() ? ClassMsg.SELECT_ONE : sending,
         hasMessage && !selected.isEmpty());
-    show(sendAll, ClassMsg.SEND_ALL, sending, hasMessage);
+    sendAll.show(i18n, ClassMsg.SEND_ALL, sending, hasMessage);
     Stream.of(message, sendSelected, sendAll).forEach(part -> Labels.setShown(part, open));
   }
 }

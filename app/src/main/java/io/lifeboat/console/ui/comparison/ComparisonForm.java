@@ -4,14 +4,14 @@ import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.scenario.comparison.ComparedCluster;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRequest;
 import io.lifeboat.console.application.text.ComparisonMsg;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
@@ -29,7 +29,7 @@ final class ComparisonForm extends VBox {
   private final I18n i18n;
   private final Runnable onChange;
   private final ComboBox<String> scenario = new ComboBox<>();
-  private final Label offer = new Label();
+  private final Label offer = Labels.wrapping("muted");
   private final TextField seed = new TextField();
   private final Map<ComparedCluster, CheckBox> boxes = new EnumMap<>(ComparedCluster.class);
   private final TextField command = new TextField();
@@ -71,10 +71,9 @@ final class ComparisonForm extends VBox {
             withLabel(ComparisonMsg.SCENARIO, scenario),
             withLabel(ComparisonMsg.SEED, seed));
     first.getChildren().addAll(buttons);
-    enableWrapping(offer, "compare-offer").getStyleClass().add("muted");
-    Label rough = enableWrapping(new Label(), "compare-rough");
-    rough.textProperty().bind(i18n.bind(ComparisonMsg.ROUGH));
-    rough.getStyleClass().add("muted");
+    offer.setId("compare-offer");
+    Label rough = Labels.bound(i18n.bind(ComparisonMsg.ROUGH), "muted");
+    rough.setId("compare-rough");
     command.setId("compare-command");
     command.getStyleClass().add("compare-command");
     command.setEditable(false);
@@ -90,34 +89,20 @@ final class ComparisonForm extends VBox {
             command);
   }
 
-  private static Label enableWrapping(Label label, String id) {
-    label.setId(id);
-    label.setWrapText(true);
-    label.setMinHeight(USE_PREF_SIZE);
-    return label;
-  }
-
   private HBox withLabel(ComparisonMsg key, Node control) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(key));
-    label.getStyleClass().add("muted");
+    Label label = Labels.line(i18n.bind(key), "muted");
     label.setLabelFor(control);
-    HBox box = new HBox(5, label, control);
-    box.setAlignment(Pos.CENTER_LEFT);
-    return box;
+    return Boxes.centredRow(5, label, control);
   }
 
   private FlowPane clusters(ComparisonMsg heading, Predicate<ComparedCluster> those) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(heading));
-    label.getStyleClass().add("muted");
+    Label label = Labels.line(i18n.bind(heading), "muted");
     FlowPane pane = new FlowPane(12, 3, label);
     for (ComparedCluster cluster : ComparedCluster.values()) {
       if (those.test(cluster)) {
         CheckBox box = new CheckBox();
         box.setId("compare-with-" + cluster.name().toLowerCase(Locale.ROOT));
-        Text name = cluster.title();
-        box.textProperty().bind(i18n.bind(name.key(), name.arguments().toArray()));
+        box.textProperty().bind(i18n.bind(cluster.title()));
         box.setMnemonicParsing(false);
         box.setSelected(model.isChosen(cluster));
         box.selectedProperty()

@@ -5,12 +5,13 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.theme.Appearance;
 import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
@@ -36,8 +37,8 @@ public final class ComparisonPanel extends BorderPane {
   private final ActionButton save;
   private final ProgressBar progress = new ProgressBar();
   private final Label status = Labels.wrapping();
-  private final HBox statusLine = new HBox(10, progress, status);
-  private final Label empty = Labels.wrapping();
+  private final HBox statusLine = Boxes.centredRow(10, progress, status);
+  private final Label empty;
   private final ResultView result;
   private final ScrollPane scroll;
   private boolean wasBusy;
@@ -68,19 +69,13 @@ public final class ComparisonPanel extends BorderPane {
     progress.setId("compare-progress");
     progress.setMinWidth(110);
     progress.accessibleTextProperty().bind(status.textProperty());
-    statusLine.setAlignment(Pos.CENTER_LEFT);
     statusLine.getStyleClass().add("compare-status");
+    empty = Labels.bound(i18n.bind(ComparisonMsg.EMPTY), "empty-words");
     empty.setId("compare-empty");
-    empty.textProperty().bind(i18n.bind(ComparisonMsg.EMPTY));
-    empty.getStyleClass().add("empty-words");
     result = new ResultView(i18n, look);
-    VBox content = new VBox(empty, form, statusLine, result);
-    content.getStyleClass().add("compare-content");
-    scroll = new ScrollPane(content);
+    VBox content = Boxes.column("compare-content", empty, form, statusLine, result);
+    scroll = LiveScrollPane.vertical(content, "detection-scroll");
     scroll.setId("compare-scroll");
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-    scroll.getStyleClass().add("detection-scroll");
     setCenter(scroll);
     desk.setOnChange(this::refresh);
     i18n.languageProperty().addListener((o, was, is) -> refresh());
@@ -136,13 +131,13 @@ public final class ComparisonPanel extends BorderPane {
     Text words = model.status();
     status.setText(words == null ? "" : i18n.text(words));
     status.pseudoClassStateChanged(ERROR, model.isError());
-    setNodeVisible(statusLine, words != null);
+    Labels.setShown(statusLine, words != null);
     double share = model.progressFraction();
-    setNodeVisible(progress, share >= 0);
+    Labels.setShown(progress, share >= 0);
     progress.setProgress(Math.max(0, share));
     ComparisonView view = desk.view();
-    setNodeVisible(empty, view == null && !busy);
-    setNodeVisible(result, view != null);
+    Labels.setShown(empty, view == null && !busy);
+    Labels.setShown(result, view != null);
     if (view != null) {
       result.show(view);
       if (wasBusy && !busy && !view.rings().isEmpty()) {
@@ -164,9 +159,5 @@ public final class ComparisonPanel extends BorderPane {
   private void updateButton(
       ActionButton button, ComparisonMsg name, Text means, @Nullable Text whyNot) {
     button.show(i18n.text(name), i18n.text(whyNot == null ? means : whyNot), whyNot == null);
-  }
-
-  private static void setNodeVisible(javafx.scene.Node node, boolean on) {
-    Labels.setShown(node, on);
   }
 }

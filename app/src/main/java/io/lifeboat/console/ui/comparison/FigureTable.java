@@ -4,6 +4,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonMetric;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
 import io.lifeboat.console.application.text.ComparisonMsg;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.Locale;
@@ -41,15 +42,13 @@ final class FigureTable extends GridPane {
   }
 
   private void addRowHeader(String words, int line) {
-    Label label = new Label(words);
-    label.getStyleClass().add("row-label");
+    Label label = Labels.line(words, "row-label");
     label.setMinWidth(USE_PREF_SIZE);
     add(label, 0, line);
   }
 
   private void column(Column column, List<ComparisonMetric> figures, int index) {
-    Label name = new Label(column.name().replace("+", "+\u200b"));
-    name.getStyleClass().add("column-head");
+    Label name = Labels.line(column.name().replace("+", "+\u200b"), "column-head");
     name.setAccessibleText(column.name());
     name.setWrapText(true);
     GridPane.setHalignment(name, HPos.RIGHT);

@@ -4,6 +4,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonSummary;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
 import io.lifeboat.console.application.text.ComparisonMsg;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Appearance;
@@ -22,14 +23,14 @@ final class ResultView extends VBox {
 
   private final I18n i18n;
   private final Appearance look;
-  private final Label title = Labels.wrapping();
+  private final Label title = Labels.wrapping("panel-heading");
   private final Label summary = Labels.wrapping("kit-sentence");
-  private final Label planned = Labels.wrapping("muted");
+  private final Label planned;
   private final FigureTable table;
   private final RingsView rings;
-  private final VBox charts = new VBox();
+  private final VBox charts = Boxes.column("compare-charts");
   private final VBox obstacles = new VBox();
-  private final Label heading = Labels.wrapping();
+  private final Label heading;
   private final ServiceChartLegend key;
   private @Nullable ComparisonView shown;
 
@@ -38,25 +39,19 @@ final class ResultView extends VBox {
     this.look = look;
     getStyleClass().add("compare-result");
     title.setId("compare-title");
-    title.getStyleClass().add("panel-heading");
     summary.setId("compare-summary");
+    planned = Labels.bound(i18n.bind(ComparisonMsg.PLANNED_MARKS), "muted");
     planned.setId("compare-planned");
-    planned.textProperty().bind(i18n.bind(ComparisonMsg.PLANNED_MARKS));
     table = new FigureTable(i18n);
     rings = new RingsView(i18n);
     ScrollPane wide = new ScrollPane(table);
     wide.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     wide.getStyleClass().add("compare-wide");
     wide.setFocusTraversable(true);
-    heading.textProperty().bind(i18n.bind(ComparisonMsg.CHARTS));
-    heading.getStyleClass().add("column-head");
+    heading = Labels.bound(i18n.bind(ComparisonMsg.CHARTS), "column-head");
     key = new ServiceChartLegend(i18n, look);
-    charts.getStyleClass().add("compare-charts");
-    VBox right = new VBox(heading, key, charts);
-    right.getStyleClass().add("compare-charts");
-    Label legend = Labels.wrapping();
-    legend.textProperty().bind(i18n.bind(ComparisonMsg.LEGEND));
-    legend.getStyleClass().add("muted");
+    VBox right = Boxes.column("compare-charts", heading, key, charts);
+    Label legend = Labels.bound(i18n.bind(ComparisonMsg.LEGEND), "muted");
     obstacles.setId("compare-obstacles");
     getChildren()
         .addAll(
@@ -91,8 +86,7 @@ final class ResultView extends VBox {
         policy == null
             ? i18n.text(ComparisonMsg.TITLE, view.scenario(), seed)
             : i18n.text(ComparisonMsg.TITLE_POLICY, view.scenario(), seed, policy));
-    summary.setText(ComparisonSummary.of(view).map(i18n::text).orElse(""));
-    Labels.setShown(summary, !summary.getText().isEmpty());
+    Labels.showOrHide(summary, ComparisonSummary.of(view).map(i18n::text).orElse(""));
     Labels.setShown(planned, view.hasPlannedMarks());
     table.show(view);
     rings.show(view);
@@ -117,10 +111,8 @@ final class ResultView extends VBox {
     if (obstacle == null) {
       return Stream.empty();
     }
-    Label label = new Label(i18n.text(ComparisonMsg.OBSTACLE, column.name(), obstacle));
-    label.getStyleClass().add("disagreement");
-    label.setWrapText(true);
-    label.setMinHeight(USE_PREF_SIZE);
+    Label label =
+        Labels.of(i18n.text(ComparisonMsg.OBSTACLE, column.name(), obstacle), "disagreement");
     return Stream.of(label);
   }
 

@@ -2,12 +2,14 @@ package io.lifeboat.console.ui.comparison;
 
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.text.PaxosMsg;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Function;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
@@ -24,7 +26,7 @@ final class RingsView extends VBox {
   private final I18n i18n;
   private final HBox row = new HBox(16);
   private final Slider time = new Slider();
-  private final Label now = new Label();
+  private final Label now = Labels.plain("slot-name");
   private final NavigableSet<Long> changes = new TreeSet<>();
   private List<SmallRing> rings = List.of();
 
@@ -38,30 +40,28 @@ final class RingsView extends VBox {
     time.accessibleTextProperty().bind(i18n.bind(PaxosMsg.RING_TIME));
     time.valueProperty().addListener((o, was, is) -> draw());
     HBox.setHgrow(time, Priority.ALWAYS);
-    now.getStyleClass().add("slot-name");
     HBox axis =
-        new HBox(
+        Boxes.centredRow(
             8,
             createStepButton(PaxosMsg.RING_PREVIOUS, changes::lower),
             createStepButton(PaxosMsg.RING_NEXT, changes::higher),
             time,
             now);
-    axis.setAlignment(Pos.CENTER_LEFT);
     getChildren().addAll(row, axis);
   }
 
   private Button createStepButton(PaxosMsg name, Function<Long, @Nullable Long> target) {
-    Button button = new Button();
-    button.setId("compare-" + name.key());
+    Button button =
+        Buttons.of(
+            "compare-" + name.key(),
+            i18n.bind(name),
+            () -> {
+              Long to = target.apply(Math.round(time.getValue()));
+              if (to != null) {
+                time.setValue(to.doubleValue());
+              }
+            });
     button.setMinWidth(USE_PREF_SIZE);
-    button.textProperty().bind(i18n.bind(name));
-    button.setOnAction(
-        e -> {
-          Long to = target.apply(Math.round(time.getValue()));
-          if (to != null) {
-            time.setValue(to.doubleValue());
-          }
-        });
     return button;
   }
 

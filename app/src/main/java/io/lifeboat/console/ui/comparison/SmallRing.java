@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.comparison;
 
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.scenario.comparison.RingTimeline;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Mark;
 import io.lifeboat.console.ui.control.RoleMark;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -23,17 +24,14 @@ final class SmallRing extends VBox {
   private final RingTimeline course;
   private final I18n i18n;
   private final StackPane ring = new StackPane();
-  private final Label sentence = new Label();
+  private final Label sentence = Labels.plain("panel-heading");
 
   SmallRing(RingTimeline course, I18n i18n) {
     this.course = course;
     this.i18n = i18n;
-    Label rule = new Label(i18n.text(course.eligibilityRule()));
-    rule.setWrapText(true);
-    rule.setMinHeight(USE_PREF_SIZE);
+    Label rule = Labels.of(i18n.text(course.eligibilityRule()));
     ring.setMinHeight(2 * (RADIUS + MARK));
     sentence.setId("compare-ring-" + course.algorithm().word());
-    sentence.getStyleClass().add("panel-heading");
     setAlignment(Pos.BOTTOM_CENTER);
     setPrefWidth(4 * RADIUS);
     HBox.setHgrow(this, Priority.ALWAYS);

@@ -1,5 +1,8 @@
 package io.lifeboat.console.ui.control;
 
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.action.ActionItem;
+import io.lifeboat.console.ui.i18n.I18n;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.control.Button;
@@ -13,19 +16,15 @@ import org.jspecify.annotations.Nullable;
  * tooltip is installed on a wrapper.
  */
 public final class ActionButton extends StackPane {
-  private final Button button = new Button();
-  private final Tooltip tooltip = new Tooltip();
+  private final Button button;
+  private final Tooltip tooltip = Tooltips.wrapping();
   private final ObjectProperty<@Nullable Runnable> onLook = new SimpleObjectProperty<>();
 
-  public ActionButton(String id, Runnable act) {
+  public ActionButton(String id, Runnable act, String... styles) {
     getStyleClass().add("action-button");
-    button.setId(id);
+    button = Buttons.of(id, act, styles);
     button.setMaxWidth(Double.MAX_VALUE);
-    button.setMnemonicParsing(false);
-    button.setOnAction(e -> act.run());
     tooltip.setShowDelay(Duration.millis(300));
-    tooltip.setWrapText(true);
-    tooltip.setMaxWidth(420);
     Tooltip.install(this, tooltip);
     setOnMouseEntered(e -> firePreview());
     button
@@ -50,6 +49,19 @@ public final class ActionButton extends StackPane {
     button.setDisable(!possible);
     button.setAccessibleHelp(line);
     tooltip.setText(line);
+  }
+
+  public void show(I18n i18n, MessageKey name, MessageKey line, boolean possible) {
+    show(i18n.text(name), i18n.text(line), possible);
+  }
+
+  /** Shows an action under this name. */
+  public void show(I18n i18n, MessageKey name, ActionItem item) {
+    show(i18n.text(name), i18n.text(item.statusText()), item.isPossible());
+  }
+
+  public void show(I18n i18n, ActionItem item) {
+    show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
   }
 
   /** Called on hover or focus, even while the action is disabled. */

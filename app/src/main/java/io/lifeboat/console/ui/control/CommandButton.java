@@ -16,8 +16,7 @@ public final class CommandButton extends StackPane {
 
   public CommandButton(String id, Actions actions, I18n i18n, String... styles) {
     this.i18n = i18n;
-    button = new ActionButton(id, () -> commands.forEach(actions::submit));
-    button.button().getStyleClass().addAll(styles);
+    button = new ActionButton(id, () -> commands.forEach(actions::submit), styles);
     getChildren().add(button);
   }
 

@@ -23,9 +23,11 @@ import org.jspecify.annotations.Nullable;
 public final class Confirmation extends VBox {
   private final I18n i18n;
   private final Label question = Labels.wrapping();
-  private final Button cancel = new Button();
+  private final Button cancel;
   private final Button confirm = new Button();
+  private final FlowPane answers = new FlowPane(8, 6);
   private Runnable onClose = () -> {};
+  private Runnable onCancel = () -> {};
   private @Nullable Node origin;
 
   /** The ids of its parts are this name with "-question", "-cancel" and "-confirm". */
@@ -33,12 +35,11 @@ public final class Confirmation extends VBox {
     this.i18n = i18n;
     getStyleClass().add("kit-confirmation");
     question.setId(name + "-question");
-    cancel.setId(name + "-cancel");
-    cancel.textProperty().bind(i18n.bind(NemesisMsg.CONFIRM_CANCEL));
-    cancel.setOnAction(e -> cancel());
+    cancel = Buttons.of(name + "-cancel", i18n.bind(NemesisMsg.CONFIRM_CANCEL), this::cancel);
+    answers.getChildren().addAll(cancel, confirm);
     confirm.setId(name + "-confirm");
     confirm.getStyleClass().add("destructive");
-    getChildren().addAll(question, new FlowPane(8, 6, cancel, confirm));
+    getChildren().addAll(question, answers);
     addEventFilter(
         KeyEvent.KEY_PRESSED,
         e -> {
@@ -61,14 +62,27 @@ public final class Confirmation extends VBox {
     onClose = listener;
   }
 
+  public void setOnCancel(Runnable listener) {
+    onCancel = listener;
+  }
+
+  /** Adds a third answer, such as "Save first". */
+  public void addAnswer(Button answer) {
+    answers.getChildren().add(1, answer);
+  }
+
+  public void ask(Text words, MessageKey verb, @Nullable Runnable action) {
+    ask(words, Text.of(verb), action);
+  }
+
   /**
    * Shows the question.
    *
    * @param verb the name of the button that confirms
    * @param action null if it is not possible, in which case the words say why
    */
-  public void ask(Text words, MessageKey verb, @Nullable Runnable action) {
-    question.textProperty().bind(i18n.languageProperty().map(language -> i18n.text(words)));
+  public void ask(Text words, Text verb, @Nullable Runnable action) {
+    question.textProperty().bind(i18n.bind(words));
     confirm.textProperty().bind(i18n.bind(verb));
     confirm.setDisable(action == null);
     confirm.setOnAction(
@@ -92,6 +106,7 @@ public final class Confirmation extends VBox {
 
   private void cancel() {
     close();
+    onCancel.run();
     if (origin != null) {
       origin.requestFocus();
     }

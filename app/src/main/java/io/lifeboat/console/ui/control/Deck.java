@@ -104,8 +104,7 @@ public class Deck extends BorderPane implements Foldable {
 
   /** A label that shows this content's badge, and is invisible without one. */
   public static Label badge(Entry entry) {
-    Label badge = new Label();
-    badge.getStyleClass().add("deck-badge");
+    Label badge = Labels.plain("deck-badge");
     badge.setMouseTransparent(true);
     badge.textProperty().bind(entry.badge);
     badge.visibleProperty().bind(entry.badge.map(text -> !text.isEmpty()).orElse(false));

@@ -8,16 +8,14 @@ import javafx.scene.control.Tooltip;
  * the chart.
  */
 public final class HoverCard {
-  private static final double MOST_WIDTH = 460;
+  private static final double MAX_WIDTH = 460;
 
-  private final Tooltip tooltip = new Tooltip();
+  private final Tooltip tooltip = Tooltips.wrapping(MAX_WIDTH);
 
   public HoverCard() {
     tooltip.setAutoHide(false);
     tooltip.setAutoFix(true);
     tooltip.setHideOnEscape(false);
-    tooltip.setWrapText(true);
-    tooltip.setMaxWidth(MOST_WIDTH);
     tooltip.getStyleClass().add("timeline-card");
   }
 

@@ -1,10 +1,14 @@
 package io.lifeboat.console.ui.control;
 
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.i18n.I18n;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.layout.Region;
+import org.jspecify.annotations.Nullable;
 
 /** Creates labels. None of them reads an underscore as a mnemonic. */
 public final class Labels {
@@ -16,6 +20,19 @@ public final class Labels {
     Label label = new Label();
     label.setMnemonicParsing(false);
     label.getStyleClass().addAll(styles);
+    return label;
+  }
+
+  /** A label of one line with this text. */
+  public static Label line(String text, String... styles) {
+    Label label = plain(styles);
+    label.setText(text);
+    return label;
+  }
+
+  public static Label line(ObservableValue<String> text, String... styles) {
+    Label label = plain(styles);
+    label.textProperty().bind(text);
     return label;
   }
 
@@ -49,5 +66,15 @@ public final class Labels {
   public static void setShown(Node node, boolean shown) {
     node.setVisible(shown);
     node.setManaged(shown);
+  }
+
+  /** Shows this text, or hides the label if it is null or empty. */
+  public static void showOrHide(Labeled label, @Nullable String text) {
+    label.setText(text == null ? "" : text);
+    setShown(label, !label.getText().isEmpty());
+  }
+
+  public static void showOrHide(Labeled label, I18n i18n, @Nullable Text text) {
+    showOrHide(label, text == null ? null : i18n.text(text));
   }
 }

@@ -17,6 +17,21 @@ public final class LiveScrollPane extends ScrollPane {
     super(content);
   }
 
+  /** Fits its content to its width, and scrolls only up and down. */
+  public static ScrollPane vertical(Node content, String... styles) {
+    ScrollPane scroll = fitted(content, styles);
+    scroll.setHbarPolicy(ScrollBarPolicy.NEVER);
+    return scroll;
+  }
+
+  /** Fits its content to its width, and scrolls sideways if the content cannot be that narrow. */
+  public static ScrollPane fitted(Node content, String... styles) {
+    ScrollPane scroll = new LiveScrollPane(content);
+    scroll.setFitToWidth(true);
+    scroll.getStyleClass().addAll(styles);
+    return scroll;
+  }
+
   @Override
   protected Skin<?> createDefaultSkin() {
     ScrollPaneSkin skin = new ScrollPaneSkin(this);

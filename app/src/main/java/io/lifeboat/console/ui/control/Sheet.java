@@ -13,7 +13,6 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +23,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 @SuppressWarnings("this-escape") // the constructor calls only final methods
 public class Sheet extends BorderPane implements Foldable {
   private final Label sentence = Labels.wrapping("kit-sentence");
-  private final HBox head = new HBox(sentence);
+  private final HBox head = Boxes.row("sheet-head", sentence);
   private final FlowPane openers = new FlowPane(6, 6);
   private final ToggleGroup open = new ToggleGroup();
   private final Card details = new Card();
-  private final VBox body = new VBox(head, openers, details);
-  private final ScrollPane scroll = new LiveScrollPane(body);
+  private final VBox body = Boxes.column("sheet-body", head, openers, details);
+  private final ScrollPane scroll = LiveScrollPane.vertical(body, "sheet");
   private final List<Detail> all = new ArrayList<>();
   private Consumer<ConsoleState> painter = state -> {};
   private @Nullable ConsoleState shown;
@@ -40,13 +39,7 @@ public class Sheet extends BorderPane implements Foldable {
     setId(id);
     setMinSize(0, 0);
     sentence.setId(id + "-sentence");
-    sentence.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(sentence, Priority.ALWAYS);
-    head.getStyleClass().add("sheet-head");
-    body.getStyleClass().add("sheet-body");
-    scroll.getStyleClass().add("sheet");
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    Boxes.stretched(sentence);
     setCenter(scroll);
     open.selectedToggleProperty().subscribe(chosen -> Labels.setShown(details, chosen != null));
   }

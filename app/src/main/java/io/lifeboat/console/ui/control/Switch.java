@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.control;
 
+import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -7,6 +8,8 @@ import org.controlsfx.control.ToggleSwitch;
 
 /** A toggle switch with a clickable label. */
 public final class Switch extends ToggleSwitch {
+
+  private boolean showing;
 
   /** Creates a switch in the off position. */
   public Switch() {
@@ -19,6 +22,23 @@ public final class Switch extends ToggleSwitch {
             fire();
           }
         });
+  }
+
+  /** The listener hears of the user's changes, and not of those by {@link #show}. */
+  public void setOnToggled(Consumer<Boolean> listener) {
+    selectedProperty()
+        .subscribe(
+            (was, is) -> {
+              if (!showing) {
+                listener.accept(is);
+              }
+            });
+  }
+
+  public void show(boolean on) {
+    showing = true;
+    setSelected(on);
+    showing = false;
   }
 
   private boolean isPartOfThumb(Node target) {

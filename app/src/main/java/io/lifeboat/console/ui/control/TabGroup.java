@@ -13,7 +13,7 @@ public final class TabGroup extends Deck {
   /** Wraps in a narrow window, so that no tab is out of reach. */
   private final FlowPane tabs = new FlowPane(2, 2);
 
-  private final HBox header = new HBox(tabs);
+  private final HBox header = Boxes.row("deck-header", tabs);
 
   /**
    * Creates an empty tab group.
@@ -23,7 +23,6 @@ public final class TabGroup extends Deck {
   public TabGroup(String id) {
     setId("deck-" + id);
     getStyleClass().add("deck");
-    header.getStyleClass().add("deck-header");
     header.setMinWidth(0);
     HBox.setHgrow(tabs, Priority.ALWAYS);
     tabs.setAlignment(Pos.CENTER_LEFT);

@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.data;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -10,7 +12,6 @@ import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Switch;
 import io.lifeboat.console.ui.i18n.I18n;
-import java.util.Locale;
 import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
@@ -21,23 +22,15 @@ final class AutomaticSwitch extends VBox {
   private final I18n i18n;
   private final Switch toggle = new Switch();
   private final Label words = Labels.wrapping("switch-words");
-  private boolean updating;
 
   AutomaticSwitch(SwitchName name, Actions actions, I18n i18n) {
     super(3);
     this.name = name;
     this.i18n = i18n;
-    String id = name.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    String id = kebabCase(name);
     toggle.setId("switch-" + id);
     toggle.textProperty().bind(i18n.bind(Wording.of(name).capitalised().key()));
-    toggle
-        .selectedProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (!updating) {
-                actions.submit(new SetSwitch(name, is));
-              }
-            });
+    toggle.setOnToggled(on -> actions.submit(new SetSwitch(name, on)));
     words.setId("words-" + id);
     getChildren().addAll(toggle, words);
   }
@@ -46,9 +39,7 @@ final class AutomaticSwitch extends VBox {
     boolean on = state.switchesOn().contains(name);
     Optional<Text> missing = Unavailable.reason(new SetSwitch(name, true), state);
     toggle.setDisable(missing.isPresent());
-    updating = true;
-    toggle.setSelected(on);
-    updating = false;
+    toggle.show(on);
     words.setText(i18n.text(missing.orElse(Text.of(SwitchFormatter.effect(name, on)))));
   }
 }

@@ -10,6 +10,7 @@ import io.lifeboat.console.application.state.DetectionView.BackupView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.CommandButton;
 import io.lifeboat.console.ui.control.Labels;
@@ -81,8 +82,7 @@ final class BackupsTab extends Sheet {
     name.getStyleClass().add("kit-sentence");
     name.setLabelFor(bar);
     GridPane.setHgrow(bar, Priority.ALWAYS);
-    VBox words = new VBox(name, facts);
-    words.getStyleClass().add("backup-words");
+    VBox words = Boxes.column("backup-words", name, facts);
     grid.addRow(grid.getRowCount(), words, bar);
     return bar;
   }

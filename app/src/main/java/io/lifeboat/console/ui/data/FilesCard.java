@@ -12,6 +12,8 @@ import io.lifeboat.console.application.state.narration.RecoveryFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.CommandButton;
 import io.lifeboat.console.ui.control.Figure;
@@ -25,7 +27,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -47,7 +48,7 @@ final class FilesCard extends Card {
   private final VBox checksums;
   private final Map<FilePart, Label> parts = new EnumMap<>(FilePart.class);
   private final Label memory;
-  private final Button inspect = new Button();
+  private final Button inspect;
   private final CommandButton scan;
   private final CommandButton repair;
   private final CommandButton recover;
@@ -60,22 +61,22 @@ final class FilesCard extends Card {
     stored = new Figure("stored-" + node);
     computed = new Figure("computed-" + node);
     computed.setTroubled(true);
-    checksums = new VBox(stored, computed);
-    checksums.getStyleClass().add("checksum-pair");
+    checksums = Boxes.column("checksum-pair", stored, computed);
     memory = Labels.bound(i18n.bind(DetectionPanelMsg.FILES_MEMORY), "data-warning");
     scan = new CommandButton("files-scan-" + node, actions, i18n, "small");
     repair = new CommandButton("files-repair-" + node, actions, i18n, "kit-primary");
     recover = new CommandButton("recover-quorum-" + node, actions, i18n, "destructive");
-    inspect.setId("files-inspect-" + node);
-    inspect.getStyleClass().add("small");
-    inspect.textProperty().bind(i18n.bind(DetectionPanelMsg.FILES_INSPECT));
+    inspect =
+        Buttons.of(
+            "files-inspect-" + node,
+            i18n.bind(DetectionPanelMsg.FILES_INSPECT),
+            onInspect,
+            "small");
     inspect.accessibleTextProperty().bind(inspect.textProperty().concat(" " + node));
-    inspect.setOnAction(e -> onInspect.run());
     Label name = Labels.of(node.toString(), "data-name");
     name.setMinWidth(USE_PREF_SIZE);
     HBox.setHgrow(name, Priority.ALWAYS);
-    HBox head = new HBox(4, name, scan, inspect);
-    head.setAlignment(Pos.CENTER_LEFT);
+    HBox head = Boxes.centredRow(4, name, scan, inspect);
     getChildren().addAll(head, verdict);
     for (FilePart part : FilePart.values()) {
       Label file = Labels.bound(i18n.bind(RecoveryFormatter.of(part).key()), "data-file");

@@ -10,6 +10,7 @@ import io.lifeboat.console.application.state.FilesView;
 import io.lifeboat.console.application.state.narration.RecoveryFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
@@ -97,10 +98,8 @@ final class JournalView extends VBox {
   }
 
   private Button reader(String id, String text, long index) {
-    Button button = new Button(text);
-    button.setId(id + index);
-    button.getStyleClass().add("small");
-    button.setOnAction(e -> inspector.inspect(index));
+    Button button = Buttons.of(id + index, () -> inspector.inspect(index), "small");
+    button.setText(text);
     return button;
   }
 }

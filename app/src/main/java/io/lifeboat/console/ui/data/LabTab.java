@@ -3,6 +3,8 @@ package io.lifeboat.console.ui.data;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.lab.Laboratory;
 import io.lifeboat.console.application.training.lab.Laboratory.Comparison;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.Figure;
 import io.lifeboat.console.ui.control.LabelledField;
@@ -66,14 +68,14 @@ final class LabTab extends Sheet {
   }
 
   private Button example(DetectionPanelMsg name, String damaged) {
-    Button button = new Button();
-    button.setId(name.key());
-    button.textProperty().bind(i18n.bind(name));
-    button.setOnAction(
-        e -> {
-          written.setText(EXAMPLE);
-          read.setText(damaged);
-        });
+    Button button =
+        Buttons.of(
+            name.key(),
+            i18n.bind(name),
+            () -> {
+              written.setText(EXAMPLE);
+              read.setText(damaged);
+            });
     return button;
   }
 
@@ -100,14 +102,14 @@ final class LabTab extends Sheet {
         i18n.text(result.differs() ? DetectionPanelMsg.LAB_DIFFERENT : DetectionPanelMsg.LAB_SAME));
     verdict.setTroubled(missed);
     VBox pair =
-        new VBox(
+        Boxes.column(
+            "checksum-pair",
             checksum(
                 "lab-stored-" + result.bits(), result.stored(), DetectionPanelMsg.CHECKSUM_STORED),
             checksum(
                 "lab-computed-" + result.bits(),
                 result.computed(),
                 DetectionPanelMsg.CHECKSUM_COMPUTED));
-    pair.getStyleClass().add("checksum-pair");
     Card card =
         new Card(
             Labels.of(i18n.text(result.name()), "data-name"),

@@ -9,6 +9,7 @@ import io.lifeboat.console.application.training.lab.ExperimentSettings;
 import io.lifeboat.console.application.training.lab.LabError;
 import io.lifeboat.console.application.training.lab.Laboratory;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.LabelledField;
 import io.lifeboat.console.ui.control.Labels;
@@ -80,13 +81,13 @@ final class LabTrials extends VBox {
     run = new ActionButton("lab-run", this::run);
     burstField = field(DetectionPanelMsg.LAB_BURST, burst);
     FlowPane form =
-        new FlowPane(
+        Boxes.flow(
+            "data-form",
             choice(DetectionPanelMsg.LAB_SOURCE, source, Source.TEXT),
             choice(DetectionPanelMsg.LAB_ERROR, error, LabError.TWO_BITS),
             burstField,
             field(DetectionPanelMsg.LAB_TRIALS, trials),
             run);
-    form.getStyleClass().add("data-form");
     getChildren().addAll(form, heading, table);
     i18n.languageProperty().subscribe(language -> showTexts());
   }

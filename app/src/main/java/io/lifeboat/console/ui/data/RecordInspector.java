@@ -9,6 +9,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.CommandButton;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
@@ -74,8 +75,7 @@ final class RecordInspector extends VBox {
     list.setPlaceholder(Labels.bound(i18n.bind(DetectionPanelMsg.RECORDS_NONE), "muted"));
     list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> showRecord());
     facts.setId("record-facts");
-    VBox right = new VBox(facts, dump);
-    right.getStyleClass().add("record-bytes");
+    VBox right = Boxes.column("record-bytes", facts, dump);
     // A line of the dump cannot wrap, so in a narrow page the dump goes below the list.
     FlowPane records = new FlowPane(12, 6, list, right);
     records.setRowValignment(VPos.TOP);

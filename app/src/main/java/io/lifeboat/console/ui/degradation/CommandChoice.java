@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.degradation;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,9 +44,7 @@ final class CommandChoice extends HBox {
             actions.submit(command.get());
           }
         });
-    Tooltip tooltip = new Tooltip();
-    tooltip.setWrapText(true);
-    tooltip.setMaxWidth(420);
+    Tooltip tooltip = Tooltips.wrapping();
     // A disabled control shows no tooltip.
     StackPane wrapper = new StackPane(button);
     Tooltip.install(wrapper, tooltip);

@@ -5,6 +5,7 @@ import io.lifeboat.console.application.state.DegradationView.TraceEntry;
 import io.lifeboat.console.application.state.narration.DecisionCause;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.display.Clock;
@@ -28,23 +29,18 @@ final class DecisionsTab extends BorderPane {
 
   private final I18n i18n;
   private final LongConsumer onOpen;
-  private final Label empty = new Label();
-  private final VBox rows = new VBox();
+  private final Label empty;
+  private final VBox rows = Boxes.column("decision-trace");
   private List<TraceEntry> shown = List.of();
 
   DecisionsTab(I18n i18n, LongConsumer onOpen) {
     this.i18n = i18n;
     this.onOpen = onOpen;
+    empty = Labels.line(i18n.bind(DegradationPanelMsg.TRACE_EMPTY), "empty-words");
     empty.setId("trace-empty");
-    empty.textProperty().bind(i18n.bind(DegradationPanelMsg.TRACE_EMPTY));
-    empty.getStyleClass().add("empty-words");
     rows.setId("decision-trace");
-    rows.getStyleClass().add("decision-trace");
-    VBox content = new VBox(empty, rows);
-    content.getStyleClass().add("sheet-body");
-    ScrollPane scroll = new LiveScrollPane(content);
-    scroll.setFitToWidth(true);
-    scroll.getStyleClass().add("sheet");
+    VBox content = Boxes.column("sheet-body", empty, rows);
+    ScrollPane scroll = LiveScrollPane.fitted(content, "sheet");
     setCenter(scroll);
     i18n.languageProperty().subscribe((was, is) -> render());
   }
@@ -65,8 +61,7 @@ final class DecisionsTab extends BorderPane {
   }
 
   private Region row(TraceEntry entry) {
-    Label time = new Label(Clock.formatAbsolute(entry.atMicros()));
-    time.getStyleClass().add("trace-time");
+    Label time = Labels.line(Clock.formatAbsolute(entry.atMicros()), "trace-time");
     time.setMinWidth(USE_PREF_SIZE);
     Hyperlink what = new Hyperlink(i18n.text(describeChanges(entry)));
     what.setId("decision-" + entry.sequence());
@@ -74,17 +69,12 @@ final class DecisionsTab extends BorderPane {
     what.setWrapText(true);
     what.setMinHeight(USE_PREF_SIZE);
     what.setOnAction(e -> onOpen.accept(entry.sequence()));
-    Label why = new Label(i18n.text(DecisionCause.of(entry)));
+    Label why = Labels.of(i18n.text(DecisionCause.of(entry)), "trace-why");
     why.setId("decision-why-" + entry.sequence());
-    why.getStyleClass().add("trace-why");
-    why.setWrapText(true);
-    why.setMinHeight(USE_PREF_SIZE);
     VBox words = new VBox(what, why);
     HBox.setHgrow(words, Priority.ALWAYS);
     words.setMinWidth(0);
-    HBox row = new HBox(time, words);
-    row.getStyleClass().add("trace-row");
-    return row;
+    return Boxes.row("trace-row", time, words);
   }
 
   private static Text describeChanges(TraceEntry entry) {

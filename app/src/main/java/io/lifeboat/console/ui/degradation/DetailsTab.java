@@ -9,6 +9,7 @@ import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
@@ -54,13 +55,11 @@ final class DetailsTab extends BorderPane {
     matrix = new TreatmentMatrix(i18n);
     gateway = new GatewayDetails(i18n);
     VBox content =
-        new VBox(
+        Boxes.column(
+            "sheet-body",
             new Card(options, levels, level, policy, fault),
             new ResponsiveColumns(430, new Card(matrix), new Card(gateway)));
-    content.getStyleClass().add("sheet-body");
-    ScrollPane scroll = new LiveScrollPane(content);
-    scroll.setFitToWidth(true);
-    scroll.getStyleClass().add("sheet");
+    ScrollPane scroll = LiveScrollPane.fitted(content, "sheet");
     setCenter(scroll);
     i18n.languageProperty().subscribe((was, is) -> gateway.refresh());
   }
@@ -80,8 +79,7 @@ final class DetailsTab extends BorderPane {
     level.setText(
         DegradationTexts.level(state).stream().map(i18n::text).collect(Collectors.joining(" · ")));
     policy.setText(i18n.text(DegradationTexts.policy(view)));
-    fault.setText(DegradationTexts.policyFault(state).map(i18n::text).orElse(""));
-    Labels.setShown(fault, !fault.getText().isEmpty());
+    Labels.showOrHide(fault, DegradationTexts.policyFault(state).map(i18n::text).orElse(""));
     matrix.show(
         view.treatments(), TrafficSummary.of(state).map(TrafficSummary::classes).orElse(Map.of()));
     gateway.show(state);

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
-import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.FillBar;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import javafx.css.PseudoClass;
 import javafx.geometry.HPos;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.ColumnConstraints;
@@ -37,16 +38,16 @@ final class GatewayDetails extends VBox {
   private static final PseudoClass TROUBLED = PseudoClass.getPseudoClass("troubled");
 
   private final I18n i18n;
-  private final Label silent = new Label();
-  private final Label breaker = new Label();
-  private final Label window = new Label();
-  private final VBox queue = new VBox();
-  private final VBox limits = new VBox();
+  private final Label silent;
+  private final Label breaker = Labels.plain("in-force");
+  private final Label window = Labels.wrapping();
+  private final VBox queue = Boxes.column("gateway-part");
+  private final VBox limits = Boxes.column("gateway-part");
   private final ResponsiveColumns parts;
   private final Map<RequestPriority, Line> lines = new EnumMap<>(RequestPriority.class);
   private final Label inFlight = new Label();
   private final FillBar inFlightBar = new FillBar();
-  private final Label retries = new Label();
+  private final Label retries = Labels.wrapping();
   private @Nullable GatewayModel shown;
 
   /** The figures of one priority. */
@@ -54,46 +55,29 @@ final class GatewayDetails extends VBox {
 
   GatewayDetails(I18n i18n) {
     this.i18n = i18n;
+    silent = Labels.bound(i18n.bind(DegradationPanelMsg.GATEWAY_SILENT), "empty-words");
     silent.setId("gateway-silent");
-    silent.textProperty().bind(i18n.bind(DegradationPanelMsg.GATEWAY_SILENT));
-    silent.getStyleClass().add("empty-words");
-    enableWrapping(silent);
     breaker.setId("breaker-state");
-    breaker.getStyleClass().add("in-force");
     breaker.setMinWidth(USE_PREF_SIZE);
     window.setId("breaker-window");
-    enableWrapping(window);
     inFlight.setId("in-flight");
     retries.setId("retries");
-    enableWrapping(retries);
-    limits.getStyleClass().add("gateway-part");
     limits
         .getChildren()
         .addAll(
-            heading(DegradationPanelMsg.BREAKER),
+            Labels.line(i18n.bind(DegradationPanelMsg.BREAKER), "panel-heading"),
             breaker,
             window,
-            heading(DegradationPanelMsg.IN_FLIGHT),
+            Labels.line(i18n.bind(DegradationPanelMsg.IN_FLIGHT), "panel-heading"),
             inFlightBar,
             inFlight,
-            heading(DegradationPanelMsg.RETRIES),
+            Labels.line(i18n.bind(DegradationPanelMsg.RETRIES), "panel-heading"),
             retries);
-    queue.getStyleClass().add("gateway-part");
-    queue.getChildren().addAll(heading(DegradationPanelMsg.QUEUE), createGrid());
+    queue
+        .getChildren()
+        .addAll(Labels.line(i18n.bind(DegradationPanelMsg.QUEUE), "panel-heading"), createGrid());
     parts = new ResponsiveColumns(260, limits, queue);
     getChildren().addAll(silent, parts);
-  }
-
-  private static void enableWrapping(Label label) {
-    label.setWrapText(true);
-    label.setMinHeight(Region.USE_PREF_SIZE);
-  }
-
-  private Label heading(MessageKey key) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(key));
-    label.getStyleClass().add("panel-heading");
-    return label;
   }
 
   private GridPane createGrid() {
@@ -110,35 +94,23 @@ final class GatewayDetails extends VBox {
       }
       grid.getColumnConstraints().add(constraints);
     }
-    addColumnHeader(grid, 1, DegradationPanelMsg.HEAD_WAITING);
-    addColumnHeader(grid, 3, DegradationPanelMsg.HEAD_P99);
+    grid.add(Labels.line(i18n.bind(DegradationPanelMsg.HEAD_WAITING), "column-head"), 1, 0);
+    grid.add(Labels.line(i18n.bind(DegradationPanelMsg.HEAD_P99), "column-head"), 3, 0);
     for (RequestPriority priority : RequestPriority.values()) {
       String id = priority.name().toLowerCase(Locale.ROOT);
-      Label name = new Label();
+      Label name = Labels.line(i18n.bind(DegradationFormatter.of(priority)), "row-label");
       name.setId("priority-" + id);
-      name.getStyleClass().add("row-label");
       Line line = new Line(new Label(), new FillBar(), new Label());
       line.waiting().setId("waiting-" + id);
       line.p99().setId("p99-" + id);
       lines.put(priority, line);
       HBox bar = new HBox(line.bar());
-      bar.setAlignment(javafx.geometry.Pos.CENTER_LEFT);
+      bar.setAlignment(Pos.CENTER_LEFT);
       HBox.setHgrow(line.bar(), Priority.ALWAYS);
       Node[] cells = {name, line.waiting(), bar, line.p99()};
-      name.textProperty()
-          .bind(
-              javafx.beans.binding.Bindings.createStringBinding(
-                  () -> i18n.text(DegradationFormatter.of(priority)), i18n.languageProperty()));
       grid.addRow(1 + priority.ordinal(), cells);
     }
     return grid;
-  }
-
-  private void addColumnHeader(GridPane grid, int column, MessageKey key) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(key));
-    label.getStyleClass().add("column-head");
-    grid.add(label, column, 0);
   }
 
   void show(ConsoleState state) {

@@ -7,8 +7,10 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -17,7 +19,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Sets the factor of the overload. Its left end is the usual load, without a limit. */
@@ -27,7 +28,7 @@ final class LoadSlider extends VBox {
   private final I18n i18n;
   private final Slider slider = new Slider(0, Overload.MAX_FACTOR, 0);
   private final Label value = Labels.plain("kit-title");
-  private final Tooltip preview = new Tooltip();
+  private final Tooltip preview = Tooltips.wrapping();
   private double inForce;
   private String ended = "";
 
@@ -50,15 +51,12 @@ final class LoadSlider extends VBox {
     slider.setShowTickMarks(true);
     slider.valueProperty().subscribe((was, is) -> onMoved());
     slider.valueChangingProperty().subscribe((was, is) -> onMoved());
-    preview.setWrapText(true);
-    preview.setMaxWidth(420);
     Tooltip.install(this, preview);
     value.setId("load-value");
     slider.setShowTickLabels(true);
     slider.setLabelFormatter(Converters.of(factor -> factor == 0 ? "" : Math.round(factor) + " ×"));
     Label title = Labels.bound(i18n.bind(DegradationPanelMsg.LOAD), "kit-title");
-    title.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(title, Priority.ALWAYS);
+    Boxes.stretched(title);
     getChildren().addAll(new HBox(title, value), slider);
   }
 

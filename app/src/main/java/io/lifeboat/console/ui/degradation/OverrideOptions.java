@@ -7,6 +7,7 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.LabelledField;
 import io.lifeboat.console.ui.control.Labels;
@@ -43,8 +44,7 @@ final class OverrideOptions extends VBox {
   OverrideOptions(String id, Actions actions, I18n i18n, MessageKey heading) {
     this.actions = actions;
     Label title = Labels.bound(i18n.bind(heading), "kit-title");
-    title.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(title, Priority.ALWAYS);
+    Boxes.stretched(title);
     opener.setId(id + "-options");
     opener.getStyleClass().addAll("sheet-opener", "small");
     opener.setGraphic(new FontIcon(MaterialDesignC.CHEVRON_RIGHT));

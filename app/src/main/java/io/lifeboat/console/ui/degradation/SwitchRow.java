@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.degradation;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.SwitchPosition;
@@ -8,11 +10,13 @@ import io.lifeboat.console.application.state.DegradationView.SwitchView;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Switch;
+import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
@@ -34,8 +38,8 @@ final class SwitchRow extends HBox {
   private final I18n i18n;
   private final Switch toggle = new Switch();
   private final Label line = Labels.wrapping("switch-line");
-  private final Tooltip meaning = new Tooltip();
-  private final Button auto = new Button();
+  private final Tooltip meaning = Tooltips.wrapping();
+  private final Button auto;
   private boolean isOn;
   private SwitchPosition next = SwitchPosition.FORCED_ON;
 
@@ -43,7 +47,7 @@ final class SwitchRow extends HBox {
     this.name = name;
     this.options = options;
     this.i18n = i18n;
-    String id = "degrade-" + name.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    String id = "degrade-" + kebabCase(name);
     getStyleClass().add("degrade-row");
     Label title =
         Labels.bound(i18n.bind(DegradationFormatter.of(name).capitalised().key()), "degrade-name");
@@ -55,25 +59,22 @@ final class SwitchRow extends HBox {
     toggle.accessibleHelpProperty().bind(line.textProperty());
     toggle.selectedProperty().subscribe((was, is) -> onToggled(is));
     line.setId(id + "-line");
-    auto.setId(id + "-auto");
-    auto.getStyleClass().add("small");
+    auto =
+        Buttons.of(
+            id + "-auto",
+            i18n.bind(DegradationPanelMsg.BACK_TO_AUTO),
+            () -> {
+              toggle.requestFocus();
+              options.submit(setting(SwitchPosition.AUTO), true);
+            },
+            "small");
     auto.setMinWidth(USE_PREF_SIZE);
-    auto.textProperty().bind(i18n.bind(DegradationPanelMsg.BACK_TO_AUTO));
-    auto.setOnAction(
-        e -> {
-          toggle.requestFocus();
-          options.submit(setting(SwitchPosition.AUTO), true);
-        });
-    meaning.setWrapText(true);
-    meaning.setMaxWidth(420);
     Tooltip.install(this, meaning);
-    title.setMaxWidth(Double.MAX_VALUE);
-    setHgrow(title, Priority.ALWAYS);
+    Boxes.stretched(title);
     HBox head = new HBox(title, auto);
     head.setAlignment(Pos.CENTER_LEFT);
-    VBox words = new VBox(head, line);
+    VBox words = Boxes.column("degrade-words", head, line);
     words.setAlignment(Pos.CENTER_LEFT);
-    words.getStyleClass().add("degrade-words");
     setHgrow(words, Priority.ALWAYS);
     getChildren().addAll(toggle, words);
   }

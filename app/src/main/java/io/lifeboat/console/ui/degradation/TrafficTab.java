@@ -6,7 +6,6 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.Labels;
@@ -19,7 +18,6 @@ import io.lifeboat.console.ui.traffic.TrafficPicture;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
@@ -49,8 +47,7 @@ final class TrafficTab extends HBox {
     VBox switches = new VBox();
     switches.getChildren().addAll(rows);
     rows.forEach(row -> VBox.setVgrow(row, Priority.ALWAYS));
-    ScrollPane scroll = new LiveScrollPane(switches);
-    scroll.setFitToWidth(true);
+    ScrollPane scroll = LiveScrollPane.fitted(switches);
     scroll.setFitToHeight(true);
     scroll.setMinHeight(0);
     scroll.setPrefHeight(0);
@@ -85,8 +82,6 @@ final class TrafficTab extends HBox {
     load.show(state);
     ToleranceLevel level = state.degradation().tolerance();
     tolerance.show(level == null ? -1 : level.ordinal());
-    Optional<Text> note = DegradationTexts.toleranceNote(state);
-    toleranceNote.setText(note.map(i18n::text).orElse(""));
-    Labels.setShown(toleranceNote, note.isPresent());
+    Labels.showOrHide(toleranceNote, i18n, DegradationTexts.toleranceNote(state).orElse(null));
   }
 }

@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.degradation;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.Treatment;
@@ -10,7 +12,6 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import java.util.Locale;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
@@ -26,21 +27,18 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 final class TreatmentCell extends VBox {
 
   private final I18n i18n;
-  private final Label word = Labels.wrapping();
-  private final Label rate = Labels.wrapping();
-  private final Label cause = Labels.wrapping();
+  private final Label word = Labels.wrapping("treatment-word");
+  private final Label rate = Labels.wrapping("treatment-rate");
+  private final Label cause = Labels.wrapping("treatment-cause");
   private final Tooltip whole = new Tooltip();
   private @Nullable Treatment shown;
 
   TreatmentCell(RequestClass request, I18n i18n) {
     this.i18n = i18n;
-    String id = id(request.kind()) + "-" + id(request.priority());
+    String id = kebabCase(request.kind()) + "-" + kebabCase(request.priority());
     word.setId("treatment-" + id);
-    word.getStyleClass().add("treatment-word");
     rate.setId("rate-" + id);
-    rate.getStyleClass().add("treatment-rate");
     cause.setId("cause-" + id);
-    cause.getStyleClass().add("treatment-cause");
     getChildren().addAll(word, rate, cause);
     setMinWidth(0);
     Tooltip.install(this, whole);
@@ -55,7 +53,7 @@ final class TreatmentCell extends VBox {
     if (of.treatment() != shown) {
       shown = of.treatment();
       word.setGraphic(new FontIcon(icon(of.treatment())));
-      getStyleClass().setAll("treatment", id(of.treatment()));
+      getStyleClass().setAll("treatment", kebabCase(of.treatment()));
     }
     Text what = DegradationFormatter.of(of.treatment());
     Text why = DegradationFormatter.of(of.cause());
@@ -93,9 +91,5 @@ final class TreatmentCell extends VBox {
       case READ_ONLY -> MaterialDesignP.PENCIL_OFF;
       case SHED -> MaterialDesignC.CANCEL;
     };
-  }
-
-  private static String id(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

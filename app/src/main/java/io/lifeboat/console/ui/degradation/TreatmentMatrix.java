@@ -8,7 +8,6 @@ import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -27,16 +26,14 @@ import javafx.scene.layout.VBox;
 final class TreatmentMatrix extends VBox {
   private final I18n i18n;
   private final GridPane grid = new GridPane();
-  private final Label unknown = new Label();
-  private final Label spare = Labels.wrapping();
+  private final Label unknown;
+  private final Label spare;
   private final Map<RequestClass, TreatmentCell> cells = new HashMap<>();
 
   TreatmentMatrix(I18n i18n) {
     this.i18n = i18n;
     getStyleClass().add("treatments");
-    Label heading = new Label();
-    heading.textProperty().bind(i18n.bind(DegradationPanelMsg.MATRIX));
-    heading.getStyleClass().add("kit-title");
+    Label heading = Labels.line(i18n.bind(DegradationPanelMsg.MATRIX), "kit-title");
     grid.setId("treatments");
     grid.getStyleClass().add("treatment-grid");
 
@@ -52,36 +49,30 @@ final class TreatmentMatrix extends VBox {
       column.setPrefWidth(100);
       grid.getColumnConstraints().add(column);
     }
+    unknown = Labels.line(i18n.bind(DegradationPanelMsg.MATRIX_UNKNOWN), "empty-words");
     unknown.setId("treatments-unknown");
-    unknown.textProperty().bind(i18n.bind(DegradationPanelMsg.MATRIX_UNKNOWN));
-    unknown.getStyleClass().add("empty-words");
     unknown.setWrapText(true);
+    spare = Labels.bound(i18n.bind(DegradationPanelMsg.MATRIX_SPARE), "empty-words");
     spare.setId("treatments-spare");
-    spare.textProperty().bind(i18n.bind(DegradationPanelMsg.MATRIX_SPARE));
-    spare.getStyleClass().add("empty-words");
     spare.managedProperty().bind(spare.visibleProperty());
     getChildren().addAll(heading, unknown, grid, spare);
     for (RequestPriority priority : RequestPriority.values()) {
       grid.add(
-          createHeader(DegradationFormatter.of(priority), "column-head"),
+          Labels.line(i18n.bind(DegradationFormatter.of(priority)), "column-head"),
           1 + priority.ordinal(),
           0);
     }
     for (RequestKind kind : RequestKind.values()) {
-      grid.add(createHeader(DegradationFormatter.of(kind), "row-label"), 0, 1 + kind.ordinal());
+      grid.add(
+          Labels.line(i18n.bind(DegradationFormatter.of(kind)), "row-label"),
+          0,
+          1 + kind.ordinal());
     }
     for (RequestClass request : RequestClass.values()) {
       TreatmentCell cell = new TreatmentCell(request, i18n);
       cells.put(request, cell);
       grid.add(cell, 1 + request.priority().ordinal(), 1 + request.kind().ordinal());
     }
-  }
-
-  private Label createHeader(Text text, String styleClass) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(text.key()));
-    label.getStyleClass().add(styleClass);
-    return label;
   }
 
   void show(List<ClassTreatment> all, Map<RequestClass, RequestRates> rates) {

@@ -16,7 +16,9 @@ import io.lifeboat.console.application.training.incident.Incident;
 import io.lifeboat.console.application.training.incident.IncidentParser;
 import io.lifeboat.console.application.training.incident.OriginalTimes;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.control.TabGroup;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Appearance;
@@ -50,12 +52,12 @@ public final class DebriefView extends BorderPane {
   private final Label trainees = Labels.wrapping("lesson-heading");
   private final Label end = Labels.wrapping();
   private final Label verdict = Labels.wrapping("drill-state");
-  private final VBox incident = new VBox();
+  private final VBox incident = Boxes.column("drill-tasks");
   private final Label total = Labels.wrapping("drill-total");
   private final GridPane score = new GridPane();
   private final VBox times = new VBox();
-  private final VBox tasks = new VBox();
-  private final VBox effects = new VBox();
+  private final VBox tasks = Boxes.column("drill-tasks");
+  private final VBox effects = Boxes.column("drill-tasks");
   private final TextArea solution = new TextArea();
   private final TabGroup details = new TabGroup("debrief");
   private final ScrollPane incidentTab = wrapInScrollPane(incident);
@@ -80,14 +82,11 @@ public final class DebriefView extends BorderPane {
     end.setId("debrief-end");
     verdict.setId("debrief-verdict");
     incident.setId("debrief-story");
-    incident.getStyleClass().add("drill-tasks");
     total.setId("debrief-total");
     score.setId("debrief-score");
     score.getStyleClass().add("debrief-score");
     tasks.setId("debrief-tasks");
-    tasks.getStyleClass().add("drill-tasks");
     effects.setId("debrief-effects");
-    effects.getStyleClass().add("drill-tasks");
     lessons.setId("debrief-lessons");
     empty = Labels.bound(i18n.bind(DrillMsg.DEBRIEF_EMPTY), "empty-words");
     empty.setId("debrief-empty");
@@ -105,8 +104,7 @@ public final class DebriefView extends BorderPane {
     VBox words = new VBox(title, trainees, verdict, end);
     words.setMinWidth(0);
     HBox.setHgrow(words, Priority.ALWAYS);
-    HBox head = new HBox(words, total, tools);
-    head.getStyleClass().add("page-head");
+    HBox head = Boxes.row("page-head", words, total, tools);
     head.setMinHeight(USE_PREF_SIZE);
     lessons.setMinHeight(USE_PREF_SIZE);
     details.add(
@@ -129,12 +127,7 @@ public final class DebriefView extends BorderPane {
   }
 
   private static ScrollPane wrapInScrollPane(Node... parts) {
-    VBox box = new VBox(parts);
-    box.getStyleClass().add("drill-content");
-    ScrollPane scroll = new ScrollPane(box);
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-    return scroll;
+    return LiveScrollPane.vertical(Boxes.column("drill-content", parts));
   }
 
   /** In an exercise the instructor decides what comes next. */
@@ -162,8 +155,7 @@ public final class DebriefView extends BorderPane {
     }
     DrillScore sum = debrief.score();
     title.setText(debrief.drill().title().in(i18n.language()));
-    trainees.setText(TraineeNames.caption(sum.attendance()).map(i18n::text).orElse(""));
-    Labels.setShown(trainees, !trainees.getText().isEmpty());
+    Labels.showOrHide(trainees, i18n, TraineeNames.caption(sum.attendance()).orElse(null));
     end.setText(i18n.text(DrillFormatter.endReason(sum.end())));
     verdict.setText(i18n.text(DrillFormatter.verdict(sum)));
     Labels.setTroubled(verdict, !sum.passed());
@@ -194,12 +186,10 @@ public final class DebriefView extends BorderPane {
             Lesson.of(debrief).stream()
                 .map(each -> createLessonView(each, debrief.drill()))
                 .toList());
-    again.show(i18n.text(DrillMsg.AGAIN), i18n.text(DrillMsg.AGAIN_MEANS), true);
+    again.show(i18n, DrillMsg.AGAIN, DrillMsg.AGAIN_MEANS, true);
     boolean drawn = debrief.drill().isDrawn();
     other.show(
-        i18n.text(DrillMsg.OTHER),
-        i18n.text(drawn ? DrillMsg.OTHER_MEANS : DrillMsg.OTHER_NOT_DRAWN),
-        drawn);
+        i18n, DrillMsg.OTHER, drawn ? DrillMsg.OTHER_MEANS : DrillMsg.OTHER_NOT_DRAWN, drawn);
     showNext();
   }
 
@@ -304,8 +294,7 @@ public final class DebriefView extends BorderPane {
   }
 
   private Node createTaskView(TaskState state, Drill drill) {
-    VBox box = new VBox();
-    box.getStyleClass().add("drill-task");
+    VBox box = Boxes.column("drill-task");
     box.setId("debrief-task-" + state.task().id());
     boolean done = state.isCompleted();
     boolean cutShort = state.isUndecidedStanding();
@@ -326,8 +315,7 @@ public final class DebriefView extends BorderPane {
   }
 
   private Node createEffectView(Debrief.Effect effect) {
-    VBox box = new VBox();
-    box.getStyleClass().add("drill-task");
+    VBox box = Boxes.column("drill-task");
     box.getChildren().add(Labels.of(i18n.text(DrillMsg.EFFECT, effect.words(), effect.worth())));
     for (var each : effect.consequences()) {
       box.getChildren().add(Labels.of("→ " + i18n.text(each), "muted"));

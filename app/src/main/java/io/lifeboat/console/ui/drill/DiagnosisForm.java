@@ -8,6 +8,8 @@ import io.lifeboat.console.application.training.drill.Diagnosis;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
@@ -21,7 +23,6 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
 /** The form in which the trainee names the fault and its location. */
@@ -29,9 +30,9 @@ final class DiagnosisForm extends VBox {
   private final DrillController desk;
   private final I18n i18n;
   private final ComboBox<MalfunctionKind> kinds = new ComboBox<>();
-  private final FlowPane nodes = new FlowPane();
+  private final FlowPane nodes = Boxes.flow("drill-tools");
   private final ActionButton say;
-  private final Label note = new Label();
+  private final Label note = Labels.wrapping("diagnosis-note");
   private List<NodeId> shown = List.of();
   private @Nullable Diagnosis result;
 
@@ -46,12 +47,11 @@ final class DiagnosisForm extends VBox {
     getStyleClass().add("drill-diagnosis");
     kinds.setId("drill-kind");
     kinds.setMaxWidth(Double.MAX_VALUE);
-    kinds.setConverter(new MalfunctionConverter());
+    kinds.setConverter(Converters.of(kind -> i18n.text(kind.label())));
     kinds.promptTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS));
     kinds.setButtonCell(new ChosenKindCell());
     kinds.accessibleTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS_KIND));
     kinds.valueProperty().addListener((o, was, is) -> validateForm());
-    nodes.getStyleClass().add("drill-tools");
     nodes.accessibleTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS_NODES));
     say = new ActionButton("drill-say", this::submitDiagnosis);
     say.setMinWidth(USE_PREF_SIZE);
@@ -60,24 +60,9 @@ final class DiagnosisForm extends VBox {
 
     HBox.setHgrow(nodes, Priority.ALWAYS);
     note.setId("drill-diagnosis-note");
-    note.setWrapText(true);
-    note.getStyleClass().add("diagnosis-note");
-    note.setMinHeight(USE_PREF_SIZE);
     // The note may grow, so it stands above the controls, which must not move.
     getChildren().addAll(note, kinds, new HBox(6, nodes, say));
     validateForm();
-  }
-
-  private final class MalfunctionConverter extends StringConverter<MalfunctionKind> {
-    @Override
-    public String toString(@Nullable MalfunctionKind kind) {
-      return kind == null ? "" : i18n.text(kind.label());
-    }
-
-    @Override
-    public @Nullable MalfunctionKind fromString(String words) {
-      return null; // The box is not editable.
-    }
   }
 
   /** A combo box does not show its prompt again after its value is cleared. */
@@ -91,7 +76,7 @@ final class DiagnosisForm extends VBox {
 
   /** Updates the texts after a language change. */
   void refreshTexts() {
-    kinds.setConverter(new MalfunctionConverter());
+    kinds.setConverter(Converters.of(kind -> i18n.text(kind.label())));
     setChoices(List.copyOf(kinds.getItems()));
     validateForm();
   }

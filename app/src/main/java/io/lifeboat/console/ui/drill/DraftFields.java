@@ -13,6 +13,7 @@ import io.lifeboat.console.application.training.form.MalfunctionDraft;
 import io.lifeboat.console.application.training.form.NumberEntry;
 import io.lifeboat.console.application.training.form.TaskDraft;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -91,7 +92,7 @@ final class DraftFields extends VBox {
         field("form-title", DrillFormMsg.TITLE, draft.title(), 1),
         field("form-story", DrillFormMsg.STORY, draft.story(), 4),
         row(
-            styled(new VBox(name, choice), "form-field"),
+            Boxes.styled(new VBox(name, choice), "form-field"),
             field("form-time-limit", DrillFormMsg.TIME_LIMIT, draft.timeLimit(), 1)));
   }
 
@@ -147,7 +148,7 @@ final class DraftFields extends VBox {
             field(id + "-not-met", DrillFormMsg.NOT_MET, task.notMet(), 2));
     VBox body = column(start, instruction, figures, feedback, createHints(task, id));
     Label title = heading(task.heading(), "drill-card-title");
-    return card(styled(row(title, removeButton(id, task, title, body)), "form-head"), body);
+    return card(Boxes.styled(row(title, removeButton(id, task, title, body)), "form-head"), body);
   }
 
   private Node createHints(TaskDraft task, String id) {
@@ -209,7 +210,7 @@ final class DraftFields extends VBox {
           Labels.setShown(body, !removed);
           body.setDisable(removed);
         });
-    return styled(button, "form-remove");
+    return Boxes.styled(button, "form-remove");
   }
 
   private FormFieldBox field(String id, DrillFormMsg name, FormField field, int rows) {
@@ -225,25 +226,19 @@ final class DraftFields extends VBox {
 
   private Label heading(Text text, String style) {
     Label label = Labels.of(i18n.text(text), style);
-    label.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(label, Priority.ALWAYS);
+    Boxes.stretched(label);
     return label;
   }
 
   private static VBox card(Node... children) {
-    return styled(column(children), "form-card");
+    return Boxes.styled(column(children), "form-card");
   }
 
   private static VBox column(Node... children) {
-    return styled(new VBox(children), "drill-column");
+    return Boxes.styled(new VBox(children), "drill-column");
   }
 
   private static HBox row(Node... children) {
-    return styled(new HBox(children), "form-row");
-  }
-
-  private static <N extends Node> N styled(N node, String style) {
-    node.getStyleClass().add(style);
-    return node;
+    return Boxes.styled(new HBox(children), "form-row");
   }
 }

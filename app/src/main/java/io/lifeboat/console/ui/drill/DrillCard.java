@@ -71,9 +71,6 @@ final class DrillCard extends HBox {
   }
 
   void setStartEnabled(boolean hasSeed) {
-    start.show(
-        i18n.text(DrillMsg.START),
-        i18n.text(hasSeed ? DrillMsg.START_MEANS : DrillMsg.START_SEED),
-        hasSeed);
+    start.show(i18n, DrillMsg.START, hasSeed ? DrillMsg.START_MEANS : DrillMsg.START_SEED, hasSeed);
   }
 }

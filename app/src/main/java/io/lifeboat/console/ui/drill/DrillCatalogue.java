@@ -2,14 +2,15 @@ package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Difficulty;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillController.ListEntry;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.i18n.CourseMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -27,7 +28,6 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -69,10 +69,7 @@ public final class DrillCatalogue extends BorderPane {
     story.setId("drill-offer");
     story.setWrapText(true);
     story.setMaxWidth(Double.MAX_VALUE);
-    ScrollPane scroll = new ScrollPane(createColumns());
-    scroll.getStyleClass().add("on-ground");
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    ScrollPane scroll = LiveScrollPane.vertical(createColumns(), "on-ground");
     setTop(new VBox(createHeader(), createCourseRow(), note));
     setCenter(scroll);
     setBottom(story);
@@ -91,12 +88,15 @@ public final class DrillCatalogue extends BorderPane {
     name.promptTextProperty().bind(i18n.bind(DrillMsg.NAME));
     name.textProperty().addListener((o, was, is) -> desk.setName(is));
     Label title = Labels.bound(i18n.bind(DrillMsg.CATALOGUE), "page-title");
-    title.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(title, Priority.ALWAYS);
-    HBox head =
-        new HBox(title, name, Labels.bound(i18n.bind(DrillMsg.SEED), "muted"), seed, blind, lead);
-    head.getStyleClass().add("page-head");
-    return head;
+    Boxes.stretched(title);
+    return Boxes.row(
+        "page-head",
+        title,
+        name,
+        Labels.bound(i18n.bind(DrillMsg.SEED), "muted"),
+        seed,
+        blind,
+        lead);
   }
 
   private HBox createCourseRow() {
@@ -114,8 +114,7 @@ public final class DrillCatalogue extends BorderPane {
               shownNext = desk.next();
               rebuildCards();
             });
-    completed.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(completed, Priority.ALWAYS);
+    Boxes.stretched(completed);
     HBox row = new HBox(next, completed, inTerminal);
     row.setId("drill-course");
     return row;
@@ -124,11 +123,10 @@ public final class DrillCatalogue extends BorderPane {
   private Region createColumns() {
     List<VBox> all = new ArrayList<>();
     for (Difficulty grade : Difficulty.values()) {
-      VBox list = new VBox();
-      list.getStyleClass().add("drill-column");
+      VBox list = Boxes.column("drill-column");
       columns.put(grade, list);
-      VBox column = new VBox(Labels.bound(i18n.bind(grade.label()), "drill-grade"), list);
-      column.getStyleClass().add("drill-column");
+      VBox column =
+          Boxes.column("drill-column", Labels.bound(i18n.bind(grade.label()), "drill-grade"), list);
       all.add(column);
     }
     // The first column is the shortest.
@@ -156,13 +154,11 @@ public final class DrillCatalogue extends BorderPane {
       shownDone = desk.results();
       progress.show(shownDone.done());
     }
-    Text said = desk.statusMessage();
-    note.setText(said == null ? "" : i18n.text(said));
-    Labels.setShown(note, said != null);
+    Labels.showOrHide(note, i18n, desk.statusMessage());
     int bad = desk.results().unreadable();
     unreadable.setText(bad == 0 ? "" : i18n.text(DrillMsg.UNREADABLE, bad));
-    blind.show(i18n.text(DrillMsg.BLIND), i18n.text(DrillMsg.BLIND_MEANS), true);
-    lead.show(i18n.text(InstructorMsg.LEAD), i18n.text(InstructorMsg.LEAD_MEANS), true);
+    blind.show(i18n, DrillMsg.BLIND, DrillMsg.BLIND_MEANS, true);
+    lead.show(i18n, InstructorMsg.LEAD, InstructorMsg.LEAD_MEANS, true);
     Labels.setShown(lead, desk.canLead());
   }
 

@@ -10,6 +10,9 @@ import io.lifeboat.console.application.training.drill.RecordingToDrillConverter;
 import io.lifeboat.console.application.training.form.DrillDraft;
 import io.lifeboat.console.application.training.form.DrillSaver;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Converters;
+import io.lifeboat.console.ui.control.Gutter;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
@@ -18,15 +21,12 @@ import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Hyperlink;
-import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
 import org.fxmisc.flowless.VirtualizedScrollPane;
 import org.fxmisc.richtext.CodeArea;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  * the user's folder.
  */
 public final class DrillEditor extends BorderPane {
-  private static final PseudoClass FAULTY = PseudoClass.getPseudoClass("faulty");
   private static final PseudoClass ERROR = PseudoClass.getPseudoClass("error");
 
   private final DrillController desk;
@@ -75,7 +74,7 @@ public final class DrillEditor extends BorderPane {
     area.textProperty().addListener((o, was, is) -> validateText());
     area.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     from.setId("drill-from");
-    from.setConverter(new DrillTitleConverter());
+    from.setConverter(Converters.of(this::titleOf));
     from.accessibleTextProperty().bind(i18n.bind(DrillMsg.EDIT_FROM));
     from.valueProperty().addListener((o, was, is) -> refresh());
     create =
@@ -98,7 +97,8 @@ public final class DrillEditor extends BorderPane {
     verdict.setOnAction(e -> goToError());
     status = new SaveStatus("drill-editor", saver, i18n);
     FlowPane tools =
-        new FlowPane(
+        Boxes.flow(
+            "drill-tools",
             create,
             Labels.bound(i18n.bind(DrillMsg.EDIT_FROM), "muted"),
             from,
@@ -106,30 +106,20 @@ public final class DrillEditor extends BorderPane {
             asForm,
             save,
             start);
-    tools.getStyleClass().add("drill-tools");
-    VBox head = new VBox(tools, verdict, status);
-    head.getStyleClass().add("drill-content");
+    VBox head = Boxes.column("drill-content", tools, verdict, status);
     setTop(head);
     setCenter(new VirtualizedScrollPane<>(area));
     i18n.languageProperty()
         .addListener(
             (o, was, is) -> {
-              from.setConverter(new DrillTitleConverter());
+              from.setConverter(Converters.of(this::titleOf));
               refresh();
             });
     validateText();
   }
 
-  private final class DrillTitleConverter extends StringConverter<ListEntry> {
-    @Override
-    public String toString(@Nullable ListEntry offer) {
-      return offer == null ? "" : offer.drill().title().in(i18n.language());
-    }
-
-    @Override
-    public @Nullable ListEntry fromString(String words) {
-      return null; // The box is not editable.
-    }
+  private String titleOf(ListEntry entry) {
+    return entry.drill().title().in(i18n.language());
   }
 
   /** Updates the editor while it is visible. */
@@ -218,19 +208,7 @@ public final class DrillEditor extends BorderPane {
 
   private Node gutter(int paragraph) {
     ParseError at = mistake;
-    boolean faulty = at != null && at.line() == paragraph + 1;
-    Label mark = new Label(faulty ? "✕" : "");
-    mark.getStyleClass().add("gutter-mark");
-    Label number = new Label(String.valueOf(paragraph + 1));
-    number.getStyleClass().add("gutter-number");
-    number.setMinWidth(Region.USE_PREF_SIZE);
-    HBox box = new HBox(mark, number);
-    box.getStyleClass().add("gutter");
-    box.pseudoClassStateChanged(FAULTY, faulty);
-    if (faulty) {
-      box.setId("drill-mistake-in-" + (paragraph + 1));
-    }
-    return box;
+    return new Gutter(paragraph + 1, at != null && at.line() == paragraph + 1, "drill-mistake-in-");
   }
 
   private void refresh() {
@@ -252,24 +230,16 @@ public final class DrillEditor extends BorderPane {
     verdict.setDisable(at == null);
     verdict.pseudoClassStateChanged(ERROR, at != null);
     status.show(null);
-    create.show(i18n.text(DrillFormMsg.NEW), i18n.text(DrillFormMsg.NEW_MEANS), true);
+    create.show(i18n, DrillFormMsg.NEW, DrillFormMsg.NEW_MEANS, true);
     boolean fitsForm = sound || shownDraft != null;
     DrillMsg obstacle = blank ? DrillMsg.EDIT_EMPTY : DrillMsg.EDIT_CANNOT;
     asForm.show(
         i18n.text(DrillFormMsg.AS_FORM),
         i18n.text(fitsForm ? DrillFormMsg.AS_FORM_MEANS : obstacle),
         fitsForm);
-    open.show(
-        i18n.text(DrillMsg.EDIT_OPEN),
-        i18n.text(DrillMsg.EDIT_OPEN_MEANS),
-        from.getValue() != null);
+    open.show(i18n, DrillMsg.EDIT_OPEN, DrillMsg.EDIT_OPEN_MEANS, from.getValue() != null);
     save.show(
-        i18n.text(DrillMsg.EDIT_SAVE),
-        i18n.text(sound ? DrillMsg.EDIT_SAVE_MEANS : DrillMsg.EDIT_CANNOT),
-        sound);
-    start.show(
-        i18n.text(DrillMsg.EDIT_TRY),
-        i18n.text(sound ? DrillMsg.START_MEANS : DrillMsg.EDIT_CANNOT),
-        sound);
+        i18n, DrillMsg.EDIT_SAVE, sound ? DrillMsg.EDIT_SAVE_MEANS : DrillMsg.EDIT_CANNOT, sound);
+    start.show(i18n, DrillMsg.EDIT_TRY, sound ? DrillMsg.START_MEANS : DrillMsg.EDIT_CANNOT, sound);
   }
 }

@@ -7,6 +7,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.form.DrillDraft;
 import io.lifeboat.console.application.training.form.DrillSaver;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.function.Consumer;
@@ -16,7 +17,6 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -48,10 +48,8 @@ final class DrillForm extends BorderPane {
     start = new ActionButton("form-try", () -> submit(saver::saveAndStart));
     status = new SaveStatus("form", saver, i18n);
     Label title = Labels.bound(i18n.bind(DrillFormMsg.HEADING), "page-title");
-    title.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(title, Priority.ALWAYS);
-    HBox head = new HBox(title, json, save, start);
-    head.getStyleClass().add("page-head");
+    Boxes.stretched(title);
+    HBox head = Boxes.row("page-head", title, json, save, start);
     language = i18n.language();
     fields = new DraftFields(draft, i18n, this::onEdited);
     scroll.setContent(fields);
@@ -77,10 +75,9 @@ final class DrillForm extends BorderPane {
       fields = new DraftFields(draft, i18n, this::onEdited);
       scroll.setContent(fields);
     }
-    json.show(i18n.text(DrillFormMsg.AS_JSON), i18n.text(DrillFormMsg.AS_JSON_MEANS), true);
-    save.show(i18n.text(DrillMsg.EDIT_SAVE), i18n.text(DrillFormMsg.SAVE_MEANS), true);
-    start.show(
-        i18n.text(DrillFormMsg.SAVE_AND_TRY), i18n.text(DrillFormMsg.SAVE_AND_TRY_MEANS), true);
+    json.show(i18n, DrillFormMsg.AS_JSON, DrillFormMsg.AS_JSON_MEANS, true);
+    save.show(i18n, DrillMsg.EDIT_SAVE, DrillFormMsg.SAVE_MEANS, true);
+    start.show(i18n, DrillFormMsg.SAVE_AND_TRY, DrillFormMsg.SAVE_AND_TRY_MEANS, true);
     status.show(refusal);
   }
 

@@ -8,8 +8,10 @@ import io.lifeboat.console.application.training.drill.DrillScore;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Comparator;
 import java.util.Objects;
@@ -19,7 +21,6 @@ import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 
 /** The drill's title, clock, current task and points, above every page of a trainee's window. */
 public final class DrillFrame extends HBox {
@@ -31,7 +32,7 @@ public final class DrillFrame extends HBox {
   private final Label title = label("frame-title");
   private final Label clock = label("frame-clock");
   private final Label task = label("frame-task");
-  private final Tooltip wholeTask = new Tooltip();
+  private final Tooltip wholeTask = Tooltips.wrapping(520);
   private final Label points = label("frame-points");
   private final ActionButton tasks;
   private final ActionButton leave;
@@ -58,11 +59,8 @@ public final class DrillFrame extends HBox {
     title.setWrapText(true);
     task.setWrapText(true);
     task.setTooltip(wholeTask);
-    wholeTask.setWrapText(true);
-    wholeTask.setMaxWidth(520);
     task.setPrefWidth(0);
-    task.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(task, Priority.ALWAYS);
+    Boxes.stretched(task);
     tasks = new ActionButton("frame-tasks", openTasks);
     leave = new ActionButton("drill-leave", this::askToLeave);
     ask = new Confirmation("drill-leave", i18n);
@@ -96,8 +94,8 @@ public final class DrillFrame extends HBox {
     task.setText(view == null || areTasksShown.getAsBoolean() ? "" : currentTask(view));
     wholeTask.setText(task.getText());
     points.setText(view == null ? "" : i18n.text(DrillMsg.FRAME_POINTS, view.points()));
-    tasks.show(i18n.text(DrillMsg.FRAME_TASKS), i18n.text(DrillMsg.FRAME_TASKS_MEANS), true);
-    leave.show(i18n.text(DrillMsg.LEAVE), i18n.text(DrillMsg.LEAVE_MEANS), true);
+    tasks.show(i18n, DrillMsg.FRAME_TASKS, DrillMsg.FRAME_TASKS_MEANS, true);
+    leave.show(i18n, DrillMsg.LEAVE, DrillMsg.LEAVE_MEANS, true);
   }
 
   /** The newest open task with a time limit, or the drill's phase. */

@@ -6,6 +6,7 @@ import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.form.DrillDraft;
 import io.lifeboat.console.application.training.form.DrillSaver;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -73,8 +74,7 @@ public final class DrillPane extends BorderPane implements Foldable {
       buttons.put(each, button);
       pages.getButtons().add(button);
     }
-    HBox head = new HBox(pages);
-    head.getStyleClass().add("deck-header");
+    HBox head = Boxes.row("deck-header", pages);
     setTop(head);
     desk.setOnChange(this::show);
     openPage(Page.CATALOGUE);

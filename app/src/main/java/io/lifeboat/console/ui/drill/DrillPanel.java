@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
@@ -15,6 +16,7 @@ import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import io.lifeboat.console.application.training.drill.Workplace;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
@@ -23,7 +25,6 @@ import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -46,8 +47,8 @@ public final class DrillPanel extends BorderPane {
   private final Label story = Labels.wrapping();
   private final Label state = Labels.wrapping("drill-state");
   private final Label tasksHead;
-  private final VBox current = new VBox();
-  private final VBox tasks = new VBox();
+  private final VBox current = Boxes.column("drill-tasks");
+  private final VBox tasks = Boxes.column("drill-tasks");
   private final ScrollPane scroll;
   private final DiagnosisForm diagnosis;
   private final NamePrompt name;
@@ -74,7 +75,6 @@ public final class DrillPanel extends BorderPane {
     story.setId("drill-story");
     state.setId("drill-state");
     tasks.setId("drill-tasks");
-    tasks.getStyleClass().add("drill-tasks");
     diagnosis = new DiagnosisForm(desk, i18n);
     given.setId("drill-diagnoses");
     giveUp = new ActionButton("drill-give-up", this::askToGiveUp);
@@ -92,14 +92,21 @@ public final class DrillPanel extends BorderPane {
       next.getStyleClass().add("drill-next-step");
     }
     VBox content =
-        new VBox(
-            current, name, title, story, terminal, rules, tasksHead, tasks, given, giveUp, ask);
-    content.getStyleClass().add("drill-content");
-    current.getStyleClass().add("drill-tasks");
-    scroll = new LiveScrollPane(content);
+        Boxes.column(
+            "drill-content",
+            current,
+            name,
+            title,
+            story,
+            terminal,
+            rules,
+            tasksHead,
+            tasks,
+            given,
+            giveUp,
+            ask);
+    scroll = LiveScrollPane.vertical(content);
     scroll.setId("drill-scroll");
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     setTop(state);
     setCenter(scroll);
     setBottom(new VBox(diagnosis, begin, again));
@@ -174,7 +181,7 @@ public final class DrillPanel extends BorderPane {
       ask.close();
     }
     Labels.setShown(giveUp, running && !ask.isVisible() && !watching);
-    giveUp.show(i18n.text(DrillMsg.GIVE_UP), i18n.text(DrillMsg.GIVE_UP_MEANS), running);
+    giveUp.show(i18n, DrillMsg.GIVE_UP, DrillMsg.GIVE_UP_MEANS, running);
   }
 
   private void showNextStep(@Nullable DrillView view) {
@@ -186,8 +193,8 @@ public final class DrillPanel extends BorderPane {
     if (view != null) {
       rules.setText(i18n.text(DrillMsg.RULES, view.timeMs() / 60_000.0, view.passPercent()));
     }
-    begin.show(i18n.text(DrillMsg.BEGIN), i18n.text(DrillMsg.BEGIN_MEANS), true);
-    again.show(i18n.text(DrillMsg.TRY_AGAIN), i18n.text(DrillMsg.AGAIN_MEANS), true);
+    begin.show(i18n, DrillMsg.BEGIN, DrillMsg.BEGIN_MEANS, true);
+    again.show(i18n, DrillMsg.TRY_AGAIN, DrillMsg.AGAIN_MEANS, true);
     if (hasAppeared) {
       FxThread.later(begin.button()::requestFocus);
     }
@@ -208,8 +215,7 @@ public final class DrillPanel extends BorderPane {
 
   /** Formats a time as "2:05". */
   public static String formatTime(long micros) {
-    long seconds = (micros + SECOND - 1) / SECOND;
-    return String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
+    return ElapsedTimeFormatter.minutes(micros + SECOND - 1);
   }
 
   private void showTasks(DrillView view) {

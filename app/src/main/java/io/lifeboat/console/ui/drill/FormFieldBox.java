@@ -98,8 +98,7 @@ final class FormFieldBox extends VBox {
 
   void showMistake() {
     Text wrong = field.mistake();
-    mistake.setText(wrong == null ? "" : i18n.text(wrong));
-    Labels.setShown(mistake, wrong != null);
+    Labels.showOrHide(mistake, i18n, wrong);
     input.setAccessibleHelp(mistake.getText());
     input.pseudoClassStateChanged(ERROR, wrong != null);
   }

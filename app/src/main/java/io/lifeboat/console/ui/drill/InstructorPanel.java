@@ -7,26 +7,24 @@ import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.instructor.ClusterCheckpoint;
 import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Confirmation;
+import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
+import javafx.scene.control.cell.TextFieldListCell;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 
 /** The instructor's controls for the trainee, the exercise and checkpoints. */
 public final class InstructorPanel extends BorderPane {
@@ -89,7 +87,7 @@ public final class InstructorPanel extends BorderPane {
                 leaveQuestion.ask(
                     Text.of(InstructorMsg.LEAVE_ASK), InstructorMsg.LEAVE_REALLY, desk::leave));
     list.setId("instructor-conditions");
-    list.setCellFactory(view -> new Cell());
+    list.setCellFactory(view -> createCell());
     list.accessibleTextProperty().bind(i18n.bind(InstructorMsg.CONDITIONS));
     list.setPlaceholder(Labels.bound(i18n.bind(InstructorMsg.CONDITIONS_NONE), "muted"));
     list.setMinHeight(110);
@@ -106,7 +104,8 @@ public final class InstructorPanel extends BorderPane {
     ask = new Confirmation("instructor-delete", i18n);
     note.setId("instructor-note");
     VBox content =
-        new VBox(
+        Boxes.column(
+            "drill-content",
             Labels.bound(i18n.bind(InstructorMsg.TAB), "panel-heading"),
             Labels.bound(i18n.bind(InstructorMsg.ABOUT), "muted"),
             note,
@@ -114,24 +113,21 @@ public final class InstructorPanel extends BorderPane {
             team,
             shared,
             trainee,
-            createToolbar(show, hold),
+            Boxes.flow("drill-tools", show, hold),
             Labels.bound(i18n.bind(InstructorMsg.EXERCISE), "column-head"),
             exercise,
-            createToolbar(choose, make, leave),
+            Boxes.flow("drill-tools", choose, make, leave),
             leaveQuestion,
             Labels.bound(i18n.bind(InstructorMsg.CONDITIONS), "column-head"),
             Labels.bound(i18n.bind(InstructorMsg.CONDITIONS_ABOUT), "muted"),
             list,
             detail,
             unreadable,
-            createToolbar(back, delete),
+            Boxes.flow("drill-tools", back, delete),
             ask,
             name,
-            createToolbar(take));
-    content.getStyleClass().add("drill-content");
-    ScrollPane scroll = new ScrollPane(content);
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+            Boxes.flow("drill-tools", take));
+    ScrollPane scroll = LiveScrollPane.vertical(content);
     setCenter(scroll);
     i18n.languageProperty()
         .addListener(
@@ -142,12 +138,6 @@ public final class InstructorPanel extends BorderPane {
     refresh();
   }
 
-  private static FlowPane createToolbar(ActionButton... buttons) {
-    FlowPane tools = new FlowPane(buttons);
-    tools.getStyleClass().add("drill-tools");
-    return tools;
-  }
-
   /** Suggest a name unless the user has typed one. */
   private void suggestName() {
     String next = i18n.text(InstructorMsg.NAME_FIRST, desk.checkpoints().size() + 1);
@@ -155,14 +145,6 @@ public final class InstructorPanel extends BorderPane {
       name.setText(next);
     }
     proposed = next;
-  }
-
-  private String formatTime(String takenAt) {
-    Locale locale = i18n.language().locale();
-    return DateTimeFormatter.ofLocalizedDateTime(FormatStyle.SHORT)
-        .withLocale(locale)
-        .withZone(ZoneId.systemDefault())
-        .format(Instant.parse(takenAt).truncatedTo(ChronoUnit.SECONDS));
   }
 
   private void togglePause() {
@@ -216,9 +198,7 @@ public final class InstructorPanel extends BorderPane {
       }
     }
     suggestName();
-    Text said = desk.statusMessage();
-    note.setText(said == null ? "" : i18n.text(said));
-    Labels.setShown(note, said != null);
+    Labels.showOrHide(note, i18n, desk.statusMessage());
     List<String> names = desk.team();
     team.setText(
         names.isEmpty()
@@ -227,10 +207,10 @@ public final class InstructorPanel extends BorderPane {
     Labels.setShown(shared, names.size() > 1);
     boolean open = desk.isTraineeShown();
     trainee.setText(i18n.text(open ? InstructorMsg.TRAINEE_SHOWN : InstructorMsg.TRAINEE_HIDDEN));
-    show(show, InstructorMsg.SHOW_TRAINEE, InstructorMsg.SHOW_TRAINEE_MEANS, true);
+    show.show(i18n, InstructorMsg.SHOW_TRAINEE, InstructorMsg.SHOW_TRAINEE_MEANS, true);
     boolean held = desk.isTraineePaused();
-    show(
-        hold,
+    hold.show(
+        i18n,
         held ? InstructorMsg.GO_ON : InstructorMsg.HOLD,
         held ? InstructorMsg.GO_ON_MEANS : InstructorMsg.HOLD_MEANS,
         true);
@@ -242,14 +222,14 @@ public final class InstructorPanel extends BorderPane {
                 InstructorMsg.EXERCISE_DRILL,
                 drill.title().in(i18n.language()),
                 String.valueOf(drill.seed())));
-    show(choose, InstructorMsg.EXERCISE_CHOOSE, InstructorMsg.EXERCISE_CHOOSE_MEANS, true);
+    choose.show(i18n, InstructorMsg.EXERCISE_CHOOSE, InstructorMsg.EXERCISE_CHOOSE_MEANS, true);
     boolean recorded = desk.isRecorded();
-    show(
-        make,
+    make.show(
+        i18n,
         InstructorMsg.MAKE_DRILL,
         recorded ? InstructorMsg.MAKE_DRILL_MEANS : InstructorMsg.NOTE_NOT_RECORDED,
         recorded);
-    show(leave, InstructorMsg.LEAVE, InstructorMsg.LEAVE_MEANS, true);
+    leave.show(i18n, InstructorMsg.LEAVE, InstructorMsg.LEAVE_MEANS, true);
     showCheckpoints();
   }
 
@@ -270,8 +250,8 @@ public final class InstructorPanel extends BorderPane {
     Labels.setShown(unreadable, bad > 0);
     boolean can = chosen != null && !desk.isBusy();
     InstructorMsg cannot = desk.isBusy() ? InstructorMsg.BUSY : InstructorMsg.CHOOSE_ONE;
-    show(back, InstructorMsg.BACKTRACK, can ? InstructorMsg.BACKTRACK_MEANS : cannot, can);
-    show(delete, InstructorMsg.DELETE, can ? InstructorMsg.DELETE_MEANS : cannot, can);
+    back.show(i18n, InstructorMsg.BACKTRACK, can ? InstructorMsg.BACKTRACK_MEANS : cannot, can);
+    delete.show(i18n, InstructorMsg.DELETE, can ? InstructorMsg.DELETE_MEANS : cannot, can);
     if (!can) {
       ask.close();
     }
@@ -284,26 +264,16 @@ public final class InstructorPanel extends BorderPane {
     take.show(i18n.text(InstructorMsg.TAKE), line, obstacle == null && named);
   }
 
-  private void show(
-      ActionButton button, InstructorMsg words, InstructorMsg line, boolean possible) {
-    button.show(i18n.text(words), i18n.text(line), possible);
+  private ListCell<ClusterCheckpoint> createCell() {
+    ListCell<ClusterCheckpoint> cell = new TextFieldListCell<>(Converters.of(this::describe));
+    // Long names wrap.
+    cell.setWrapText(true);
+    cell.setPrefWidth(0);
+    return cell;
   }
 
-  private final class Cell extends ListCell<ClusterCheckpoint> {
-    Cell() {
-      // Long names wrap.
-      setWrapText(true);
-      setPrefWidth(0);
-    }
-
-    @Override
-    protected void updateItem(@Nullable ClusterCheckpoint condition, boolean empty) {
-      super.updateItem(condition, empty);
-      setText(
-          empty || condition == null
-              ? null
-              : i18n.text(
-                  InstructorMsg.CONDITION_LINE, condition.name(), formatTime(condition.takenAt())));
-    }
+  private String describe(ClusterCheckpoint checkpoint) {
+    String takenAt = i18n.dateTime(Instant.parse(checkpoint.takenAt()), FormatStyle.SHORT);
+    return i18n.text(InstructorMsg.CONDITION_LINE, checkpoint.name(), takenAt);
   }
 }

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.drill;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.scene.control.Label;
@@ -28,15 +29,14 @@ final class NamePrompt extends VBox {
     name.setOnAction(e -> drills.answerName(name.getText()));
     use = new ActionButton("drill-use-name", () -> drills.answerName(name.getText()));
     none = new ActionButton("drill-no-name", () -> drills.answerName(""));
-    FlowPane buttons = new FlowPane(use, none);
-    buttons.getStyleClass().add("drill-tools");
+    FlowPane buttons = Boxes.flow("drill-tools", use, none);
     question =
-        new VBox(
+        Boxes.column(
+            "drill-task",
             Labels.bound(i18n.bind(ClassMsg.NAME_QUESTION), "drill-state"),
             name,
             Labels.bound(i18n.bind(ClassMsg.NAME_KEPT), "muted"),
             buttons);
-    question.getStyleClass().add("drill-task");
     recorded.setId("drill-recorded-name");
     getChildren().addAll(question, recorded);
   }
@@ -50,8 +50,7 @@ final class NamePrompt extends VBox {
     Labels.setShown(question, drills.needsName());
     Labels.setShown(recorded, named);
     recorded.setText(i18n.text(ClassMsg.NAME_RECORDED, drills.recordedName()));
-    use.show(
-        i18n.text(ClassMsg.NAME_USE), i18n.text(ClassMsg.NAME_KEPT), !name.getText().isBlank());
-    none.show(i18n.text(ClassMsg.NAME_NONE), i18n.text(ClassMsg.NAME_NONE_MEANS), true);
+    use.show(i18n, ClassMsg.NAME_USE, ClassMsg.NAME_KEPT, !name.getText().isBlank());
+    none.show(i18n, ClassMsg.NAME_NONE, ClassMsg.NAME_NONE_MEANS, true);
   }
 }

@@ -37,7 +37,7 @@ final class SaveStatus extends HBox {
     note.setText(said == null ? "" : i18n.text(said));
     boolean isSaved = said != null && said.key() == DrillMsg.NOTE_SAVED;
     note.pseudoClassStateChanged(PseudoClass.getPseudoClass("error"), !isSaved);
-    replace.show(i18n.text(DrillFormMsg.REPLACE), i18n.text(DrillFormMsg.REPLACE_MEANS), true);
+    replace.show(i18n, DrillFormMsg.REPLACE, DrillFormMsg.REPLACE_MEANS, true);
     Labels.setShown(replace, saver.canReplace());
     Labels.setShown(this, said != null);
   }

@@ -8,13 +8,13 @@ import io.lifeboat.console.application.training.drill.DrillTask;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
 /** One task with its points, time limit and hints. */
@@ -28,38 +28,24 @@ final class TaskCard extends VBox {
   private final Label stage = Labels.wrapping("drill-stage");
   private final VBox hints = new VBox();
   private final ActionButton hint;
-  private final ActionButton pay;
-  private final ActionButton keep;
-  private final FlowPane ask = new FlowPane();
-  private boolean asking;
+  private final Confirmation ask;
+  private int hintCost;
 
   TaskCard(String id, DrillController desk, I18n i18n) {
     this.i18n = i18n;
     setId("drill-task-" + id);
     getStyleClass().add("drill-task");
     stage.setId("drill-stage-" + id);
-    hint = new ActionButton("drill-hint-" + id, () -> setConfirmingHint(true));
-    pay =
-        new ActionButton(
-            "drill-hint-pay-" + id,
-            () -> {
-              asking = false;
-              desk.takeHint(id);
-            });
-    keep = new ActionButton("drill-hint-keep-" + id, () -> setConfirmingHint(false));
-    ask.getStyleClass().add("drill-tools");
-    ask.getChildren().addAll(keep, pay);
+    ask = new Confirmation("drill-hint-" + id, i18n);
+    hint = new ActionButton("drill-hint-" + id, () -> askForHint(() -> desk.takeHint(id)));
+    ask.setOnClose(() -> Labels.setShown(hint, true));
     cue.setTooltip(requirement);
     getChildren().addAll(cue, stage, hints, hint, ask);
   }
 
-  private void setConfirmingHint(boolean wants) {
-    asking = wants;
-    Labels.setShown(ask, asking);
-    Labels.setShown(hint, !asking);
-    if (wants) {
-      keep.button().requestFocus();
-    }
+  private void askForHint(Runnable take) {
+    ask.ask(Text.of(DrillMsg.HINT_MEANS, hintCost), Text.of(DrillMsg.HINT_PAY, hintCost), take);
+    Labels.setShown(hint, false);
   }
 
   void show(TaskState task, long nowMicros, boolean running) {
@@ -82,16 +68,13 @@ final class TaskCard extends VBox {
       hints.getChildren().setAll(read.stream().map(each -> Labels.of(each, "drill-hint")).toList());
     }
     boolean more = running && task.stage() == Stage.OPEN && task.hints() < all.size();
-    asking = asking && more;
-    Labels.setShown(hint, more && !asking);
-    Labels.setShown(ask, more && asking);
     if (more) {
-      int cost = all.get(task.hints()).cost();
-      String means = i18n.text(DrillMsg.HINT_MEANS, cost);
-      hint.show(i18n.text(DrillMsg.HINT, cost), means, true);
-      pay.show(i18n.text(DrillMsg.HINT_PAY, cost), means, true);
-      keep.show(i18n.text(DrillMsg.HINT_KEEP), i18n.text(DrillMsg.HINT_KEEP_MEANS), true);
+      hintCost = all.get(task.hints()).cost();
+      hint.show(i18n.text(DrillMsg.HINT, hintCost), i18n.text(DrillMsg.HINT_MEANS, hintCost), true);
+    } else {
+      ask.close();
     }
+    Labels.setShown(hint, more && !ask.isVisible());
     setAccessibleText(cue.getText() + " " + stage.getText());
   }
 

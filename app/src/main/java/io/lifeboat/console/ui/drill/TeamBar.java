@@ -4,6 +4,7 @@ import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import javafx.scene.control.Label;
@@ -14,9 +15,9 @@ import javafx.scene.layout.Priority;
 /** Shows a trainee who shares the cluster, or that the exercise is out of reach. */
 public final class TeamBar extends HBox {
   private final I18n i18n;
-  private final Label state = new Label();
+  private final Label state = Labels.plain("drill-state");
   private final Label members = new Label();
-  private final Tooltip allMembers = new Tooltip();
+  private final Tooltip allMembers = Tooltips.wrapping(520);
   private ExerciseStatus status = ExerciseStatus.of(ExerciseStatus.Phase.RUNNING);
 
   public TeamBar(I18n i18n) {
@@ -24,13 +25,10 @@ public final class TeamBar extends HBox {
     setId("team-bar");
     setMinWidth(0);
     state.setId("team-state");
-    state.getStyleClass().add("drill-state");
     members.setId("team-members");
     members.setPrefWidth(0);
     members.setMaxWidth(Double.MAX_VALUE);
     members.setTooltip(allMembers);
-    allMembers.setWrapText(true);
-    allMembers.setMaxWidth(520);
     HBox.setHgrow(members, Priority.ALWAYS);
     getChildren().addAll(state, members);
     i18n.languageProperty().subscribe(() -> show(status));

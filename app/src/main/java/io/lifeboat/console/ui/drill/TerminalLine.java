@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.engine.TerminalSetUp;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.scene.control.Button;
@@ -18,15 +19,15 @@ final class TerminalLine extends VBox {
     line.setEditable(false);
     line.getStyleClass().add("command-line");
     line.accessibleTextProperty().bind(i18n.bind(DrillMsg.TERMINAL));
-    Button copy = new Button();
-    copy.setId("drill-terminal-copy");
+    Button copy =
+        Buttons.of(
+            "drill-terminal-copy",
+            i18n.bind(DrillMsg.TERMINAL_COPY),
+            () -> {
+              line.selectAll();
+              line.copy();
+            });
     copy.setMinWidth(USE_PREF_SIZE);
-    copy.textProperty().bind(i18n.bind(DrillMsg.TERMINAL_COPY));
-    copy.setOnAction(
-        e -> {
-          line.selectAll();
-          line.copy();
-        });
     HBox.setHgrow(line, Priority.ALWAYS);
     getStyleClass().add("drill-tasks");
     getChildren()

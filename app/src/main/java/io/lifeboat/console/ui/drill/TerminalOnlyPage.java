@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.scene.layout.Priority;
@@ -16,8 +17,11 @@ public final class TerminalOnlyPage extends StackPane {
     setId("terminal-only");
     tasks = new DrillPanel(desk, i18n);
     VBox.setVgrow(tasks, Priority.ALWAYS);
-    VBox column = new VBox(Labels.bound(i18n.bind(DrillMsg.TERMINAL_ONLY), "terminal-note"), tasks);
-    column.getStyleClass().add("terminal-column");
+    VBox column =
+        Boxes.column(
+            "terminal-column",
+            Labels.bound(i18n.bind(DrillMsg.TERMINAL_ONLY), "terminal-note"),
+            tasks);
     getChildren().add(column);
   }
 

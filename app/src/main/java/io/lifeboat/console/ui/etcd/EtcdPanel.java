@@ -15,6 +15,8 @@ import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.hosts.ActionGrid;
@@ -26,8 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -45,9 +45,9 @@ public final class EtcdPanel extends ScrollPane {
   private final Display display;
   private final Actions actions;
   private final I18n i18n;
-  private final Label summary = wrappingLabel("surroundings-summary");
-  private final Label preview = wrappingLabel("surroundings-preview");
-  private final Label files = wrappingLabel("muted");
+  private final Label summary = Labels.wrapping("surroundings-summary");
+  private final Label preview = Labels.wrapping("surroundings-preview");
+  private final Label files = Labels.wrapping("muted");
   private final Label copied = new Label();
   private final Label flagsLabel = new Label();
   private final TextField endpoints = new TextField();
@@ -82,8 +82,7 @@ public final class EtcdPanel extends ScrollPane {
     flagsLabel.setLabelFor(flags);
     flagsLabel.setMinWidth(USE_PREF_SIZE);
     HBox.setHgrow(flags, Priority.ALWAYS);
-    HBox start = new HBox(8, flagsLabel, flags);
-    start.setAlignment(Pos.CENTER_LEFT);
+    HBox start = Boxes.centredRow(8, flagsLabel, flags);
     EtcdEnvironment.Shell shell = EtcdEnvironment.Shell.usual();
     copies =
         new FlowPane(
@@ -100,17 +99,12 @@ public final class EtcdPanel extends ScrollPane {
     setFitToWidth(true);
   }
 
-  private static Label wrappingLabel(String style) {
-    Label label = Labels.wrapping();
-    label.getStyleClass().add(style);
-    return label;
-  }
-
   private Button copyButton(EtcdMsg name, Function<EtcdEnvironment, String> text) {
-    Button button = new Button();
-    button.setId("etcd-" + name.key());
-    button.textProperty().bind(i18n.bind(name));
-    button.setOnAction(e -> EtcdEnvironment.of(display.shown()).map(text).ifPresent(this::copy));
+    Button button =
+        Buttons.of(
+            "etcd-" + name.key(),
+            i18n.bind(name),
+            () -> EtcdEnvironment.of(display.shown()).map(text).ifPresent(this::copy));
     button.focusedProperty().addListener((o, was, is) -> copied.setText(""));
     return button;
   }
@@ -128,10 +122,7 @@ public final class EtcdPanel extends ScrollPane {
 
   private void show(EtcdEnvironment environment) {
     boolean runs = !actions.isRecording() && display.latest().phase() != Phase.STOPPED;
-    for (Node forTerminal : List.of(endpoints, copies, files)) {
-      forTerminal.setVisible(runs);
-      forTerminal.setManaged(runs);
-    }
+    Stream.of(endpoints, copies, files).forEach(forTerminal -> Labels.setShown(forTerminal, runs));
     summary.setText(
         i18n.text(runs ? EtcdMsg.SUMMARY : EtcdMsg.SUMMARY_PAST, environment.setUp().version()));
     files.setText(i18n.text(EtcdMsg.FILES, environment.setUp().directory()));

@@ -7,6 +7,8 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.glossary.Glossary;
 import io.lifeboat.console.application.training.glossary.Term;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.glossary.TermLinks;
@@ -14,12 +16,8 @@ import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.Set;
 import java.util.function.Consumer;
-import javafx.geometry.Pos;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -46,33 +44,18 @@ final class EventDetail extends VBox {
     if (open == null) {
       return;
     }
-    Label title = new Label(i18n.text(open.title()));
-    title.getStyleClass().add("detail-title");
-    title.setWrapText(true);
-    title.setMinHeight(USE_PREF_SIZE);
-    HBox.setHgrow(title, Priority.ALWAYS);
-    title.setMaxWidth(Double.MAX_VALUE);
-    Button close = new Button("×");
-    close.setId("detail-close");
-    close.setMinWidth(USE_PREF_SIZE);
-    close.getStyleClass().addAll("flat", "small");
-    close.setAccessibleText(i18n.text(UiMsg.CLOSE));
-    close.setTooltip(new Tooltip(i18n.text(UiMsg.CLOSE)));
-    close.setOnAction(e -> onClose.run());
-    HBox head = new HBox(8, title, close);
-    head.setAlignment(Pos.TOP_LEFT);
-    Label explanation = new Label(i18n.text(open.explanation()));
+    Label title = Labels.of(i18n.text(open.title()), "detail-title");
+    Boxes.stretched(title);
+    HBox head = new HBox(8, title, Buttons.close("detail-close", i18n, onClose));
+    Label explanation = Labels.of(i18n.text(open.explanation()));
     explanation.setId("detail-explanation");
-    explanation.setWrapText(true);
-    explanation.setMinHeight(USE_PREF_SIZE);
     Label when =
-        new Label(
+        Labels.of(
             i18n.text(
                 UiMsg.DETAIL_WHEN,
                 Clock.formatAbsolute(open.atMicros()),
-                Long.toString(open.sequence())));
-    when.getStyleClass().add("muted");
-    when.setWrapText(true);
+                Long.toString(open.sequence())),
+            "muted");
     getChildren().addAll(head, when, explanation);
     Glossary glossary = Glossary.of(i18n.language());
     Set<Term> terms =
@@ -96,10 +79,7 @@ final class EventDetail extends VBox {
             .map(i18n::text)
             .findFirst()
             .orElse("");
-    Label label = new Label(i18n.text(UiMsg.DETAIL_CAUSE, cause, name));
-    label.setWrapText(true);
-    label.getStyleClass().add("detail-cause");
-    return label;
+    return Labels.of(i18n.text(UiMsg.DETAIL_CAUSE, cause, name), "detail-cause");
   }
 
   private void showKin(ClusterEvent open, CommandId cause, ConsoleState state) {
@@ -111,12 +91,10 @@ final class EventDetail extends VBox {
         .forEach(
             o -> {
               Label line =
-                  new Label(
+                  Labels.of(
                       Clock.formatRelative(o.atMicros(), open.atMicros(), i18n)
                           + "  "
                           + i18n.text(o.title()));
-              line.setWrapText(true);
-              line.setMinHeight(USE_PREF_SIZE);
               getChildren().add(line);
             });
   }

@@ -5,6 +5,9 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.glossary.Term;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.fx.FxThread;
@@ -25,7 +28,6 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.css.PseudoClass;
 import javafx.geometry.Orientation;
-import javafx.geometry.Pos;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
@@ -36,7 +38,6 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
@@ -49,8 +50,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.controlsfx.control.textfield.TextFields;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.Ikon;
-import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
@@ -72,7 +71,7 @@ public final class EventLogView extends BorderPane {
   private final ToggleButton follow = new ToggleButton();
   private final ToggleButton absolute = new ToggleButton();
   private final Map<Category, CheckMenuItem> categories = new EnumMap<>(Category.class);
-  private final Label count = new Label();
+  private final Label count = Labels.plain("muted");
   private final SplitPane pane = new SplitPane();
   private final ScrollPane detailPlace = new ScrollPane();
   private final EventDetail detail;
@@ -123,10 +122,7 @@ public final class EventLogView extends BorderPane {
     list.setId("occurrence-list");
     list.getStyleClass().add("dense");
     list.setCellFactory(l -> new Cell());
-    Label empty = new Label();
-    empty.textProperty().bind(i18n.bind(UiMsg.OCCURRENCES_EMPTY));
-    empty.getStyleClass().add("empty-words");
-    list.setPlaceholder(empty);
+    list.setPlaceholder(Labels.line(i18n.bind(UiMsg.OCCURRENCES_EMPTY), "empty-words"));
     list.getSelectionModel()
         .selectedItemProperty()
         .addListener(
@@ -200,10 +196,21 @@ public final class EventLogView extends BorderPane {
       categories.put(category, item);
       toggles.getItems().add(item);
     }
-    configureToggle(
-        onlySelected, "only-selected", UiMsg.FILTER_SELECTED_NODE, MaterialDesignT.TARGET);
+    Buttons.withIcon(
+        onlySelected,
+        "only-selected",
+        MaterialDesignT.TARGET,
+        i18n.bind(UiMsg.FILTER_SELECTED_NODE),
+        "small",
+        "icon-toggle");
     onlySelected.selectedProperty().addListener((o, was, is) -> update());
-    configureToggle(follow, "follow", UiMsg.FOLLOW, MaterialDesignA.ARROW_COLLAPSE_DOWN);
+    Buttons.withIcon(
+        follow,
+        "follow",
+        MaterialDesignA.ARROW_COLLAPSE_DOWN,
+        i18n.bind(UiMsg.FOLLOW),
+        "small",
+        "icon-toggle");
     follow.setSelected(true);
     follow
         .selectedProperty()
@@ -214,25 +221,20 @@ public final class EventLogView extends BorderPane {
                 scrollToEnd();
               }
             });
-    configureToggle(absolute, "absolute-time", UiMsg.ABSOLUTE_TIME, MaterialDesignC.CLOCK_OUTLINE);
+    Buttons.withIcon(
+        absolute,
+        "absolute-time",
+        MaterialDesignC.CLOCK_OUTLINE,
+        i18n.bind(UiMsg.ABSOLUTE_TIME),
+        "small",
+        "icon-toggle");
     absolute.selectedProperty().bindBidirectional(display.absoluteTimeProperty());
     count.setId("occurrence-count");
-    count.getStyleClass().add("muted");
     FlowPane flow = new FlowPane(8, 6);
     flow.getStyleClass().add("occurrence-bar");
     flow.setRowValignment(javafx.geometry.VPos.CENTER);
     flow.getChildren().addAll(filterField, toggles, onlySelected, absolute, follow, count);
     return flow;
-  }
-
-  private void configureToggle(ToggleButton button, String id, UiMsg key, Ikon icon) {
-    button.setId(id);
-    button.getStyleClass().addAll("small", "icon-toggle");
-    button.setGraphic(new FontIcon(icon));
-    button.accessibleTextProperty().bind(i18n.bind(key));
-    Tooltip tooltip = new Tooltip();
-    tooltip.textProperty().bind(i18n.bind(key));
-    button.setTooltip(tooltip);
   }
 
   private static UiMsg categoryName(Category category) {
@@ -458,18 +460,13 @@ public final class EventLogView extends BorderPane {
 
   /** One row: time, severity, kind and title. */
   private final class Cell extends ListCell<EventRow> {
-    private final Label time = new Label();
-    private final Label weight = new Label();
-    private final Label category = new Label();
-    private final Label title = new Label();
-    private final HBox box = new HBox(8, time, weight, category, title);
+    private final Label time = Labels.plain("cell-time");
+    private final Label weight = Labels.plain("cell-weight");
+    private final Label category = Labels.plain("cell-category");
+    private final Label title = Labels.plain("cell-title");
+    private final HBox box = Boxes.centredRow(8, time, weight, category, title);
 
     Cell() {
-      time.getStyleClass().add("cell-time");
-      weight.getStyleClass().add("cell-weight");
-      category.getStyleClass().add("cell-category");
-      title.getStyleClass().add("cell-title");
-      box.setAlignment(Pos.CENTER_LEFT);
       title.setMinWidth(0);
       HBox.setHgrow(title, Priority.ALWAYS);
       setPrefWidth(0);

@@ -6,7 +6,10 @@ import io.lifeboat.console.application.state.failover.FailoverTable;
 import io.lifeboat.console.application.state.failover.Milestone;
 import io.lifeboat.console.application.state.failover.Reading;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.i18n.FailoverMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Appearance;
@@ -15,6 +18,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
@@ -39,7 +43,6 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** The recent failovers, newest first, with nodes, cause, durations and client impact. */
@@ -51,8 +54,8 @@ public final class FailoverView extends BorderPane {
   private final ObservableList<FailoverRow> rows = FXCollections.observableArrayList();
   private final TableView<FailoverRow> view = new TableView<>(rows);
   private final Label scale = new Label();
-  private final Label spread = new Label();
-  private final Label timeout = new Label();
+  private final Label spread = Labels.plain("muted");
+  private final Label timeout = Labels.plain("muted");
   private final Map<Milestone, Rectangle> legend = new EnumMap<>(Milestone.class);
   private final FlowPane legendLine = new FlowPane(10, 2);
   private ColumnWidths widths = ColumnWidths.NONE;
@@ -86,10 +89,7 @@ public final class FailoverView extends BorderPane {
     view.setId("failover-rows");
     view.getStyleClass().addAll("dense", "striped");
     view.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_NEXT_COLUMN);
-    Label none = new Label();
-    none.textProperty().bind(i18n.bind(FailoverMsg.NONE));
-    none.getStyleClass().add("empty-words");
-    view.setPlaceholder(none);
+    view.setPlaceholder(Labels.line(i18n.bind(FailoverMsg.NONE), "empty-words"));
     column(
         FailoverMsg.COLUMN_NUMBER,
         FailoverMsg.COLUMN_NUMBER,
@@ -101,7 +101,8 @@ public final class FailoverView extends BorderPane {
         texts::formatLeaderChange,
         texts::describe);
     column(FailoverMsg.COLUMN_CAUSE, FailoverMsg.COLUMN_CAUSE, texts::cause, texts::describe);
-    view.getColumns().add(createBarColumn());
+    scale.setId("failover-scale");
+    addColumn(scale, BarCell::new).getStyleClass().add("bar-column");
     for (Milestone milestone : Milestone.values()) {
       TableColumn<FailoverRow, FailoverRow> column =
           column(
@@ -144,36 +145,20 @@ public final class FailoverView extends BorderPane {
       MessageKey longName,
       Function<FailoverRow, String> text,
       Function<FailoverRow, String> explained) {
+    Label head = Labels.line(i18n.bind(name));
+    head.setTooltip(Tooltips.bound(i18n.bind(longName)));
+    return addColumn(head, () -> new TextCell(text, explained));
+  }
+
+  private TableColumn<FailoverRow, FailoverRow> addColumn(
+      Label head, Supplier<TableCell<FailoverRow, FailoverRow>> cell) {
     TableColumn<FailoverRow, FailoverRow> column = new TableColumn<>();
-    Label head = new Label();
-    head.textProperty().bind(i18n.bind(name));
-    Tooltip tooltip = withWrapping(new Tooltip());
-    tooltip.textProperty().bind(i18n.bind(longName));
-    head.setTooltip(tooltip);
     column.setGraphic(head);
     column.setSortable(false);
     column.setReorderable(false);
     column.setCellValueFactory(data -> new ReadOnlyObjectWrapper<>(data.getValue()));
-    column.setCellFactory(c -> new TextCell(text, explained));
+    column.setCellFactory(c -> cell.get());
     view.getColumns().add(column);
-    return column;
-  }
-
-  private static Tooltip withWrapping(Tooltip tooltip) {
-    tooltip.setWrapText(true);
-    tooltip.setMaxWidth(420);
-    return tooltip;
-  }
-
-  private TableColumn<FailoverRow, FailoverRow> createBarColumn() {
-    TableColumn<FailoverRow, FailoverRow> column = new TableColumn<>();
-    scale.setId("failover-scale");
-    column.setGraphic(scale);
-    column.setSortable(false);
-    column.setReorderable(false);
-    column.getStyleClass().add("bar-column");
-    column.setCellValueFactory(data -> new ReadOnlyObjectWrapper<>(data.getValue()));
-    column.setCellFactory(c -> new BarCell());
     return column;
   }
 
@@ -201,35 +186,29 @@ public final class FailoverView extends BorderPane {
   private Region createFooter() {
     spread.setId("failover-spread");
     spread.setWrapText(true);
-    spread.getStyleClass().add("muted");
     legendLine.setAlignment(Pos.CENTER_LEFT);
     for (Milestone milestone : Milestone.values()) {
       Rectangle shade = new Rectangle(12, 10);
       shade.getStyleClass().add("legend-shade");
       legend.put(milestone, shade);
-      Label name = new Label();
-      name.textProperty().bind(i18n.bind(FailoverFormatter.name(milestone)));
+      Label name = Labels.line(i18n.bind(FailoverFormatter.name(milestone)), "muted");
       name.setGraphic(shade);
-      name.getStyleClass().add("muted");
       legendLine.getChildren().add(name);
     }
-    timeout.getStyleClass().add("muted");
     legendLine.getChildren().add(timeout);
-    Button copy = new Button();
-    copy.setId("failover-copy");
-    copy.getStyleClass().addAll("small", "icon-toggle");
-    copy.setGraphic(new FontIcon(MaterialDesignC.CONTENT_COPY));
-    copy.accessibleTextProperty().bind(i18n.bind(FailoverMsg.COPY));
-    Tooltip tooltip = new Tooltip();
-    tooltip.textProperty().bind(i18n.bind(FailoverMsg.COPY));
-    copy.setTooltip(tooltip);
+    Button copy =
+        Buttons.icon(
+            "failover-copy",
+            MaterialDesignC.CONTENT_COPY,
+            i18n.bind(FailoverMsg.COPY),
+            this::copyToClipboard,
+            "small",
+            "icon-toggle");
     copy.disableProperty().bind(Bindings.isEmpty(rows));
-    copy.setOnAction(e -> copyToClipboard());
     VBox words = new VBox(2, spread, legendLine);
     HBox.setHgrow(words, Priority.ALWAYS);
     words.setMinWidth(0);
-    HBox foot = new HBox(8, words, copy);
-    foot.setAlignment(Pos.CENTER_LEFT);
+    HBox foot = Boxes.centredRow(8, words, copy);
     foot.getStyleClass().add("failover-foot");
     return foot;
   }
@@ -311,7 +290,7 @@ public final class FailoverView extends BorderPane {
   private static class TextCell extends TableCell<FailoverRow, FailoverRow> {
     private final Function<FailoverRow, String> words;
     private final Function<FailoverRow, String> explained;
-    private final Tooltip tooltip = withWrapping(new Tooltip());
+    private final Tooltip tooltip = Tooltips.wrapping();
 
     TextCell(Function<FailoverRow, String> words, Function<FailoverRow, String> explained) {
       this.words = words;
@@ -361,7 +340,7 @@ public final class FailoverView extends BorderPane {
   /** The bar cell, described by the row's text. */
   private final class BarCell extends TableCell<FailoverRow, FailoverRow> {
     private final FailoverBar bar = new FailoverBar(look.theme().palette());
-    private final Tooltip tooltip = withWrapping(new Tooltip());
+    private final Tooltip tooltip = Tooltips.wrapping();
 
     BarCell() {
       bar.prefWidthProperty().bind(widthProperty().subtract(12));

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.frame;
 
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.fx.Carets;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -76,9 +77,7 @@ final class DetachablePanel extends StackPane {
   }
 
   private void detach() {
-    Label away = new Label();
-    away.textProperty().bind(i18n.bind(UiMsg.DETACHED));
-    away.getStyleClass().add("empty-words");
+    Label away = Labels.line(i18n.bind(UiMsg.DETACHED), "empty-words");
     getChildren().setAll(away);
     BorderPane root = new BorderPane(content.get());
     root.getStyleClass().add("detached");

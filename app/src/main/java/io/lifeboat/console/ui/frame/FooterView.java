@@ -10,17 +10,17 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.control.IconButtons;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import javafx.css.PseudoClass;
-import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import org.kordamp.ikonli.Ikon;
 
 /** Shows the last command and its result: ok, failed or unknown. */
@@ -29,22 +29,18 @@ public final class FooterView extends HBox {
 
   private final I18n i18n;
   private final Label command = new Label();
-  private final Label run = new Label();
+  private final Label run = Labels.plain("muted");
   private final HBox tools = new HBox();
 
   public FooterView(I18n i18n) {
     this.i18n = i18n;
     getStyleClass().add("footer");
     command.setId("last-command");
-    Tooltip whole = new Tooltip();
+    Tooltip whole = Tooltips.wrapping(560);
     whole.textProperty().bind(command.textProperty());
-    whole.setWrapText(true);
-    whole.setMaxWidth(560);
     command.setTooltip(whole);
-    command.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(command, Priority.ALWAYS);
+    Boxes.stretched(command);
     run.setId("run-facts");
-    run.getStyleClass().add("muted");
     run.setMinWidth(USE_PREF_SIZE);
     tools.setMinWidth(USE_PREF_SIZE);
     getChildren().addAll(command, run, tools);
@@ -52,10 +48,7 @@ public final class FooterView extends HBox {
 
   /** Adds a small button that changes the window's layout. */
   public void addTool(String id, Ikon icon, MessageKey name, Runnable action) {
-    Button button = IconButtons.of(new Button(), id, icon, i18n.bind(name));
-    button.getStyleClass().addAll("flat", "icon-toggle");
-    button.setOnAction(e -> action.run());
-    tools.getChildren().add(button);
+    tools.getChildren().add(Buttons.icon(id, icon, i18n.bind(name), action, "flat", "icon-toggle"));
   }
 
   public void addNewClusterLink(Runnable open) {

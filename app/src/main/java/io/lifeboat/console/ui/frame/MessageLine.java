@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.frame;
 
+import io.lifeboat.console.ui.control.Labels;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -34,8 +35,7 @@ public final class MessageLine extends Label {
 
   public void showMessage(String text) {
     setText(text);
-    setVisible(true);
-    setManaged(true);
+    Labels.setShown(this, true);
     untilNanos = System.nanoTime() + SHOWN_NANOS;
   }
 
@@ -48,8 +48,7 @@ public final class MessageLine extends Label {
 
   /** Hides the message. */
   public void clear() {
-    setVisible(false);
-    setManaged(false);
+    Labels.setShown(this, false);
     untilNanos = 0;
   }
 }

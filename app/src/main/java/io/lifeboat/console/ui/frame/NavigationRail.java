@@ -1,8 +1,11 @@
 package io.lifeboat.console.ui.frame;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Deck;
-import io.lifeboat.console.ui.control.IconButtons;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.FrameMsg;
@@ -10,7 +13,6 @@ import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.keys.ShellCommand;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
@@ -60,11 +62,8 @@ public final class NavigationRail extends VBox {
     this.run = run;
     setId("rail");
     getStyleClass().add("rail");
-    Label name = new Label("Lifeboat");
-    name.getStyleClass().add("rail-title");
-    ScrollPane scroll = new LiveScrollPane(entries);
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    Label name = Labels.line("Lifeboat", "rail-title");
+    ScrollPane scroll = LiveScrollPane.vertical(entries);
     scroll.setMinHeight(0);
     VBox.setVgrow(scroll, Priority.ALWAYS);
     Button language =
@@ -119,9 +118,7 @@ public final class NavigationRail extends VBox {
   }
 
   private Label heading(FrameMsg section) {
-    Label heading = new Label();
-    heading.getStyleClass().add("rail-section");
-    heading.textProperty().bind(i18n.bind(section));
+    Label heading = Labels.line(i18n.bind(section), "rail-section");
     heading.setMaxWidth(Double.MAX_VALUE);
     return heading;
   }
@@ -131,7 +128,7 @@ public final class NavigationRail extends VBox {
     ToggleButton button = pages.button(entry);
     StackPane both =
         new StackPane(
-            applyStyle(IconButtons.of(button, button.getId(), page.icon(), entry.name())),
+            applyStyle(Buttons.withIcon(button, button.getId(), page.icon(), entry.name())),
             Deck.badge(entry));
     both.setAlignment(Pos.TOP_LEFT);
     return both;
@@ -139,16 +136,15 @@ public final class NavigationRail extends VBox {
 
   private Button createToolButton(String id, Ikon icon, MessageKey name, ShellCommand command) {
     Button button =
-        applyStyle(IconButtons.of(new Button(), id, icon, i18n.bind(command.message())));
+        applyStyle(Buttons.icon(id, icon, i18n.bind(command.message()), () -> run.accept(command)));
     button.textProperty().bind(i18n.bind(name));
-    button.setOnAction(e -> run.accept(command));
     return button;
   }
 
   private Button createSettingsButton() {
     Button button =
         applyStyle(
-            IconButtons.of(
+            Buttons.withIcon(
                 new Button(),
                 "settings",
                 MaterialDesignC.COG_OUTLINE,
@@ -162,12 +158,11 @@ public final class NavigationRail extends VBox {
   }
 
   private MenuItem item(ShellCommand command) {
-    MenuItem item = new MenuItem();
-    item.setId("setting-" + command.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     String keys = command.keys().isEmpty() ? "" : "  (" + command.keys() + ")";
-    item.textProperty().bind(i18n.bind(command.message()).concat(keys));
-    item.setOnAction(e -> run.accept(command));
-    return item;
+    return Buttons.menuItem(
+        "setting-" + kebabCase(command),
+        i18n.bind(command.message()).concat(keys),
+        () -> run.accept(command));
   }
 
   private static <T extends ButtonBase> T applyStyle(T button) {

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.gallery;
 
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Mark;
 import io.lifeboat.console.ui.control.RoleMark;
 import io.lifeboat.console.ui.control.Switch;
@@ -43,9 +44,9 @@ public final class ControlGallery extends ScrollPane {
   private static final List<Supplier<Control>> CONTROLS =
       List.of(
           () -> new Button("Button"),
-          () -> withStyleClass(new Button("Accent"), "accent"),
-          () -> withStyleClass(new Button("Danger"), "danger"),
-          () -> withStyleClass(new Button("Flat"), "flat"),
+          () -> Boxes.styled(new Button("Accent"), "accent"),
+          () -> Boxes.styled(new Button("Danger"), "danger"),
+          () -> Boxes.styled(new Button("Flat"), "flat"),
           () -> new ToggleButton("Toggle"),
           () -> new CheckBox("Check box"),
           () -> new RadioButton("Radio button"),
@@ -62,11 +63,6 @@ public final class ControlGallery extends ScrollPane {
     all.setPadding(new Insets(GAP));
     setContent(all);
     setFitToWidth(true);
-  }
-
-  private static Control withStyleClass(Control control, String styleClass) {
-    control.getStyleClass().add(styleClass);
-    return control;
   }
 
   private static Control createSwitch() {

@@ -4,6 +4,8 @@ import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.training.glossary.Glossary;
 import io.lifeboat.console.application.training.glossary.Term;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
@@ -69,9 +71,7 @@ public final class GlossaryView extends StackPane {
     setId("glossary");
     getStyleClass().add("overlay");
     setVisible(false);
-    Label title = new Label();
-    title.textProperty().bind(i18n.bind(GlossaryMsg.PANEL_TITLE));
-    title.getStyleClass().add("overlay-title");
+    Label title = Labels.line(i18n.bind(GlossaryMsg.PANEL_TITLE), "overlay-title");
     field.setId("glossary-field");
     field.promptTextProperty().bind(i18n.bind(GlossaryMsg.SEARCH));
     field.accessibleTextProperty().bind(i18n.bind(GlossaryMsg.SEARCH));
@@ -79,8 +79,7 @@ public final class GlossaryView extends StackPane {
     buildList();
     page.setId("glossary-page");
     page.getStyleClass().add("glossary-page");
-    ScrollPane scroll = new ScrollPane(page);
-    scroll.setFitToWidth(true);
+    ScrollPane scroll = LiveScrollPane.fitted(page);
     scroll.setFocusTraversable(false);
     VBox left = new VBox(8, field, list);
     left.setMinWidth(200);
@@ -114,10 +113,7 @@ public final class GlossaryView extends StackPane {
     list.setFocusTraversable(false);
     list.getStyleClass().add("dense");
     list.setCellFactory(l -> new Cell());
-    Label empty = new Label();
-    empty.textProperty().bind(i18n.bind(GlossaryMsg.NONE));
-    empty.getStyleClass().add("empty-words");
-    list.setPlaceholder(empty);
+    list.setPlaceholder(Labels.line(i18n.bind(GlossaryMsg.NONE), "empty-words"));
     list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> show(is));
   }
 
@@ -217,15 +213,10 @@ public final class GlossaryView extends StackPane {
   }
 
   private void showDefinition(String name, String meaning, @Nullable String source) {
-    Label title = new Label(name);
+    Label title = Labels.of(name, "detail-title");
     title.setId("glossary-name");
-    title.getStyleClass().add("detail-title");
-    title.setWrapText(true);
-    Label words = new Label(meaning);
+    Label words = Labels.of(meaning, "glossary-meaning");
     words.setId("glossary-meaning");
-    words.getStyleClass().add("glossary-meaning");
-    words.setWrapText(true);
-    words.setMinHeight(USE_PREF_SIZE);
     page.getChildren().addAll(title, words);
     Set<Term> others = glossary.findTerms(meaning);
     others.removeIf(term -> glossary.name(term).equals(name));
@@ -233,9 +224,7 @@ public final class GlossaryView extends StackPane {
       page.getChildren().add(new TermLinks(glossary, others, this::open));
     }
     if (source != null) {
-      Label from = new Label(source);
-      from.getStyleClass().add("muted");
-      from.setWrapText(true);
+      Label from = Labels.of(source, "muted");
       page.getChildren().add(from);
     }
   }

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.hosts;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.HashMap;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.scene.control.Label;
-import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 
 /** Buttons in three columns. A label previews the one that was last hovered over or focused. */
@@ -34,18 +34,12 @@ public final class ActionGrid extends GridPane {
     this.items = items;
     this.run = run;
     getStyleClass().add("action-grid");
-    for (int i = 0; i < COLUMNS; i++) {
-      ColumnConstraints column = new ColumnConstraints();
-      column.setPercentWidth(100.0 / COLUMNS);
-      getColumnConstraints().add(column);
-    }
+    Boxes.divideEqually(this, COLUMNS);
   }
 
   public void show() {
     for (ActionItem item : items.get()) {
-      buttons
-          .computeIfAbsent(item.id(), id -> button(item))
-          .show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
+      buttons.computeIfAbsent(item.id(), id -> button(item)).show(i18n, item);
       if (lookedAt.isEmpty() || item.id().equals(lookedAt)) {
         lookedAt = item.id();
         preview.setText(i18n.text(item.statusText()));

@@ -17,8 +17,7 @@ final class FeatureOffer extends VBox {
     getStyleClass().add("feature-offer");
     sentence.setId(id + "-offer");
     note.setId(id + "-note");
-    button = new ActionButton(id + "-turn-on", turnOn);
-    button.button().getStyleClass().add("kit-primary");
+    button = new ActionButton(id + "-turn-on", turnOn, "kit-primary");
     button.setMaxWidth(USE_PREF_SIZE);
     getChildren().addAll(new FontIcon(icon), sentence, button, note);
   }

@@ -85,9 +85,7 @@ public final class NodeTable extends GridPane {
   }
 
   private Label columnHeader(MessageKey name) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(name));
-    label.getStyleClass().add("column-head");
+    Label label = Labels.line(i18n.bind(name), "column-head");
     label.setMinWidth(USE_PREF_SIZE);
     return label;
   }

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.LinkedHashMap;
@@ -54,9 +55,9 @@ public final class SurroundingsPanel extends ScrollPane {
   private final Actions actions;
   private final I18n i18n;
   private final ActionGrid grid;
-  private final Label preview = new Label();
-  private final Label summary = new Label();
-  private final Label role = new Label();
+  private final Label preview = Labels.wrapping("surroundings-preview");
+  private final Label summary = Labels.wrapping("surroundings-summary");
+  private final Label role = Labels.wrapping("muted");
   private final NodeTable table;
   private final VBox body;
   private final FeatureOffer offer;
@@ -83,13 +84,6 @@ public final class SurroundingsPanel extends ScrollPane {
     grid = new ActionGrid(i18n, preview, this::items, this::runAction);
     setId(topic.name().toLowerCase(Locale.ROOT));
     summary.setId(getId() + "-summary");
-    summary.getStyleClass().add("surroundings-summary");
-    preview.getStyleClass().add("surroundings-preview");
-    role.getStyleClass().add("muted");
-    for (Label label : List.of(preview, summary, role)) {
-      label.setWrapText(true);
-      label.setMinHeight(USE_PREF_SIZE);
-    }
 
     offer =
         new FeatureOffer(

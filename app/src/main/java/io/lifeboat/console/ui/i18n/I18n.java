@@ -6,6 +6,10 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import java.text.NumberFormat;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.FormatStyle;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -70,8 +74,19 @@ public final class I18n {
 
   /** A binding to the message that follows language changes. */
   public StringBinding bind(MessageKey key, Object... arguments) {
-    Text text = Text.of(key, arguments);
+    return bind(Text.of(key, arguments));
+  }
+
+  public StringBinding bind(Text text) {
     return Bindings.createStringBinding(() -> text(text), language, engine);
+  }
+
+  /** Formats a date and time in the local time zone. */
+  public String dateTime(Instant at, FormatStyle style) {
+    return DateTimeFormatter.ofLocalizedDateTime(style)
+        .withLocale(locale())
+        .withZone(ZoneId.systemDefault())
+        .format(at);
   }
 
   /** Formats a number for the user's locale with the given number of decimals. */

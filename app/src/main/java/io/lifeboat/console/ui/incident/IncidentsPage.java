@@ -6,7 +6,9 @@ import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -18,7 +20,6 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.DataFormat;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -54,23 +55,20 @@ public final class IncidentsPage extends BorderPane {
     list.getSelectionModel().selectFirst();
 
     HBox head =
-        new HBox(
+        Boxes.row(
+            "page-head",
             Labels.bound(i18n.bind(IncidentMsg.PAGE), "page-title"),
             Labels.bound(i18n.bind(IncidentMsg.ABOUT), "muted"));
-    head.getStyleClass().add("page-head");
     VBox card =
         new VBox(
             new VBox(title, origin),
-            tools(play, demonstrate),
+            Boxes.flow("drill-tools", play, demonstrate),
             sections,
             new VBox(Labels.bound(i18n.bind(IncidentMsg.SOURCE), "drill-state"), source),
-            tools(copy, scenario));
+            Boxes.flow("drill-tools", copy, scenario));
     card.setId("incident-card");
-    scroll = new ScrollPane(card);
-    scroll.getStyleClass().add("on-ground");
-    scroll.setFitToWidth(true);
+    scroll = LiveScrollPane.vertical(card, "on-ground");
     scroll.setFocusTraversable(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     setTop(head);
     setLeft(list);
     setCenter(scroll);
@@ -81,12 +79,6 @@ public final class IncidentsPage extends BorderPane {
               list.refresh();
               showCard();
             });
-  }
-
-  private static Node tools(Node... parts) {
-    FlowPane tools = new FlowPane(parts);
-    tools.getStyleClass().add("drill-tools");
-    return tools;
   }
 
   /** Ctrl+click can clear the selection. */
@@ -106,10 +98,9 @@ public final class IncidentsPage extends BorderPane {
     sections.getChildren().setAll(incident.sections().stream().map(this::paragraph).toList());
     source.setText(incident.source().title() + "\n" + incident.source().url());
     scenario.setText(i18n.text(IncidentMsg.SCENARIO_HINT, incident.id()));
-    play.show(i18n.text(IncidentMsg.PLAY), i18n.text(IncidentMsg.PLAY_MEANS), true);
-    demonstrate.show(
-        i18n.text(IncidentMsg.DEMONSTRATE), i18n.text(IncidentMsg.DEMONSTRATE_MEANS), true);
-    copy.show(i18n.text(IncidentMsg.COPY_ADDRESS), i18n.text(IncidentMsg.COPY_ADDRESS_MEANS), true);
+    play.show(i18n, IncidentMsg.PLAY, IncidentMsg.PLAY_MEANS, true);
+    demonstrate.show(i18n, IncidentMsg.DEMONSTRATE, IncidentMsg.DEMONSTRATE_MEANS, true);
+    copy.show(i18n, IncidentMsg.COPY_ADDRESS, IncidentMsg.COPY_ADDRESS_MEANS, true);
     scroll.setVvalue(0);
   }
 

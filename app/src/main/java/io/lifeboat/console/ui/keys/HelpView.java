@@ -2,6 +2,9 @@ package io.lifeboat.console.ui.keys;
 
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -25,9 +28,7 @@ public final class HelpView extends StackPane {
     setId("help");
     getStyleClass().add("overlay");
     setVisible(false);
-    Label title = new Label();
-    title.textProperty().bind(i18n.bind(UiMsg.HELP_TITLE));
-    title.getStyleClass().add("overlay-title");
+    Label title = Labels.line(i18n.bind(UiMsg.HELP_TITLE), "overlay-title");
     grid.getStyleClass().add("help-grid");
     for (int i = 0; i < 2; i++) {
       ColumnConstraints keys = new ColumnConstraints();
@@ -55,15 +56,11 @@ public final class HelpView extends StackPane {
     addRow("Home  End", ReplayMsg.HELP_ENDS);
     addRow("[  ]", ReplayMsg.HELP_SPEED);
     addRow("B", ReplayMsg.HELP_BOOKMARK);
-    Label note = new Label();
-    note.textProperty().bind(i18n.bind(UiMsg.HELP_NOTE));
-    note.getStyleClass().add("muted");
+    Label note = Labels.line(i18n.bind(UiMsg.HELP_NOTE), "muted");
     note.setWrapText(true);
     VBox content = new VBox(12, title, grid, note);
-    ScrollPane scroll = new ScrollPane(content);
-    scroll.setFitToWidth(true);
-    VBox box = new VBox(scroll);
-    box.getStyleClass().add("overlay-box");
+    ScrollPane scroll = LiveScrollPane.fitted(content);
+    VBox box = Boxes.column("overlay-box", scroll);
     box.setMaxSize(820, Region.USE_PREF_SIZE);
     StackPane.setAlignment(box, Pos.CENTER);
     getChildren().add(box);
@@ -71,10 +68,8 @@ public final class HelpView extends StackPane {
   }
 
   private void addRow(String keys, MessageKey what) {
-    Label key = new Label(keys);
-    key.getStyleClass().add("key");
-    Label text = new Label();
-    text.textProperty().bind(i18n.bind(what));
+    Label key = Labels.line(keys, "key");
+    Label text = Labels.line(i18n.bind(what));
     text.setWrapText(true);
     grid.add(key, line % 2 * 2, line / 2);
     grid.add(text, line % 2 * 2 + 1, line / 2);

@@ -6,7 +6,9 @@ import io.lifeboat.console.application.state.narration.KindNames;
 import io.lifeboat.console.application.state.narration.LinkFormatter;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.DurationFormatter;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.links.LinksViewModel.InFlightRow;
 import java.util.ArrayList;
@@ -29,7 +31,6 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
@@ -64,11 +65,9 @@ final class InFlightMessageList extends ListView<InFlightMessageList.Row> {
     getStyleClass().add("flights");
     setItems(rows);
     setCellFactory(list -> new Cell());
-    Label empty = new Label();
+    Label empty = Labels.line(i18n.bind(NemesisMsg.FLIGHTS_EMPTY), "empty-words");
     empty.setId("flights-empty");
-    empty.textProperty().bind(i18n.bind(NemesisMsg.FLIGHTS_EMPTY));
     empty.setWrapText(true);
-    empty.getStyleClass().add("empty-words");
     setPlaceholder(empty);
     accessibleTextProperty().bind(i18n.bind(NemesisMsg.FLIGHTS));
     addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
@@ -144,24 +143,19 @@ final class InFlightMessageList extends ListView<InFlightMessageList.Row> {
 
   /** A row with the message's description, times and buttons. */
   private final class Cell extends ListCell<Row> {
-    private final Label id = new Label();
+    private final Label id = Labels.plain("flight-id");
     private final Label words = new Label();
-    private final Label waits = new Label();
-    private final Label due = new Label();
+    private final Label waits = Labels.plain("flight-time");
+    private final Label due = Labels.plain("flight-time");
     private final Map<MessageAction, Button> buttons = new EnumMap<>(MessageAction.class);
     private final HBox box;
     private @Nullable Row shown;
     private final javafx.beans.value.ChangeListener<InFlightRow> follow = (o, was, is) -> fill(is);
 
     Cell() {
-      id.getStyleClass().add("flight-id");
       words.setMinWidth(0);
-      words.setMaxWidth(Double.MAX_VALUE);
-      HBox.setHgrow(words, Priority.ALWAYS);
-      waits.getStyleClass().add("flight-time");
-      due.getStyleClass().add("flight-time");
-      box = new HBox(id, words, waits, due);
-      box.getStyleClass().add("flight-row");
+      Boxes.stretched(words);
+      box = Boxes.row("flight-row", id, words, waits, due);
       box.setAlignment(Pos.CENTER_LEFT);
       for (MessageAction action : ACTIONS) {
         Button button = new Button();

@@ -11,6 +11,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.faults.Choice;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -72,8 +73,8 @@ final class InterceptBar extends FlowPane {
       ActionButton button =
           new ActionButton(
               "catch-" + action.name().toLowerCase(Locale.ROOT),
-              () -> actions.submit(command(action)));
-      button.button().getStyleClass().add("small");
+              () -> actions.submit(command(action)),
+              "small");
       buttons.put(action, button);
       getChildren().add(button);
     }
@@ -93,8 +94,7 @@ final class InterceptBar extends FlowPane {
   }
 
   private Label label(NemesisMsg key) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(key));
+    Label label = Labels.line(i18n.bind(key));
     label.setMinWidth(Region.USE_PREF_SIZE);
     return label;
   }
@@ -129,8 +129,7 @@ final class InterceptBar extends FlowPane {
       ActionButton button = buttons.get(action);
       ActionItem item = actions.item("catch", command(action));
       if (button != null) {
-        button.show(
-            i18n.text(KindNames.button(action)), i18n.text(item.statusText()), item.isPossible());
+        button.show(i18n, KindNames.button(action), item);
       }
     }
   }

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.links;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.NemesisMsg;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.links.LinksViewModel.Cell;
@@ -84,8 +85,7 @@ final class LinkMatrixView extends GridPane {
   void rebuild() {
     cells.clear();
     getChildren().clear();
-    Label corner = new Label(i18n.text(NemesisMsg.MATRIX_CORNER));
-    corner.getStyleClass().add("matrix-corner");
+    Label corner = Labels.line(i18n.text(NemesisMsg.MATRIX_CORNER), "matrix-corner");
     add(corner, 0, 0);
     for (int i = 0; i < endpoints.size(); i++) {
       add(createHeader(endpoints.get(i), false), i + 1, 0);
@@ -229,9 +229,9 @@ final class LinkMatrixView extends GridPane {
   /** A cell with the mark, the round-trip time and the numbers of sent and lost messages. */
   private final class CellView extends HBox {
     private final Link link;
-    private final Label marks = new Label();
-    private final Label figure = new Label();
-    private final Label counts = new Label();
+    private final Label marks = Labels.plain("cell-marks");
+    private final Label figure = Labels.plain("cell-figure");
+    private final Label counts = Labels.plain("cell-counts");
     private @Nullable Cell last;
 
     CellView(Link link) {
@@ -239,9 +239,6 @@ final class LinkMatrixView extends GridPane {
       setId("cell-" + link.from() + "-" + link.to());
       getStyleClass().add("matrix-cell");
       setAccessibleRole(AccessibleRole.TOGGLE_BUTTON);
-      marks.getStyleClass().add("cell-marks");
-      figure.getStyleClass().add("cell-figure");
-      counts.getStyleClass().add("cell-counts");
       figure.setMaxWidth(Double.MAX_VALUE);
 
       HBox.setHgrow(figure, Priority.ALWAYS);

@@ -9,6 +9,8 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.faults.FaultForm;
@@ -22,7 +24,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -41,12 +42,12 @@ final class SelectionPanel extends VBox {
   private final Display display;
   private final Actions actions;
   private final I18n i18n;
-  private final Label title = Labels.wrapping();
-  private final VBox facts = new VBox();
+  private final Label title = Labels.wrapping("panel-heading");
+  private final VBox facts = Boxes.column("link-facts");
   private final Map<String, ActionButton> buttons = new LinkedHashMap<>();
-  private final Button setUp = new Button();
-  private final VBox reverts = new VBox();
-  private final GridPane grid = new GridPane();
+  private final Button setUp;
+  private final VBox reverts = Boxes.column("link-reverts");
+  private final GridPane grid = Boxes.grid("action-grid", 2);
   private Set<Link> links = Set.of();
   private List<ActionItem> items = List.of();
   private List<ActionItem> revertItems = List.of();
@@ -59,15 +60,7 @@ final class SelectionPanel extends VBox {
     setId("link-selection");
     getStyleClass().add("link-selection");
     title.setId("link-title");
-    title.getStyleClass().add("panel-heading");
-    facts.getStyleClass().add("link-facts");
     facts.setId("link-facts");
-    grid.getStyleClass().add("action-grid");
-    for (int i = 0; i < 2; i++) {
-      ColumnConstraints half = new ColumnConstraints();
-      half.setPercentWidth(50);
-      grid.getColumnConstraints().add(half);
-    }
     int at = 0;
     for (String id : FAULTS.keySet()) {
       ActionButton button = new ActionButton("link-" + id, () -> runAction(id));
@@ -75,12 +68,12 @@ final class SelectionPanel extends VBox {
       grid.add(button, at % 2, at / 2);
       at++;
     }
-    setUp.setId("link-set-up");
+    setUp =
+        Buttons.of(
+            "link-set-up",
+            i18n.bind(NemesisMsg.LINK_SET_UP),
+            () -> onSetUp.accept(FaultForm.of(FaultType.DELAY).withSelectedLinks(links)));
     setUp.setMaxWidth(Double.MAX_VALUE);
-    setUp.textProperty().bind(i18n.bind(NemesisMsg.LINK_SET_UP));
-    setUp.setMnemonicParsing(false);
-    setUp.setOnAction(e -> onSetUp.accept(FaultForm.of(FaultType.DELAY).withSelectedLinks(links)));
-    reverts.getStyleClass().add("link-reverts");
     getChildren().addAll(title, grid, setUp, reverts, facts);
   }
 
@@ -108,7 +101,7 @@ final class SelectionPanel extends VBox {
       ActionButton button = buttons.get(item.id());
       NemesisMsg name = FAULTS.get(item.id());
       if (button != null && name != null) {
-        button.show(i18n.text(name), i18n.text(item.statusText()), item.isPossible());
+        button.show(i18n, name, item);
       }
     }
     showReverts(state);
@@ -138,14 +131,7 @@ final class SelectionPanel extends VBox {
     }
     if (!lines.equals(lastFacts)) {
       lastFacts = List.copyOf(lines);
-      facts.getChildren().clear();
-      for (String line : lines) {
-        Label label = new Label(line);
-        label.setWrapText(true);
-        label.setMinHeight(Region.USE_PREF_SIZE);
-        label.getStyleClass().add("link-fact");
-        facts.getChildren().add(label);
-      }
+      facts.getChildren().setAll(lines.stream().map(line -> Labels.of(line, "link-fact")).toList());
     }
   }
 
@@ -160,7 +146,7 @@ final class SelectionPanel extends VBox {
     for (ActionItem item : next) {
       ActionButton button =
           new ActionButton("link-" + item.id(), () -> actions.submit(item.command()));
-      button.show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
+      button.show(i18n, item);
       reverts.getChildren().add(button);
     }
   }

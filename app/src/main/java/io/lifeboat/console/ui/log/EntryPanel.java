@@ -44,20 +44,20 @@ final class EntryPanel extends VBox {
    */
   void show(ConsoleState known, @Nullable NodeId node, long index) {
     if (node == null || index < 1) {
-      setTextOrHide(title, "");
-      setTextOrHide(facts, i18n.text(LogMsg.ENTRY_HINT));
-      setTextOrHide(summary, "");
-      setTextOrHide(others, "");
+      Labels.showOrHide(title, "");
+      Labels.showOrHide(facts, i18n.text(LogMsg.ENTRY_HINT));
+      Labels.showOrHide(summary, "");
+      Labels.showOrHide(others, "");
       return;
     }
     NodeLog log = known.logOf(node);
     LogEntry entry = log.entry(index).orElse(null);
-    setTextOrHide(title, i18n.text(LogMsg.ENTRY_TITLE, index, node));
+    Labels.showOrHide(title, i18n.text(LogMsg.ENTRY_TITLE, index, node));
     if (entry == null) {
-      setTextOrHide(facts, describeTermAndStatus(log, index));
-      setTextOrHide(summary, i18n.text(LogEntryLookup.status(known, node, index)));
+      Labels.showOrHide(facts, describeTermAndStatus(log, index));
+      Labels.showOrHide(summary, i18n.text(LogEntryLookup.status(known, node, index)));
     } else {
-      setTextOrHide(
+      Labels.showOrHide(
           facts,
           i18n.text(
               LogMsg.ENTRY_FACTS,
@@ -65,14 +65,9 @@ final class EntryPanel extends VBox {
               entry.type(),
               entry.bytes(),
               commitStatus(log, index)));
-      setTextOrHide(summary, entry.summary());
+      Labels.showOrHide(summary, entry.summary());
     }
-    setTextOrHide(others, describeOtherNodes(known, log, index));
-  }
-
-  private static void setTextOrHide(Label label, String text) {
-    label.setText(text);
-    Labels.setShown(label, !text.isEmpty());
+    Labels.showOrHide(others, describeOtherNodes(known, log, index));
   }
 
   private String describeTermAndStatus(NodeLog log, long index) {

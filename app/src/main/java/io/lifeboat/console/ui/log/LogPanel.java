@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.OperatorCommand.CompactLog;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.CommandButton;
 import io.lifeboat.console.ui.control.Labels;
@@ -34,7 +35,7 @@ final class LogPanel extends Sheet {
   private final ToggleButton entry;
   private final CommandButton compact;
   private final TextField index = new TextField();
-  private final Button difference = new Button();
+  private final Button difference;
 
   LogPanel(Display display, Actions actions, I18n i18n, Appearance look) {
     super("log");
@@ -45,7 +46,9 @@ final class LogPanel extends Sheet {
     canvas = new LogCanvas(i18n, look, key.fontProperty());
     compact = new CommandButton("log-compact", actions, i18n);
     FlowPane bar = createToolbar();
-    addTools(tool(difference, "log-difference", LogMsg.NEXT_DIFFERENCE, canvas::jumpToDifference));
+    difference =
+        Buttons.of("log-difference", i18n.bind(LogMsg.NEXT_DIFFERENCE), canvas::jumpToDifference);
+    addTools(difference);
     addPicture(new Card(canvas, key, bar));
     EntryPanel selected = new EntryPanel(i18n);
     entry =
@@ -83,8 +86,9 @@ final class LogPanel extends Sheet {
     index.accessibleTextProperty().bind(i18n.bind(LogMsg.JUMP_TO));
     index.setOnAction(e -> jumpToTypedIndex());
     Button cells =
-        tool(new Button(), "log-cells", LogMsg.ZOOM_CELLS, () -> zoomTo(canvas.entries()));
-    Button whole = tool(new Button(), "log-whole", LogMsg.ZOOM_WHOLE, () -> zoomTo(canvas.whole()));
+        Buttons.of("log-cells", i18n.bind(LogMsg.ZOOM_CELLS), () -> zoomTo(canvas.entries()));
+    Button whole =
+        Buttons.of("log-whole", i18n.bind(LogMsg.ZOOM_WHOLE), () -> zoomTo(canvas.whole()));
     canvas.setOnPaint(
         () -> {
           cells.setDisable(canvas.isShowing(canvas.entries()));
@@ -97,13 +101,6 @@ final class LogPanel extends Sheet {
   private void zoomTo(LogViewport viewport) {
     canvas.requestFocus();
     canvas.setViewport(viewport);
-  }
-
-  private Button tool(Button button, String id, LogMsg name, Runnable action) {
-    button.setId(id);
-    button.textProperty().bind(i18n.bind(name));
-    button.setOnAction(e -> action.run());
-    return button;
   }
 
   private void jumpToTypedIndex() {

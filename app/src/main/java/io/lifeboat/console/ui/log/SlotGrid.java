@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.log;
 import io.lifeboat.cluster.model.SlotRow;
 import io.lifeboat.cluster.model.SlotState;
 import io.lifeboat.console.application.text.PaxosMsg;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,8 +54,7 @@ final class SlotGrid extends GridPane {
       getColumnConstraints()
           .add(new ColumnConstraints(4, 4, Double.MAX_VALUE, Priority.ALWAYS, HPos.LEFT, true));
       if (column % NUMBER_EVERY == 0) {
-        Label number = new Label();
-        number.getStyleClass().add("muted");
+        Label number = Labels.plain("muted");
         numbers.add(number);
         add(number, column + 1, 0, NUMBER_EVERY, 1);
       }

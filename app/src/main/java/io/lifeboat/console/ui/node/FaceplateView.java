@@ -9,9 +9,12 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Foldable;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.control.RoleMark;
+import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -29,13 +32,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -72,22 +73,22 @@ public final class FaceplateView extends VBox implements Foldable {
   private final Display display;
   private final Actions actions;
   private final I18n i18n;
-  private final Label empty = new Label();
+  private final Label empty;
   private final RoleMark mark = new RoleMark("", 40);
-  private final Label name = new Label();
-  private final Label role = new Label();
+  private final Label name = Labels.plain("face-name");
+  private final Label role = Labels.plain("face-role");
   private final GridPane comparison = new GridPane();
-  private final Label disagreement = new Label();
-  private final Label reason = new Label();
-  private final GridPane checks = figures();
-  private final GridPane indexes = figures();
+  private final Label disagreement = Labels.plain("disagreement");
+  private final Label reason = Labels.plain("disagreement");
+  private final GridPane checks = Boxes.grid("figures", 3);
+  private final GridPane indexes = Boxes.grid("figures", 3);
   private final GridPane rows = new GridPane();
-  private final GridPane buttons = grid(3);
-  private final GridPane rest = grid(2);
+  private final GridPane buttons = Boxes.grid("action-grid", 3);
+  private final GridPane rest = Boxes.grid("action-grid", 2);
   private final ToggleButton more = new ToggleButton();
-  private final Label preview = new Label();
-  private final Tooltip wholePreview = new Tooltip();
-  private final Label terminal = new Label();
+  private final Label preview = Labels.wrapping("preview-line");
+  private final Tooltip wholePreview = Tooltips.wrapping();
+  private final Label terminal = Labels.wrapping("preview-terminal", "command-line");
   private final VBox body;
   private final Map<String, ActionButton> byId = new LinkedHashMap<>();
   private List<ActionItem> items = List.of();
@@ -104,56 +105,36 @@ public final class FaceplateView extends VBox implements Foldable {
     this.i18n = i18n;
     setId("faceplate");
     getStyleClass().add("panel");
-    empty.textProperty().bind(i18n.bind(UiMsg.FACE_EMPTY));
-    empty.getStyleClass().add("empty-words");
+    empty = Labels.line(i18n.bind(UiMsg.FACE_EMPTY), "empty-words");
     empty.setWrapText(true);
     name.setId("face-name");
-    name.getStyleClass().add("face-name");
     role.setId("face-role");
-    role.getStyleClass().add("face-role");
     disagreement.setId("face-disagreement");
-    disagreement.getStyleClass().add("disagreement");
     disagreement.setWrapText(true);
-    reason.getStyleClass().add("disagreement");
     reason.setWrapText(true);
     preview.setId("face-preview");
-    preview.getStyleClass().add("preview-line");
-    preview.setWrapText(true);
     preview.setTooltip(wholePreview);
-    wholePreview.setWrapText(true);
-    wholePreview.setMaxWidth(420);
     preview.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
-    preview.setMinHeight(USE_PREF_SIZE);
     // Its height is fixed, so that the buttons below it do not move under the pointer.
-    ScrollPane previewPlace = new LiveScrollPane(preview);
-    previewPlace.getStyleClass().add("preview-place");
-    previewPlace.setFitToWidth(true);
+    ScrollPane previewPlace = LiveScrollPane.vertical(preview, "preview-place");
     previewPlace.setFitToHeight(true);
-    previewPlace.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     terminal.setId("face-terminal");
-    terminal.getStyleClass().addAll("preview-terminal", "command-line");
-    terminal.setWrapText(true);
-    terminal.setMinHeight(USE_PREF_SIZE);
     terminal.setMaxWidth(Double.MAX_VALUE);
-    setTextOrHide(terminal, null);
-    Label revert = new Label();
-    revert.textProperty().bind(i18n.bind(UiMsg.FAULT_DURATION));
-    revert.getStyleClass().add("column-head");
-    name.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(name, Priority.ALWAYS);
-    HBox firstLine = new HBox(6, name, revert, durationChooser);
-    firstLine.setAlignment(Pos.CENTER_LEFT);
+    Labels.showOrHide(terminal, null);
+    Label revert = Labels.line(i18n.bind(UiMsg.FAULT_DURATION), "column-head");
+    Boxes.stretched(name);
+    HBox firstLine = Boxes.centredRow(6, name, revert, durationChooser);
     VBox words = new VBox(firstLine, role);
     words.setMinWidth(0);
     HBox.setHgrow(words, Priority.ALWAYS);
-    HBox head = new HBox(12, mark, words);
-    head.setAlignment(Pos.CENTER_LEFT);
+    HBox head = Boxes.centredRow(12, mark, words);
     comparison.getStyleClass().add("comparison");
     rows.getStyleClass().add("value-rows");
     buildButtons();
     // Figures can grow, so they go below the buttons.
     body =
-        new VBox(
+        Boxes.column(
+            "faceplate-body",
             head,
             checks,
             previewPlace,
@@ -165,29 +146,10 @@ public final class FaceplateView extends VBox implements Foldable {
             comparison,
             indexes,
             rows);
-    body.getStyleClass().add("faceplate-body");
     getChildren().addAll(empty, body);
     i18n.languageProperty().addListener((o, was, is) -> refresh());
     display.faultDurationMsProperty().addListener((o, was, is) -> showActions());
     showModel(null);
-  }
-
-  private static GridPane grid(int columns) {
-    GridPane grid = new GridPane();
-    grid.getStyleClass().add("action-grid");
-    for (int i = 0; i < columns; i++) {
-      ColumnConstraints column = new ColumnConstraints();
-      column.setPercentWidth(100.0 / columns);
-      column.setHgrow(Priority.ALWAYS);
-      grid.getColumnConstraints().add(column);
-    }
-    return grid;
-  }
-
-  private static GridPane figures() {
-    GridPane grid = grid(3);
-    grid.getStyleClass().setAll("figures");
-    return grid;
   }
 
   private void buildButtons() {
@@ -201,8 +163,7 @@ public final class FaceplateView extends VBox implements Foldable {
     for (int i = 0; i < REST.size(); i++) {
       rest.add(button(REST.get(i)), i % 2, i / 2);
     }
-    rest.visibleProperty().bind(more.selectedProperty());
-    rest.managedProperty().bind(more.selectedProperty());
+    more.selectedProperty().subscribe(isOpen -> Labels.setShown(rest, isOpen));
     ActionButton setUp = new ActionButton("action-set-up", this::openFaultForm);
     setUp.setOnPreview(() -> previewAction("set-up"));
     byId.put("set-up", setUp);
@@ -283,10 +244,8 @@ public final class FaceplateView extends VBox implements Foldable {
 
   private void showModel(@Nullable FaceplateViewModel model) {
     last = model;
-    empty.setVisible(model == null);
-    empty.setManaged(model == null);
-    body.setVisible(model != null);
-    body.setManaged(model != null);
+    Labels.setShown(empty, model == null);
+    Labels.setShown(body, model != null);
     if (model == null) {
       return;
     }
@@ -294,9 +253,10 @@ public final class FaceplateView extends VBox implements Foldable {
     mark.nameProperty().set(model.node().toString());
     name.setText(model.node().toString());
     role.setText(i18n.text(model.role()));
-    setTextOrHide(
+    Labels.showOrHide(
         disagreement, model.disagreement() == null ? null : i18n.text(model.disagreement()));
-    setTextOrHide(reason, model.statusReason() == null ? null : i18n.text(model.statusReason()));
+    Labels.showOrHide(
+        reason, model.statusReason() == null ? null : i18n.text(model.statusReason()));
     arrange(model);
     fill(model);
   }
@@ -327,7 +287,8 @@ public final class FaceplateView extends VBox implements Foldable {
       value.setWrapText(true);
       Label label = label(row.label());
       if ("suspicion".equals(row.id())) {
-        installPhiTooltip(label, value);
+        label.setTooltip(Tooltips.of(i18n.text(DetectionPanelMsg.PHI_MEANS)));
+        value.setTooltip(label.getTooltip());
       }
       rows.add(label, 0, line);
       rows.add(value, 1, line);
@@ -338,16 +299,15 @@ public final class FaceplateView extends VBox implements Foldable {
   private void arrangeFigures(GridPane grid, List<Row> figures) {
     grid.getChildren().clear();
     for (Row row : figures) {
-      Label caption = new Label(i18n.text(row.label()));
-      caption.getStyleClass().add("figure-caption");
+      Label caption = Labels.line(i18n.text(row.label()), "figure-caption");
       grid.addRow(0, new VBox(createValueLabel("face-" + row.id()), caption));
     }
   }
 
   private void arrangeComparison(FaceplateViewModel model) {
     comparison.getChildren().clear();
-    comparison.add(header(i18n.text(UiMsg.FACE_BELIEF, model.node())), 1, 0);
-    comparison.add(header(i18n.text(UiMsg.FACE_TRUTH)), 2, 0);
+    comparison.add(Labels.line(i18n.text(UiMsg.FACE_BELIEF, model.node()), "column-head"), 1, 0);
+    comparison.add(Labels.line(i18n.text(UiMsg.FACE_TRUTH), "column-head"), 2, 0);
     int line = 1;
     for (Comparison item : model.comparisons()) {
       comparison.add(label(item.label()), 0, line);
@@ -375,39 +335,15 @@ public final class FaceplateView extends VBox implements Foldable {
     value.pseudoClassStateChanged(ABNORMAL, abnormal);
   }
 
-  private static void setTextOrHide(Label label, @Nullable String text) {
-    label.setText(text == null ? "" : text);
-    label.setVisible(text != null);
-    label.setManaged(text != null);
-  }
-
-  /** A tooltip explains φ and cites its source. */
-  private void installPhiTooltip(Label... labels) {
-    Tooltip tooltip = new Tooltip(i18n.text(DetectionPanelMsg.PHI_MEANS));
-    tooltip.setWrapText(true);
-    tooltip.setMaxWidth(420);
-    for (Label label : labels) {
-      label.setTooltip(tooltip);
-    }
-  }
-
-  private Label header(String text) {
-    Label label = new Label(text);
-    label.getStyleClass().add("column-head");
-    return label;
-  }
-
   private Label label(Text text) {
-    Label label = new Label(i18n.text(text));
-    label.getStyleClass().add("row-label");
+    Label label = Labels.line(i18n.text(text), "row-label");
     label.setMinWidth(Region.USE_PREF_SIZE);
     return label;
   }
 
   private Label createValueLabel(String id) {
-    Label label = new Label();
+    Label label = Labels.plain("row-value");
     label.setId(id);
-    label.getStyleClass().add("row-value");
     values.put(id, label);
     return label;
   }
@@ -426,13 +362,12 @@ public final class FaceplateView extends VBox implements Foldable {
     for (ActionItem item : items) {
       ActionButton button = byId.get(item.id());
       if (button != null) {
-        button.show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
+        button.show(i18n, item);
       }
     }
     ActionButton setUp = byId.get("set-up");
     if (setUp != null) {
-      setUp.show(
-          i18n.text(NemesisMsg.NODE_SET_UP), i18n.text(NemesisMsg.NODE_SET_UP_LINE), node != null);
+      setUp.show(i18n, NemesisMsg.NODE_SET_UP, NemesisMsg.NODE_SET_UP_LINE, node != null);
     }
     showPreview();
   }
@@ -441,7 +376,7 @@ public final class FaceplateView extends VBox implements Foldable {
     Optional<ActionItem> looked =
         items.stream().filter(item -> item.id().equals(lookedAt)).findFirst();
     List<String> lines = looked.map(actions::terminalLinesOf).orElse(List.of());
-    setTextOrHide(terminal, lines.isEmpty() ? null : "$ " + String.join("\n$ ", lines));
+    Labels.showOrHide(terminal, lines.isEmpty() ? null : "$ " + String.join("\n$ ", lines));
     preview.setText(
         looked
             .map(item -> i18n.text(actions.effectOf(item)))

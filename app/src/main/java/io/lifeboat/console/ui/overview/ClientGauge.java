@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.FillBar;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
@@ -23,13 +24,12 @@ final class ClientGauge {
   private final FillBar bar = new FillBar();
   private final Label waiting = Labels.plain();
   private final Label lost = Labels.plain("client-lost");
-  private final VBox gauge = new VBox(bar, waiting, lost);
+  private final VBox gauge = Boxes.column("client-gauge", bar, waiting, lost);
   private final VBox chips = new VBox();
   private List<Object> drawnChips = List.of();
 
   ClientGauge(I18n i18n) {
     this.i18n = i18n;
-    gauge.getStyleClass().add("client-gauge");
     gauge.setMouseTransparent(true);
     gauge.setVisible(false);
     // The votes must move when the gauge appears.

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.overview;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.faults.FaultChips;
 import io.lifeboat.console.ui.faults.FaultStrip;
@@ -49,13 +50,11 @@ public final class ClusterPage extends BorderPane {
     mayReplay = handlers.mayReplay;
     strip = new FaultStrip(display, actions, i18n, handlers.openForm, openReplicas);
     chips = new FaultChips(actions, i18n, handlers.openList);
-    replay = new ActionButton("replay-slowly", handlers.replay);
-    replay.button().getStyleClass().add("small");
+    replay = new ActionButton("replay-slowly", handlers.replay, "small");
     replay.setMinWidth(USE_PREF_SIZE);
     HBox.setHgrow(chips, Priority.ALWAYS);
     strip.managedProperty().bind(strip.visibleProperty());
-    below = new VBox(new HBox(8, chips, replay), strip);
-    below.getStyleClass().add("below-picture");
+    below = Boxes.column("below-picture", new HBox(8, chips, replay), strip);
     below.setMinWidth(0);
     below.visibleProperty().bind(display.presentingProperty().not());
     below.managedProperty().bind(below.visibleProperty());
@@ -101,8 +100,9 @@ public final class ClusterPage extends BorderPane {
     chips.show(state);
     boolean possible = mayReplay.getAsBoolean();
     replay.show(
-        i18n.text(FrameMsg.REPLAY_SLOWLY),
-        i18n.text(possible ? FrameMsg.REPLAY_MEANS : FrameMsg.REPLAY_NONE),
+        i18n,
+        FrameMsg.REPLAY_SLOWLY,
+        possible ? FrameMsg.REPLAY_MEANS : FrameMsg.REPLAY_NONE,
         possible);
   }
 }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.overview;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.overview.RingCut.Stroke;
 import java.util.Collection;
 import javafx.css.PseudoClass;
@@ -19,9 +20,9 @@ final class CutLayer extends Pane {
   private final Pane ground = new Pane(areaA, areaB);
   private final Line drawn = new Line();
   private final Line beyond = new Line();
-  private final Label letterA = new Label("A");
-  private final Label letterB = new Label("B");
-  private final Label words = new Label();
+  private final Label letterA = Labels.line("A", "cut-letter");
+  private final Label letterB = Labels.line("B", "cut-letter");
+  private final Label words = Labels.plain("cut-words");
 
   CutLayer() {
     setId("cut-layer");
@@ -33,10 +34,7 @@ final class CutLayer extends Pane {
     areaB.getStyleClass().addAll("cut-side", "b");
     beyond.getStyleClass().add("cut-beyond");
     drawn.getStyleClass().add("cut-line");
-    letterA.getStyleClass().add("cut-letter");
-    letterB.getStyleClass().add("cut-letter");
     words.setId("cut-preview");
-    words.getStyleClass().add("cut-words");
     words.setWrapText(true);
     ground.setManaged(false);
     ground.setMouseTransparent(true);

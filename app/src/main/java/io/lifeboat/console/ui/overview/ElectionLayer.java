@@ -5,6 +5,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.VoteRoundView;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.TimerEstimate;
 import io.lifeboat.console.ui.control.VoteTally;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -188,9 +189,8 @@ final class ElectionLayer extends Group {
   }
 
   private Label tallyLabel(VoteRoundView round, Text words) {
-    Label label = new Label(i18n.text(words));
+    Label label = Labels.line(i18n.text(words), "vote-tally");
     label.setId("tally-" + round.candidate());
-    label.getStyleClass().add("vote-tally");
     String all =
         i18n.text(VoteTally.headline(round)) + "\n" + i18n.text(VoteTally.shortSummary(round));
     label.setAccessibleText(all);

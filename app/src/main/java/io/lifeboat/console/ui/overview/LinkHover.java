@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.overview;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.links.LinkDescriptions;
 import io.lifeboat.console.ui.overview.OverviewViewModel.Edge;
@@ -19,7 +20,7 @@ final class LinkHover extends Pane {
   private final I18n i18n;
   private final Supplier<ConsoleState> shown;
   private final QuadCurve line = new QuadCurve();
-  private final Label facts = new Label();
+  private final Label facts = Labels.plain("link-hover");
   private @Nullable Edge edge;
   private double mouseX;
   private double mouseY;
@@ -32,7 +33,6 @@ final class LinkHover extends Pane {
     line.getStyleClass().add("edge-hover");
     line.setFill(null);
     facts.setId("link-hover");
-    facts.getStyleClass().add("link-hover");
     facts.setWrapText(true);
     getChildren().addAll(line, facts);
     hide();

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.overview;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Mark;
 import io.lifeboat.console.ui.control.RoleMark;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -29,7 +30,7 @@ final class NodeCardView extends Region {
   private final NodeId node;
   private final RoleMark mark;
   private final Circle halo = new Circle();
-  private final Label note = new Label();
+  private final Label note = Labels.plain("card-note");
   private final Tooltip tooltip = new Tooltip();
   private Runnable onFire = () -> {};
 
@@ -49,7 +50,6 @@ final class NodeCardView extends Region {
     note.setCache(true);
     note.setId("note-" + node);
     note.setManaged(false);
-    note.getStyleClass().add("card-note");
     note.setWrapText(true);
     note.setMouseTransparent(true);
     halo.getStyleClass().add("halo");

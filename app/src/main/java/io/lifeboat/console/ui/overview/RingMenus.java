@@ -11,6 +11,9 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.action.Endpoints;
+import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.faults.FaultForm;
 import io.lifeboat.console.ui.faults.FaultType;
@@ -26,7 +29,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 
 /** The context menus of nodes and links, with previews and reasons for refusal. */
@@ -132,10 +134,8 @@ final class RingMenus {
   /** The stage has no dock to show the matrix in. */
   private void addLinksItem(List<MenuItem> items, Set<Link> links) {
     if (!display.presentingProperty().get()) {
-      MenuItem item = new MenuItem(i18n.text(NemesisMsg.MENU_SHOW_LINKS));
-      item.setId("menu-show-links");
-      item.setOnAction(e -> onOpenLinks.accept(links));
-      items.add(item);
+      String name = i18n.text(NemesisMsg.MENU_SHOW_LINKS);
+      items.add(Buttons.menuItem("menu-show-links", name, () -> onOpenLinks.accept(links)));
     }
   }
 
@@ -144,24 +144,17 @@ final class RingMenus {
   }
 
   private MenuItem faultFormItem(FaultForm form) {
-    MenuItem item = new MenuItem(i18n.text(NemesisMsg.LINK_SET_UP));
-    item.setId("menu-set-up");
-    item.setMnemonicParsing(false);
-    item.setOnAction(e -> onSetUp.accept(form));
-    return item;
+    return Buttons.menuItem(
+        "menu-set-up", i18n.text(NemesisMsg.LINK_SET_UP), () -> onSetUp.accept(form));
   }
 
   private MenuItem entry(ActionItem item, String suffix) {
     Label name = new Label(i18n.text(item.name()));
     Text said = item.statusText();
-    Label line = new Label(i18n.text(said));
-    line.getStyleClass().add("menu-line");
+    Label line = Labels.line(i18n.text(said), "menu-line");
     line.setWrapText(true);
     line.setMaxWidth(420);
-    Tooltip whole = new Tooltip(line.getText());
-    whole.setWrapText(true);
-    whole.setMaxWidth(420);
-    line.setTooltip(whole);
+    line.setTooltip(Tooltips.of(line.getText()));
     CustomMenuItem entry = new CustomMenuItem(new VBox(name, line), true);
     entry.setId("menu-" + item.id() + suffix);
     entry.setDisable(!item.isPossible());

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.overview;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +16,6 @@ import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Group;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.shape.LineTo;
 import javafx.scene.shape.MoveTo;
@@ -56,8 +56,8 @@ final class SideLayer extends Group {
       nodes(group, layout)
           .forEach(node -> directions.put(node, layout.point(node).subtract(apex).normalize()));
     }
-    Path risk = withStyleClass(new Path(), "no-quorum");
-    Path border = withStyleClass(new Path(), "border");
+    Path risk = Boxes.styled(new Path(), "no-quorum");
+    Path border = Boxes.styled(new Path(), "border");
     for (NodeId node : directions.keySet()) {
       Sector sector = Sector.of(node, directions, apex, area);
       if (!sides.groupOf(node).orElseThrow().hasQuorum()) {
@@ -69,7 +69,7 @@ final class SideLayer extends Group {
     List<Bounds> used = new ArrayList<>(taken);
     for (PartitionSides.Group group : sides.groups()) {
       Label name =
-          withStyleClass(
+          Boxes.styled(
               new Label(i18n.text(sides.name(group))),
               group.hasQuorum() ? "side-name" : "side-name-risk");
       name.setId(
@@ -93,11 +93,6 @@ final class SideLayer extends Group {
           });
     }
     applyCss();
-  }
-
-  private static <T extends Node> T withStyleClass(T node, String styleClass) {
-    node.getStyleClass().add(styleClass);
-    return node;
   }
 
   private static void fill(Path path, Sector sector) {

@@ -11,7 +11,10 @@ import io.lifeboat.console.application.policy.PolicyResults;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +35,11 @@ final class ActivationStep extends BorderPane {
 
   private final ActivationController activation;
   private final I18n i18n;
-  private final Label title = new Label();
+  private final Label title = Labels.plain("activation-title");
   private final Label summary = Labels.wrapping();
   private final GridPane rows = new GridPane();
-  private final Button cancel = new Button();
-  private final Button confirm = new Button();
+  private final Button cancel;
+  private final Button confirm;
 
   ActivationStep(ActivationController activation, I18n i18n) {
     this.activation = activation;
@@ -44,19 +47,12 @@ final class ActivationStep extends BorderPane {
     setId("activation");
     getStyleClass().add("activation-step");
     title.setId("activation-title");
-    title.getStyleClass().add("activation-title");
     summary.setId("activation-summary");
     rows.getStyleClass().add("activation-rows");
-    cancel.setId("activation-cancel");
-    cancel.textProperty().bind(i18n.bind(PolicyMsg.CANCEL));
-    cancel.setOnAction(e -> activation.close());
-    confirm.setId("activation-confirm");
-    confirm.setOnAction(e -> activation.confirm());
-    ScrollPane scroll = new ScrollPane(rows);
-    scroll.setFitToWidth(true);
-    scroll.getStyleClass().add("policy-scroll");
-    VBox top = new VBox(title, summary);
-    top.getStyleClass().add("policy-page");
+    cancel = Buttons.of("activation-cancel", i18n.bind(PolicyMsg.CANCEL), activation::close);
+    confirm = Buttons.of("activation-confirm", activation::confirm);
+    ScrollPane scroll = LiveScrollPane.fitted(rows, "policy-scroll");
+    VBox top = Boxes.column("policy-page", title, summary);
     setTop(top);
     setCenter(scroll);
     HBox buttons = new HBox(6, cancel, confirm);
@@ -104,15 +100,13 @@ final class ActivationStep extends BorderPane {
   private void addRow(ActivationController.Row row, int index) {
     HealthSample sample = row.sample();
     Label name =
-        new Label(i18n.text(sample == null ? PolicyMsg.STEP_NOW : PolicyLabels.of(sample)));
+        Labels.line(
+            i18n.text(sample == null ? PolicyMsg.STEP_NOW : PolicyLabels.of(sample)),
+            "column-head");
     name.setMinWidth(Region.USE_PREF_SIZE);
-    name.getStyleClass().add("column-head");
-    Label words = new Label(describeComparison(row.comparison()));
+    Label words = Labels.of(describeComparison(row.comparison()), "activation-words");
     words.setId("activation-row-" + index);
-    words.setWrapText(true);
-    words.setMinHeight(Region.USE_PREF_SIZE);
     words.pseudoClassStateChanged(DIFFERS, row.comparison().hasDifferences());
-    words.getStyleClass().add("activation-words");
     rows.addRow(index, name, words);
     GridPane.setValignment(name, VPos.TOP);
   }

@@ -3,6 +3,8 @@ package io.lifeboat.console.ui.policy;
 import io.lifeboat.console.application.policy.Draft;
 import io.lifeboat.console.application.policy.DraftFault;
 import io.lifeboat.console.application.policy.ScriptLanguage;
+import io.lifeboat.console.ui.control.Gutter;
+import io.lifeboat.console.ui.control.Tooltips;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,21 +12,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import javafx.css.PseudoClass;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import org.fxmisc.flowless.VirtualizedScrollPane;
 import org.fxmisc.richtext.CodeArea;
 
 /** A code editor with line numbers, syntax highlighting and error marks. */
 final class CodeView extends BorderPane {
-  private static final PseudoClass FAULTY = PseudoClass.getPseudoClass("faulty");
 
   private final CodeArea area = new AccessibleCodeArea();
   private final Function<DraftFault, String> words;
@@ -126,22 +123,11 @@ final class CodeView extends BorderPane {
 
   private Node gutter(int paragraph) {
     List<DraftFault> here = faults.getOrDefault(paragraph + 1, List.of());
-    Label mark = new Label(here.isEmpty() ? "" : "✕");
-    mark.getStyleClass().add("gutter-mark");
-    Label number = new Label(String.valueOf(paragraph + 1));
-    number.getStyleClass().add("gutter-number");
-    number.setMinWidth(Region.USE_PREF_SIZE);
-    HBox box = new HBox(mark, number);
-    box.getStyleClass().add("gutter");
-    box.pseudoClassStateChanged(FAULTY, !here.isEmpty());
+    Gutter gutter = new Gutter(paragraph + 1, !here.isEmpty(), "fault-in-");
     if (!here.isEmpty()) {
-      box.setId("fault-in-" + (paragraph + 1));
-      Tooltip tooltip = new Tooltip(String.join("\n", here.stream().map(words).toList()));
-      tooltip.setWrapText(true);
-      tooltip.setMaxWidth(420);
-      Tooltip.install(box, tooltip);
+      Tooltip.install(gutter, Tooltips.of(String.join("\n", here.stream().map(words).toList())));
     }
-    return box;
+    return gutter;
   }
 
   /** Tab inserts spaces, Enter keeps the indentation, and Ctrl+S saves. */

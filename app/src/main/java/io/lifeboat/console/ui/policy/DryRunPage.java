@@ -12,6 +12,7 @@ import io.lifeboat.console.application.policy.PolicyEditor;
 import io.lifeboat.console.application.policy.PolicyEditor.CheckState;
 import io.lifeboat.console.application.policy.PolicyResults;
 import io.lifeboat.console.application.text.PolicyMsg;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -19,9 +20,7 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
@@ -29,9 +28,7 @@ import javafx.scene.control.RadioButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
 
 /** Compares the decisions of the edited policy and another one for the same measurement. */
 final class DryRunPage extends VBox {
@@ -48,9 +45,9 @@ final class DryRunPage extends VBox {
   private final ChoiceBox<HealthSample> samples = new ChoiceBox<>();
   private final ChoiceBox<String> yardstick = new ChoiceBox<>();
   private final RecordedDifferencesBar recorded;
-  private final Label summary = new Label();
-  private final Label health = new Label();
-  private final Label floor = new Label();
+  private final Label summary = Labels.wrapping("dry-run-summary");
+  private final Label health = Labels.wrapping("health-words");
+  private final Label floor;
   private final VerdictGrid mine;
   private final VerdictGrid other;
   private final FlowPane tables;
@@ -63,19 +60,11 @@ final class DryRunPage extends VBox {
     getStyleClass().add("policy-page");
     mine = new VerdictGrid("mine", i18n);
     other = new VerdictGrid("other", i18n);
-    tables = new FlowPane(mine, other);
-    tables.getStyleClass().add("verdict-tables");
+    tables = Boxes.flow("verdict-tables", mine, other);
     recorded = new RecordedDifferencesBar(dryRun, i18n);
     summary.setId("dry-run-summary");
-    summary.getStyleClass().add("dry-run-summary");
     health.setId("dry-run-health");
-    health.getStyleClass().add("health-words");
-    floor.textProperty().bind(i18n.bind(PolicyMsg.DRY_FLOOR));
-    floor.getStyleClass().add("muted");
-    for (Label words : new Label[] {summary, health, floor}) {
-      words.setWrapText(true);
-      words.setMinHeight(Region.USE_PREF_SIZE);
-    }
+    floor = Labels.bound(i18n.bind(PolicyMsg.DRY_FLOOR), "muted");
     getChildren().addAll(createChoiceBar(), recorded, summary, tables, health, floor);
     dryRun.setOnChange(this::show);
   }
@@ -93,15 +82,13 @@ final class DryRunPage extends VBox {
       button.setToggleGroup(group);
       button.setOnAction(e -> dryRun.choose(each));
       choices.put(each, button);
-      Label reason = new Label();
-      reason.getStyleClass().add("muted");
+      Label reason = Labels.plain("muted");
       reasons.put(each, reason);
-      HBox box = new HBox(6, button, each == DryRunController.Choice.SAMPLE ? samples : reason);
-      box.setAlignment(Pos.CENTER_LEFT);
+      HBox box =
+          Boxes.centredRow(6, button, each == DryRunController.Choice.SAMPLE ? samples : reason);
       with.getChildren().add(box);
     }
-    HBox beside = new HBox(6, caption(PolicyMsg.COMPARE_WITH, yardstick), yardstick);
-    beside.setAlignment(Pos.CENTER_LEFT);
+    HBox beside = Boxes.centredRow(6, caption(PolicyMsg.COMPARE_WITH, yardstick), yardstick);
     with.getChildren().add(beside);
     samples.setId("try-samples");
     samples.accessibleTextProperty().bind(i18n.bind(PolicyMsg.WITH_SAMPLE));
@@ -133,9 +120,7 @@ final class DryRunPage extends VBox {
   }
 
   private Label caption(PolicyMsg text, Node of) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(text));
-    label.getStyleClass().add("muted");
+    Label label = Labels.line(i18n.bind(text), "muted");
     label.setLabelFor(of);
     return label;
   }
@@ -148,16 +133,12 @@ final class DryRunPage extends VBox {
     };
   }
 
-  private <T> StringConverter<T> createConverter(Function<T, String> name) {
-    return Converters.of(name);
-  }
-
   /** Labels the choices in the current language. */
   void refresh() {
     showing = true;
-    samples.setConverter(createConverter(sample -> i18n.text(PolicyLabels.of(sample))));
+    samples.setConverter(Converters.of(sample -> i18n.text(PolicyLabels.of(sample))));
     yardstick.setConverter(
-        createConverter(name -> name.equals(ACTIVE) ? i18n.text(PolicyMsg.THE_ACTIVE) : name));
+        Converters.of(name -> name.equals(ACTIVE) ? i18n.text(PolicyMsg.THE_ACTIVE) : name));
     showing = false;
   }
 

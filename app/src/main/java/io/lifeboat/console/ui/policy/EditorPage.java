@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.policy;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.console.application.policy.ActivationController;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.policy.Draft;
@@ -12,6 +14,10 @@ import io.lifeboat.console.application.policy.ScriptLanguage;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Confirmation;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -48,12 +54,13 @@ final class EditorPage extends BorderPane {
   private final ActionButton save = new ActionButton("policy-save", this::save);
   private final ActionButton saveAs = new ActionButton("policy-save-as", this::saveAs);
   private final ActionButton activate = new ActionButton("policy-activate", this::activate);
-  private final Label name = new Label();
-  private final Label state = new Label();
+  private final Label name = Labels.plain("policy-name");
+  private final Label state = Labels.plain("policy-state");
   private final PolicyErrorList faults;
-  private final Button cancel;
-  private final PromptBar ask;
-  private final PromptBar refusal;
+  private final Confirmation ask;
+  private final Label refusalWords = Labels.wrapping();
+  private final VBox refusal;
+  private @Nullable Draft askedAbout;
 
   EditorPage(PolicyController desk, I18n i18n, FilePicker picker) {
     this.editor = desk.editor();
@@ -66,39 +73,28 @@ final class EditorPage extends BorderPane {
             editor.draft(), fault -> i18n.text(PolicyLabels.of(fault)), editor::onTextEdited);
     code.setOnSave(this::save);
     faults = new PolicyErrorList(i18n, code::goToLine);
-    cancel = button("policy-ask-cancel", PolicyMsg.CANCEL);
-    Button saveFirst = button("policy-ask-save", PolicyMsg.ASK_SAVE);
-    saveFirst.setOnAction(e -> save());
-    Button discard = button("policy-ask-discard", PolicyMsg.DISCARD);
-    discard.setOnAction(e -> editor.discard());
-    cancel.setOnAction(e -> editor.keepCurrent());
-    ask = new PromptBar("policy-ask", cancel, saveFirst, discard);
-    Button close = button("policy-refusal-close", PolicyMsg.CLOSE_MESSAGE);
-    close.setOnAction(e -> files.clear());
-    refusal = new PromptBar("policy-refusal", close);
+    ask = new Confirmation("policy-ask", i18n);
+    ask.setId("policy-ask");
+    ask.addAnswer(Buttons.of("policy-ask-save", i18n.bind(PolicyMsg.ASK_SAVE), this::save));
+    ask.setOnCancel(editor::keepCurrent);
+    Button close =
+        Buttons.of(
+            "policy-refusal-close", i18n.bind(PolicyMsg.CLOSE_MESSAGE), files::clear, "small");
+    refusalWords.setId("policy-refusal-words");
+    refusal = Boxes.column("policy-bar", refusalWords, close);
+    refusal.setId("policy-refusal");
+    Labels.setShown(refusal, false);
     name.setId("policy-name");
-    name.getStyleClass().add("policy-name");
     state.setId("policy-state");
-    state.getStyleClass().add("policy-state");
     state.setWrapText(true);
-    VBox top = new VBox(createToolbar(), ask, refusal);
-    top.getStyleClass().add("policy-tools");
-    VBox bottom = new VBox(state, faults);
-    bottom.getStyleClass().add("policy-judgement");
+    VBox top = Boxes.column("policy-tools", createToolbar(), ask, refusal);
+    VBox bottom = Boxes.column("policy-judgement", state, faults);
     setTop(top);
     setCenter(code);
     setBottom(bottom);
     editor.setOnReplaced(code::replace);
     code.area().accessibleTextProperty().bind(i18n.bind(PolicyMsg.CODE));
     code.area().accessibleHelpProperty().bind(i18n.bind(PolicyMsg.CODE_HELP));
-  }
-
-  private Button button(String id, PolicyMsg text) {
-    Button button = new Button();
-    button.setId(id);
-    button.getStyleClass().add("small");
-    button.textProperty().bind(i18n.bind(text));
-    return button;
   }
 
   private FlowPane createToolbar() {
@@ -120,11 +116,9 @@ final class EditorPage extends BorderPane {
     examples.textProperty().bind(i18n.bind(PolicyMsg.EXAMPLES));
     for (ScriptLanguage each : ScriptLanguage.values()) {
       for (String shipped : BuiltInPolicies.NAMES) {
-        MenuItem item = new MenuItem(shipped + each.suffix());
-        item.setId("example-" + shipped + "-" + each.name().toLowerCase(Locale.ROOT));
-        item.setMnemonicParsing(false);
-        item.setOnAction(e -> editor.open(Draft.builtIn(shipped, each), null));
-        examples.getItems().add(item);
+        String id = "example-" + shipped + "-" + kebabCase(each);
+        Runnable show = () -> editor.open(Draft.builtIn(shipped, each), null);
+        examples.getItems().add(Buttons.menuItem(id, shipped + each.suffix(), show));
       }
       examples.getItems().add(new SeparatorMenuItem());
     }
@@ -192,9 +186,9 @@ final class EditorPage extends BorderPane {
         editor.isChanged()
             ? i18n.text(PolicyMsg.NAME_CHANGED, draft.fileName())
             : draft.fileName());
-    open.show(i18n.text(PolicyMsg.OPEN), i18n.text(PolicyMsg.OPEN_LINE), true);
+    open.show(i18n, PolicyMsg.OPEN, PolicyMsg.OPEN_LINE, true);
     showSave(draft);
-    saveAs.show(i18n.text(PolicyMsg.SAVE_AS), i18n.text(PolicyMsg.SAVE_AS_LINE), true);
+    saveAs.show(i18n, PolicyMsg.SAVE_AS, PolicyMsg.SAVE_AS_LINE, true);
     showActivate();
     showBars(draft);
     state.setText(statusText());
@@ -229,16 +223,14 @@ final class EditorPage extends BorderPane {
   private void showBars(Draft draft) {
     Draft pending = editor.pending();
     if (pending == null) {
-      ask.hide();
-    } else if (ask.show(i18n.text(PolicyMsg.ASK_DISCARD, draft.fileName(), pending.fileName()))) {
-      cancel.requestFocus();
+      ask.close();
+    } else if (!pending.equals(askedAbout)) {
+      Text question = Text.of(PolicyMsg.ASK_DISCARD, draft.fileName(), pending.fileName());
+      ask.ask(question, PolicyMsg.DISCARD, editor::discard);
     }
-    @Nullable Text why = files.refusal();
-    if (why == null) {
-      refusal.hide();
-    } else {
-      refusal.show(i18n.text(why));
-    }
+    askedAbout = pending;
+    Labels.showOrHide(refusalWords, i18n, files.refusal());
+    Labels.setShown(refusal, refusalWords.isVisible());
   }
 
   private String statusText() {

@@ -1,13 +1,16 @@
 package io.lifeboat.console.ui.policy;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.text.PolicyMsg;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -69,22 +72,18 @@ public final class PolicyPanel extends BorderPane implements Foldable {
     dryRun = new DryRunPage(desk, i18n);
     versions = new VersionsPage(desk, i18n, () -> openPage(Page.TEXT));
     step = new ActivationStep(desk.activation(), i18n);
-    dryRunScroll = new ScrollPane(dryRun);
-    dryRunScroll.setFitToWidth(true);
-    dryRunScroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-    dryRunScroll.getStyleClass().add("policy-scroll");
+    dryRunScroll = LiveScrollPane.vertical(dryRun, "policy-scroll");
     SegmentedButton pages = new SegmentedButton();
     pages.getStyleClass().add("pages");
     for (Page each : Page.values()) {
       ToggleButton button = new ToggleButton();
-      button.setId("policy-page-" + each.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+      button.setId("policy-page-" + kebabCase(each));
       button.textProperty().bind(i18n.bind(each.message));
       button.setOnAction(e -> openPage(each));
       buttons.put(each, button);
       pages.getButtons().add(button);
     }
-    head = new FlowPane(pages);
-    head.getStyleClass().add("policy-head");
+    head = Boxes.flow("policy-head", pages);
     desk.editor().setOnChange(this::refresh);
     desk.files().setOnChange(this::refresh);
     desk.versions().setOnChange(this::refresh);

@@ -16,7 +16,7 @@ final class RecordedDifferencesBar extends FlowPane {
 
   private final DryRunController dryRun;
   private final I18n i18n;
-  private final Label count = new Label();
+  private final Label count = Labels.plain("recorded-count");
   private final Label at = new Label();
   private final ActionButton previous = new ActionButton("recorded-previous", () -> step(-1));
   private final ActionButton next = new ActionButton("recorded-next", () -> step(1));
@@ -28,7 +28,6 @@ final class RecordedDifferencesBar extends FlowPane {
     setId("recorded");
     getStyleClass().add("recorded-bar");
     count.setId("recorded-count");
-    count.getStyleClass().add("recorded-count");
     at.setId("recorded-at");
     getChildren().addAll(count, previous, next, at);
   }

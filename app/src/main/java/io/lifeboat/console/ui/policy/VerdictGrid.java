@@ -8,6 +8,7 @@ import io.lifeboat.console.application.policy.PolicyResults;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -26,7 +27,7 @@ final class VerdictGrid extends VBox {
   private static final PseudoClass LESS = PseudoClass.getPseudoClass("less");
 
   private final I18n i18n;
-  private final Label title = new Label();
+  private final Label title = Labels.plain("verdicts-title");
   private final Map<RequestClass, Label> cells = new LinkedHashMap<>();
 
   /**
@@ -39,7 +40,6 @@ final class VerdictGrid extends VBox {
     setId(id);
     getStyleClass().add("verdicts");
     title.setId(id + "-title");
-    title.getStyleClass().add("verdicts-title");
     GridPane grid = new GridPane();
     grid.getStyleClass().add("verdicts-grid");
     for (RequestPriority priority : RequestPriority.values()) {
@@ -50,9 +50,8 @@ final class VerdictGrid extends VBox {
       GridPane.setHalignment(head, HPos.LEFT);
       grid.add(head, 0, kind.ordinal() + 1);
       for (RequestPriority priority : RequestPriority.values()) {
-        Label cell = new Label();
+        Label cell = Labels.plain("verdict");
         cell.setId((id + "-" + kind + "-" + priority).toLowerCase(Locale.ROOT).replace('_', '-'));
-        cell.getStyleClass().add("verdict");
         cell.setMaxWidth(Double.MAX_VALUE);
         cells.put(new RequestClass(kind, priority), cell);
         grid.add(cell, priority.ordinal() + 1, kind.ordinal() + 1);
@@ -62,9 +61,7 @@ final class VerdictGrid extends VBox {
   }
 
   private Label createHeader(MessageKey text) {
-    Label head = new Label();
-    head.textProperty().bind(i18n.bind(text));
-    head.getStyleClass().add("column-head");
+    Label head = Labels.line(i18n.bind(text), "column-head");
     head.setMinWidth(Region.USE_PREF_SIZE);
     return head;
   }

@@ -9,24 +9,20 @@ import io.lifeboat.console.application.policy.PolicyHistory;
 import io.lifeboat.console.application.policy.PolicyVersion;
 import io.lifeboat.console.application.policy.PolicyVersions;
 import io.lifeboat.console.application.text.PolicyMsg;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.List;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.control.cell.TextFieldListCell;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the versions that were active, and shows how the selected one differs from the text in the
@@ -38,14 +34,14 @@ final class VersionsPage extends VBox {
   private final ActivationController activation;
   private final I18n i18n;
   private final Runnable onEdit;
-  private final Label problem = new Label();
-  private final Label empty = new Label();
+  private final Label problem = Labels.wrapping("versions-problem");
+  private final Label empty = Labels.wrapping("empty-words");
   private final ListView<PolicyVersion> list = new ListView<>();
   private final ToggleButton differences = new ToggleButton();
   private final ToggleButton text = new ToggleButton();
   private final ActionButton edit = new ActionButton("version-edit", this::edit);
   private final ActionButton rollBack = new ActionButton("version-roll-back", this::rollBack);
-  private final Label summary = new Label();
+  private final Label summary = Labels.wrapping();
   private final DiffView lines;
   private final FlowPane tools;
   private boolean showing;
@@ -59,18 +55,12 @@ final class VersionsPage extends VBox {
     getStyleClass().add("policy-page");
     lines = new DiffView(i18n);
     problem.setId("versions-problem");
-    problem.getStyleClass().add("versions-problem");
     empty.setId("versions-empty");
-    empty.getStyleClass().add("empty-words");
     summary.setId("version-summary");
-    for (Label words : new Label[] {problem, empty, summary}) {
-      words.setWrapText(true);
-      words.setMinHeight(Region.USE_PREF_SIZE);
-    }
     list.setId("versions");
     list.getStyleClass().add("version-list");
     list.accessibleTextProperty().bind(i18n.bind(PolicyMsg.VERSIONS_LIST));
-    list.setCellFactory(view -> new Cell());
+    list.setCellFactory(TextFieldListCell.forListView(Converters.of(this::describe)));
     list.getSelectionModel()
         .selectedItemProperty()
         .addListener(
@@ -125,9 +115,7 @@ final class VersionsPage extends VBox {
     }
     list.refresh();
     showing = false;
-    Text why = versions.problem();
-    problem.setText(why == null ? "" : i18n.text(why));
-    Labels.setShown(problem, why != null);
+    Labels.showOrHide(problem, i18n, versions.problem());
     boolean none = versions.versions().isEmpty();
     empty.setText(
         versions.isLoaded()
@@ -140,12 +128,14 @@ final class VersionsPage extends VBox {
     PolicyVersion chosen = versions.selected();
     Labels.setShown(lines, chosen != null);
     edit.show(
-        i18n.text(PolicyMsg.VERSION_TO_EDITOR),
-        i18n.text(chosen == null ? PolicyMsg.VERSION_CHOOSE : PolicyMsg.VERSION_TO_EDITOR_LINE),
+        i18n,
+        PolicyMsg.VERSION_TO_EDITOR,
+        chosen == null ? PolicyMsg.VERSION_CHOOSE : PolicyMsg.VERSION_TO_EDITOR_LINE,
         chosen != null);
     rollBack.show(
-        i18n.text(PolicyMsg.VERSION_ROLL_BACK),
-        i18n.text(chosen == null ? PolicyMsg.VERSION_CHOOSE : PolicyMsg.VERSION_ROLL_BACK_LINE),
+        i18n,
+        PolicyMsg.VERSION_ROLL_BACK,
+        chosen == null ? PolicyMsg.VERSION_CHOOSE : PolicyMsg.VERSION_ROLL_BACK_LINE,
         chosen != null);
     if (chosen == null) {
       summary.setText(i18n.text(PolicyMsg.VERSION_CHOOSE));
@@ -171,26 +161,9 @@ final class VersionsPage extends VBox {
     return compared.stream().filter(line -> line.change() == change).count();
   }
 
-  private final class Cell extends ListCell<PolicyVersion> {
-    @Override
-    protected void updateItem(@Nullable PolicyVersion version, boolean isEmpty) {
-      super.updateItem(version, isEmpty);
-      if (isEmpty || version == null) {
-        setText(null);
-        return;
-      }
-      String at =
-          DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM)
-              .withLocale(i18n.locale())
-              .withZone(ZoneId.systemDefault())
-              .format(version.at());
-      setText(
-          i18n.text(
-              PolicyMsg.VERSION_LINE,
-              version.draft().fileName(),
-              version.shortHash(),
-              at,
-              version.by()));
-    }
+  private String describe(PolicyVersion version) {
+    String at = i18n.dateTime(version.at(), FormatStyle.MEDIUM);
+    return i18n.text(
+        PolicyMsg.VERSION_LINE, version.draft().fileName(), version.shortHash(), at, version.by());
   }
 }

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.present;
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoTally;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -24,10 +25,9 @@ final class ClosingCard extends VBox {
 
   /** Shows one figure for each mechanism that the demonstration has used. */
   void show(Demo demo, @Nullable WriteCount count, DemoTally tally) {
-    Label title = Labels.wrapping();
-    title.setText(demo.title().in(i18n.language()));
+    Label title = Labels.of(demo.title().in(i18n.language()));
     title.setId("closing-title");
-    HBox mechanisms = new HBox();
+    HBox mechanisms = Boxes.row("closing-figures");
     Long found = tally.foundAfterMicros();
     if (found != null) {
       add(mechanisms, "closing-found", PresentMsg.SELF_DETECTION)
@@ -45,7 +45,6 @@ final class ClosingCard extends VBox {
               i18n.text(DegradationPanelMsg.PERCENT, Math.floor(100 * share)),
               i18n.text(PresentMsg.FIGURE_CRITICAL));
     }
-    mechanisms.getStyleClass().add("closing-figures");
     Label writes = Labels.of(describe(count));
     writes.setId("closing-writes");
     Label line =

@@ -5,7 +5,10 @@ import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.DemoFiles;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -60,19 +63,14 @@ public final class StageChooser extends StackPane {
     columns.getChildren().forEach(column -> HBox.setHgrow(column, Priority.ALWAYS));
     auto.setId("present-auto");
     auto.setText(i18n.text(PresentMsg.AUTO));
-    auto.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(auto, Priority.ALWAYS);
-    Button close = new Button(i18n.text(UiMsg.NEW_CLUSTER_CANCEL));
-    close.setId("present-cancel");
-    close.setOnAction(e -> cancel.run());
+    Boxes.stretched(auto);
+    Button close = Buttons.of("present-cancel", i18n.bind(UiMsg.NEW_CLUSTER_CANCEL), cancel);
     HBox last = new HBox(auto, close);
     last.setAlignment(Pos.CENTER_LEFT);
     problem.setId("present-problem");
     Labels.setShown(problem, false);
-    Label note = Labels.wrapping("muted");
-    note.setText(i18n.text(PresentMsg.CHOOSER_NOTE));
-    ScrollPane scroll = new ScrollPane(columns);
-    scroll.setFitToWidth(true);
+    Label note = Labels.of(i18n.text(PresentMsg.CHOOSER_NOTE), "muted");
+    ScrollPane scroll = LiveScrollPane.fitted(columns);
     VBox box =
         new VBox(
             10,
@@ -107,12 +105,11 @@ public final class StageChooser extends StackPane {
   }
 
   private static Button choice(String id, String name, String detail, Runnable action) {
-    Button button = new Button(name, Labels.of(detail, "stage-length"));
-    button.setId(id);
+    Button button = Buttons.of(id, action, "stage-choice");
+    button.setText(name);
+    button.setGraphic(Labels.of(detail, "stage-length"));
     button.setAccessibleHelp(detail);
-    button.getStyleClass().add("stage-choice");
     button.setMaxWidth(Double.MAX_VALUE);
-    button.setOnAction(e -> action.run());
     return button;
   }
 
@@ -127,7 +124,6 @@ public final class StageChooser extends StackPane {
   }
 
   private void showProblem(Text text) {
-    problem.setText(i18n.text(text));
-    Labels.setShown(problem, true);
+    Labels.showOrHide(problem, i18n, text);
   }
 }

@@ -4,6 +4,7 @@ import io.lifeboat.console.application.recording.replay.Landmark;
 import io.lifeboat.console.application.recording.replay.Landmark.Kind;
 import io.lifeboat.console.application.recording.replay.ReplayPlayer;
 import io.lifeboat.console.application.text.ReplayMsg;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,10 +67,8 @@ final class JumpMenu extends MenuButton {
         items.add(new SeparatorMenuItem());
         before = jump.kind();
       }
-      MenuItem item = new MenuItem(i18n.text(jump.name()));
-      item.setId("jump-" + jump.name().key());
-      item.setOnAction(e -> jump.execute(controller, jumped));
-      items.add(item);
+      Runnable execute = () -> jump.execute(controller, jumped);
+      items.add(Buttons.menuItem("jump-" + jump.name().key(), i18n.text(jump.name()), execute));
     }
     ReplayPlayer player = controller.player();
     List<Landmark> said =

@@ -7,13 +7,14 @@ import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Confirmation;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.theme.Fonts;
 import java.nio.file.Path;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -23,7 +24,6 @@ import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableColumn;
@@ -49,7 +49,7 @@ public final class RecordingsView extends BorderPane {
   private final ObservableList<RecordingSummary> rows = FXCollections.observableArrayList();
   private final TableView<RecordingSummary> table = new TableView<>(rows);
   private final Label note = new Label();
-  private final Label room = new Label();
+  private final Label room = Labels.plain("muted");
   private final TextField title = new TextField();
   private final Confirmation asking;
 
@@ -68,15 +68,13 @@ public final class RecordingsView extends BorderPane {
     buildTable();
     note.setId("recordings-note");
     note.setWrapText(true);
-    room.getStyleClass().add("muted");
     room.setWrapText(true);
     room.textProperty()
         .bind(
             i18n.bind(
                 RecordingMsg.KEPT_WITHIN,
                 Text.of(RecordingMsg.MEGABYTES, Recordings.MOST_BYTES / BYTES_PER_MEGABYTE)));
-    VBox below = new VBox(buttons(), asking, note, room);
-    below.getStyleClass().add("recordings-below");
+    VBox below = Boxes.column("recordings-below", buttons(), asking, note, room);
     setCenter(table);
     setBottom(below);
     desk.setOnChange(this::show);
@@ -107,8 +105,7 @@ public final class RecordingsView extends BorderPane {
     addColumn(RecordingMsg.COLUMN_SIZE, 80, one -> formatMegabytes(one.bytes()));
     addColumn(RecordingMsg.COLUMN_STATE, 100, this::formatState);
     addColumn(RecordingMsg.COLUMN_NAME, 150, RecordingSummary::name);
-    Label empty = new Label();
-    empty.getStyleClass().add("empty-words");
+    Label empty = Labels.plain("empty-words");
     empty.textProperty().bind(note.textProperty());
     table.setPlaceholder(empty);
     table.setOnMouseClicked(
@@ -198,27 +195,21 @@ public final class RecordingsView extends BorderPane {
     give.disableProperty().bind(nothing);
     Region gap = new Region();
     HBox.setHgrow(gap, Priority.ALWAYS);
-    Button other = new Button();
-    other.setId("recording-open-file");
-    other.textProperty().bind(i18n.bind(RecordingMsg.OPEN_FILE));
-    other.setOnAction(
-        e ->
-            files
-                .openWithExtension(
-                    getScene().getWindow(), i18n.text(RecordingMsg.FILES), Recordings.SUFFIX)
-                .ifPresent(open));
-    HBox row = new HBox(8, openIt, report, export, delete, title, give, gap, other);
-    row.setAlignment(Pos.CENTER_LEFT);
-    return row;
+    Button other =
+        Buttons.of("recording-open-file", i18n.bind(RecordingMsg.OPEN_FILE), this::openFile);
+    return Boxes.centredRow(8, openIt, report, export, delete, title, give, gap, other);
   }
 
   private Button button(String id, MessageKey name, Consumer<RecordingSummary> act) {
-    Button button = new Button();
-    button.setId(id);
+    Button button = Buttons.of(id, i18n.bind(name), () -> withSelected(act));
     button.setMinWidth(USE_PREF_SIZE);
-    button.textProperty().bind(i18n.bind(name));
-    button.setOnAction(e -> withSelected(act));
     return button;
+  }
+
+  private void openFile() {
+    files
+        .openWithExtension(getScene().getWindow(), i18n.text(RecordingMsg.FILES), Recordings.SUFFIX)
+        .ifPresent(open);
   }
 
   private void withSelected(Consumer<RecordingSummary> act) {
@@ -292,12 +283,7 @@ public final class RecordingsView extends BorderPane {
   }
 
   private String formatStartTime(RecordingSummary one) {
-    return one.startedAt() == null
-        ? "–"
-        : DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM)
-            .withLocale(i18n.locale())
-            .withZone(ZoneId.systemDefault())
-            .format(one.startedAt());
+    return one.startedAt() == null ? "–" : i18n.dateTime(one.startedAt(), FormatStyle.MEDIUM);
   }
 
   private static String formatDuration(RecordingSummary one) {

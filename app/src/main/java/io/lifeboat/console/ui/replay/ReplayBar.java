@@ -8,15 +8,20 @@ import io.lifeboat.console.application.recording.replay.ReplayPlayer.PlaybackSta
 import io.lifeboat.console.application.recording.replay.ReplaySpeed;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Converters;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Appearance;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
-import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -25,7 +30,6 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -47,9 +51,10 @@ public final class ReplayBar extends VBox {
   private final ReplayController controller;
   private final Consumer<String> say;
   private final ScrubTrack track;
-  private final Label position = new Label();
+  private final Label position = Labels.plain("replay-position");
   private final Label status = new Label();
-  private final Button play = new Button();
+  private final Button play =
+      Buttons.of("replay-play", this::togglePlayback, "icon-button", "flat");
   private final ChoiceBox<ReplaySpeed> speed = new ChoiceBox<>();
   private final TextField note = new TextField();
   private List<Landmark> landmarks = List.of();
@@ -73,65 +78,25 @@ public final class ReplayBar extends VBox {
     HBox.setHgrow(track, Priority.ALWAYS);
     position.setId("replay-position");
     position.setMinWidth(USE_PREF_SIZE);
-    position.getStyleClass().add("replay-position");
-    HBox above = new HBox(track, position);
+    HBox above = Boxes.row("replay-row", track, position);
     above.setAlignment(Pos.CENTER_LEFT);
-    above.getStyleClass().add("replay-row");
     getChildren().addAll(above, controls());
     i18n.languageProperty().addListener((o, was, is) -> play.setTooltip(null));
   }
 
   private HBox controls() {
-    Button begin =
-        button(
-            "replay-begin",
-            MaterialDesignP.PAGE_FIRST,
-            ReplayMsg.TO_BEGIN,
-            "Home",
-            this::seekToStart);
-    Button back =
-        button(
-            "replay-back",
-            MaterialDesignR.REWIND_5,
-            ReplayMsg.BACK_FIVE,
-            "Shift+←",
-            () -> seekBy(-STEP_MICROS));
-    Button previous =
-        button(
-            "replay-previous",
-            MaterialDesignS.SKIP_PREVIOUS,
-            ReplayMsg.PREVIOUS,
-            "←",
-            () -> step(-1));
-    configureIconButton(play, "replay-play", MaterialDesignP.PLAY);
-    play.setOnAction(e -> togglePlayback());
-    Button next =
-        button("replay-next", MaterialDesignS.SKIP_NEXT, ReplayMsg.NEXT, "→", () -> step(1));
-    Button on =
-        button(
-            "replay-on",
-            MaterialDesignF.FAST_FORWARD_5,
-            ReplayMsg.ON_FIVE,
-            "Shift+→",
-            () -> seekBy(STEP_MICROS));
     Button end =
         button(
-            "replay-end",
-            MaterialDesignP.PAGE_LAST,
             controller.isLive() ? ReplayMsg.TO_LIVE : ReplayMsg.TO_END,
-            "End",
-            this::seekToEnd);
+            "replay-end",
+            MaterialDesignP.PAGE_LAST);
     if (controller.isLive()) {
       end.textProperty().bind(i18n.bind(ReplayMsg.TO_LIVE));
       end.getStyleClass().remove("icon-button");
     }
     Button mark =
-        button(
-            "replay-bookmark",
-            MaterialDesignB.BOOKMARK_PLUS_OUTLINE,
-            ReplayMsg.BOOKMARK,
-            "B",
-            this::addBookmark);
+        button(ReplayMsg.BOOKMARK, "replay-bookmark", MaterialDesignB.BOOKMARK_PLUS_OUTLINE);
+    play.setGraphic(new FontIcon(MaterialDesignP.PLAY));
     note.setId("replay-note");
     note.setPrefColumnCount(16);
     note.promptTextProperty().bind(i18n.bind(ReplayMsg.NOTE_PROMPT));
@@ -144,13 +109,14 @@ public final class ReplayBar extends VBox {
     status.setAlignment(Pos.CENTER_RIGHT);
     HBox.setHgrow(status, Priority.ALWAYS);
     HBox row =
-        new HBox(
-            begin,
-            back,
-            previous,
+        Boxes.row(
+            "replay-row",
+            button(ReplayMsg.TO_BEGIN, "replay-begin", MaterialDesignP.PAGE_FIRST),
+            button(ReplayMsg.BACK_FIVE, "replay-back", MaterialDesignR.REWIND_5),
+            button(ReplayMsg.PREVIOUS, "replay-previous", MaterialDesignS.SKIP_PREVIOUS),
             play,
-            next,
-            on,
+            button(ReplayMsg.NEXT, "replay-next", MaterialDesignS.SKIP_NEXT),
+            button(ReplayMsg.ON_FIVE, "replay-on", MaterialDesignF.FAST_FORWARD_5),
             end,
             createSpeedChoice(),
             new JumpMenu(i18n, controller, this::onJumpFinished),
@@ -162,7 +128,6 @@ public final class ReplayBar extends VBox {
           .add(row.getChildren().indexOf(mark), new ReportMenu(i18n, controller::exportReport));
     }
     row.setAlignment(Pos.CENTER_LEFT);
-    row.getStyleClass().add("replay-row");
     row.getChildren().forEach(node -> ((Region) node).setMinWidth(USE_PREF_SIZE));
     status.setMinWidth(0);
     note.setMinWidth(90);
@@ -174,22 +139,9 @@ public final class ReplayBar extends VBox {
     speed.setPrefWidth(82);
     speed.getItems().setAll(ReplaySpeed.values());
     speed.setValue(ReplaySpeed.ONE);
-    speed.setConverter(
-        new StringConverter<>() {
-          @Override
-          public String toString(@Nullable ReplaySpeed value) {
-            return value == null ? "" : value.label();
-          }
-
-          @Override
-          public @Nullable ReplaySpeed fromString(String text) {
-            return null;
-          }
-        });
+    speed.setConverter(Converters.of(ReplaySpeed::label));
     speed.accessibleTextProperty().bind(i18n.bind(ReplayMsg.SPEED));
-    Tooltip tooltip = new Tooltip();
-    tooltip.textProperty().bind(i18n.bind(ReplayMsg.WITH_KEY, ReplayMsg.SPEED, "[  ]"));
-    speed.setTooltip(tooltip);
+    speed.setTooltip(Tooltips.bound(i18n.bind(ReplayMsg.WITH_KEY, ReplayMsg.SPEED, "[  ]")));
     speed
         .valueProperty()
         .addListener(
@@ -201,21 +153,20 @@ public final class ReplayBar extends VBox {
     return speed;
   }
 
-  private Button button(String id, Ikon ikon, ReplayMsg name, String key, Runnable act) {
-    Button button = new Button();
-    configureIconButton(button, id, ikon);
-    Tooltip tooltip = new Tooltip();
-    tooltip.textProperty().bind(i18n.bind(ReplayMsg.WITH_KEY, name, key));
-    button.setTooltip(tooltip);
-    button.accessibleTextProperty().bind(i18n.bind(name));
-    button.setOnAction(e -> act.run());
+  private Button button(ReplayMsg name, String id, Ikon icon) {
+    Button button =
+        Buttons.icon(
+            id,
+            icon,
+            i18n.bind(name),
+            Objects.requireNonNull(commands().get(name)),
+            "icon-button",
+            "flat");
+    button
+        .getTooltip()
+        .textProperty()
+        .bind(i18n.bind(ReplayMsg.WITH_KEY, name, shortcutText(name)));
     return button;
-  }
-
-  private static void configureIconButton(ButtonBase button, String id, Ikon ikon) {
-    button.setId(id);
-    button.setGraphic(new FontIcon(ikon));
-    button.getStyleClass().addAll("icon-button", "flat");
   }
 
   // Transport controls, also used by shortcuts

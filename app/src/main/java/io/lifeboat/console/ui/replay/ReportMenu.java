@@ -2,10 +2,10 @@ package io.lifeboat.console.ui.replay;
 
 import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.text.RecordingMsg;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.function.Consumer;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 
 /** The menu of report formats. */
 final class ReportMenu extends MenuButton {
@@ -14,11 +14,8 @@ final class ReportMenu extends MenuButton {
     setId("report");
     textProperty().bind(i18n.bind(RecordingMsg.REPORT));
     for (ReportFormat format : ReportFormat.values()) {
-      MenuItem item = new MenuItem();
-      item.setId("report-" + format);
-      item.textProperty().bind(i18n.bind(name(format)));
-      item.setOnAction(e -> wanted.accept(format));
-      getItems().add(item);
+      Runnable choose = () -> wanted.accept(format);
+      getItems().add(Buttons.menuItem("report-" + format, i18n.bind(name(format)), choose));
     }
   }
 

@@ -13,6 +13,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.LabelledField;
 import io.lifeboat.console.ui.control.Labels;
@@ -47,15 +48,14 @@ final class BreakCard extends Card {
     this.actions = actions;
     this.i18n = i18n;
     setId("break-it");
-    HBox form = new HBox(new LabelledField(i18n.bind(ReplicasMsg.VICTIM), victim));
-    form.getStyleClass().add("card-form");
+    HBox form = Boxes.row("card-form", new LabelledField(i18n.bind(ReplicasMsg.VICTIM), victim));
     for (ReplicasMsg fault :
         List.of(ReplicasMsg.CHANGE_VALUE, ReplicasMsg.DAMAGE_FILE, ReplicasMsg.WIPE_DISK)) {
       ActionButton button =
           new ActionButton(
               "break-" + fault.key(),
-              () -> item(fault).map(ActionItem::command).ifPresent(actions::submit));
-      button.button().getStyleClass().add("destructive");
+              () -> item(fault).map(ActionItem::command).ifPresent(actions::submit),
+              "destructive");
       button.setMinWidth(USE_PREF_SIZE);
       HBox.setHgrow(button, Priority.ALWAYS);
       buttons.put(fault, button);
@@ -107,13 +107,11 @@ final class BreakCard extends Card {
   }
 
   private Node draw(DamageStep step) {
-    Label name = Labels.plain("step-name");
-    name.setText((step.isDone() ? "✓ " : "") + i18n.text(step.name()));
+    Label name = Labels.line((step.isDone() ? "✓ " : "") + i18n.text(step.name()), "step-name");
     Label detail = Labels.plain("muted");
     detail.setId(step.name().key());
     detail.setText(i18n.text(step.detail()));
-    VBox box = new VBox(name, detail);
-    box.getStyleClass().add("damage-step");
+    VBox box = Boxes.column("damage-step", name, detail);
     box.pseudoClassStateChanged(DONE, step.isDone());
     HBox.setHgrow(box, Priority.ALWAYS);
     return box;

@@ -9,6 +9,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
@@ -31,8 +32,8 @@ final class ReplicaTable extends VBox {
 
   private final Actions actions;
   private final I18n i18n;
-  private final HBox table = new HBox();
-  private final VBox names = new VBox();
+  private final HBox table = Boxes.row("replica-table");
+  private final VBox names = Boxes.column("row-names");
   private final Label position = Labels.wrapping("caption");
   private final TextField search = new TextField();
   private final ActionButton compare;
@@ -55,7 +56,6 @@ final class ReplicaTable extends VBox {
         new ActionButton(
             "compare-now", () -> actions.submit(new OperatorCommand.CompareReplicas()));
     VBox checksum = new VBox(Labels.bound(i18n.bind(ReplicasMsg.CHECKSUM), "kit-title"), position);
-    names.getStyleClass().add("row-names");
     names
         .getChildren()
         .addAll(
@@ -70,7 +70,6 @@ final class ReplicaTable extends VBox {
     }
     names.getChildren().addAll(keys);
     footer.setId("more-keys");
-    table.getStyleClass().add("replica-table");
     setVgrow(table, Priority.ALWAYS);
     getChildren().addAll(table, footer);
     i18n.languageProperty().subscribe(language -> shownRows = null);
@@ -91,7 +90,7 @@ final class ReplicaTable extends VBox {
     position.setText(
         index == 0 ? "" : i18n.text(ReplicasMsg.CHECKSUM_OF, Text.of(ReplicasMsg.INDEX, index)));
     ActionItem item = actions.item("compare", new OperatorCommand.CompareReplicas());
-    compare.show(i18n.text(ReplicasMsg.COMPARE), i18n.text(item.statusText()), item.isPossible());
+    compare.show(i18n, ReplicasMsg.COMPARE, item);
     for (int i = 0; i < heads.size(); i++) {
       columns.get(i).show(heads.get(i));
     }

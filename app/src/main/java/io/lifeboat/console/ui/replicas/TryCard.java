@@ -8,6 +8,8 @@ import io.lifeboat.console.application.state.ReplicasView;
 import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.LabelledField;
 import io.lifeboat.console.ui.control.Labels;
@@ -63,13 +65,13 @@ final class TryCard extends Card {
     sentence.setId("hand-answer");
     details.setId("hand-details");
     HBox form =
-        new HBox(
+        Boxes.row(
+            "card-form",
             field(ReplicasMsg.KEY, key),
             field(ReplicasMsg.VALUE, value),
             button("write-once", ReplicasMsg.WRITE, this::write),
             button("read-once", ReplicasMsg.READ, this::read),
             new LabelledField(i18n.bind(ReplicasMsg.READ_FROM), source));
-    form.getStyleClass().add("card-form");
     getChildren().addAll(form, new VBox(sentence, details));
   }
 
@@ -78,15 +80,6 @@ final class TryCard extends Card {
     LabelledField field = new LabelledField(i18n.bind(name), input);
     HBox.setHgrow(field, Priority.ALWAYS);
     return field;
-  }
-
-  private Button button(String id, ReplicasMsg name, Runnable action) {
-    Button button = new Button();
-    button.setId(id);
-    button.textProperty().bind(i18n.bind(name));
-    button.setMinWidth(USE_PREF_SIZE);
-    button.setOnAction(e -> action.run());
-    return button;
   }
 
   void setKey(String chosen) {
@@ -135,5 +128,11 @@ final class TryCard extends Card {
     sentence.setText(i18n.text(answer.sentence()));
     sentence.pseudoClassStateChanged(ReplicaColumn.TROUBLE, answer.isTrouble());
     details.setText(answer.details().stream().map(i18n::text).collect(Collectors.joining(" ")));
+  }
+
+  private Button button(String id, ReplicasMsg name, Runnable action) {
+    Button button = Buttons.of(id, i18n.bind(name), action);
+    button.setMinWidth(USE_PREF_SIZE);
+    return button;
   }
 }

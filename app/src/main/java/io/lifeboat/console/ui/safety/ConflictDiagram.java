@@ -5,6 +5,7 @@ import io.lifeboat.console.application.recording.linearizability.ConflictLayout.
 import io.lifeboat.console.application.recording.linearizability.ConflictLayout.Bar;
 import io.lifeboat.console.application.recording.linearizability.ConflictLayout.Lane;
 import io.lifeboat.console.application.recording.linearizability.ConflictLayout.Tick;
+import io.lifeboat.console.ui.control.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.AccessibleRole;
@@ -81,8 +82,7 @@ final class ConflictDiagram extends Pane {
   }
 
   private static Label label(String text, String style) {
-    Label label = new Label(text);
-    label.getStyleClass().add(style);
+    Label label = Labels.line(text, style);
     label.setTextOverrun(OverrunStyle.CLIP);
     return label;
   }

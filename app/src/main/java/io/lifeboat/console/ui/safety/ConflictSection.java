@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.safety;
 import io.lifeboat.console.application.recording.linearizability.ConflictDiagramModel;
 import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -13,15 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class ConflictSection extends VBox {
   private final I18n i18n;
   private final ConflictDiagram picture = new ConflictDiagram();
-  private final Label legend = new Label();
+  private final Label legend;
 
   ConflictSection(I18n i18n) {
     this.i18n = i18n;
     getStyleClass().add("conflict-section");
-    legend.getStyleClass().add("safety-meaning");
-    legend.setWrapText(true);
-    legend.setMinHeight(USE_PREF_SIZE);
-    legend.textProperty().bind(i18n.bind(LinearizabilityMsg.LEGEND));
+    legend = Labels.bound(i18n.bind(LinearizabilityMsg.LEGEND), "safety-meaning");
     ScrollPane scroll = new ScrollPane(picture);
     scroll.getStyleClass().add("conflict-scroll");
     scroll.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
@@ -31,8 +29,7 @@ final class ConflictSection extends VBox {
   }
 
   void show(@Nullable ConflictDiagramModel conflict) {
-    setVisible(conflict != null);
-    setManaged(conflict != null);
+    Labels.setShown(this, conflict != null);
     if (conflict != null) {
       picture.show(conflict.layout(Messages.of(i18n.language())));
     }

@@ -1,7 +1,9 @@
 package io.lifeboat.console.ui.safety;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.console.application.state.SafetyView.Verdict;
-import java.util.Locale;
+import io.lifeboat.console.ui.control.Labels;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -9,19 +11,18 @@ import javafx.scene.layout.StackPane;
 /** A verdict's shape and sign: circle ✓, octagon !, dashed circle ?. */
 final class SafetyMark extends StackPane {
   private final Region shape = new Region();
-  private final Label sign = new Label();
+  private final Label sign = Labels.plain("safety-sign");
 
   SafetyMark() {
     getStyleClass().add("safety-mark");
     shape.getStyleClass().add("safety-shape");
-    sign.getStyleClass().add("safety-sign");
     getChildren().addAll(shape, sign);
     setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
     setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
   }
 
   void show(Verdict verdict) {
-    String style = verdict.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    String style = kebabCase(verdict);
     getStyleClass().setAll("safety-mark", style);
     sign.setText(
         switch (verdict) {

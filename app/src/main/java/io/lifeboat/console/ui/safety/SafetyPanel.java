@@ -1,11 +1,16 @@
 package io.lifeboat.console.ui.safety;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.SafetyView.Property;
 import io.lifeboat.console.application.state.SafetyView.PropertyResult;
 import io.lifeboat.console.application.state.SafetyView.Verdict;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
@@ -13,7 +18,6 @@ import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.SafetyPanelMsg;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongConsumer;
@@ -34,7 +38,7 @@ public final class SafetyPanel extends BorderPane {
   private final Display display;
   private final I18n i18n;
   private final LongConsumer onOpen;
-  private final Label summary = new Label();
+  private final Label summary = Labels.plain("safety-summary");
   private final Map<Property, Row> rows = new EnumMap<>(Property.class);
   private final ConflictSection conflict;
   private final List<GuardRow> guards;
@@ -52,15 +56,12 @@ public final class SafetyPanel extends BorderPane {
     setId("safety");
     getStyleClass().add("safety");
     setMinSize(280, 0);
-    VBox body = new VBox(summary);
-    body.getStyleClass().add("safety-body");
+    VBox body = Boxes.column("safety-body", summary);
     summary.setId("safety-summary");
-    summary.getStyleClass().add("safety-summary");
     summary.setWrapText(true);
     for (Property property : Property.values()) {
       Row row = new Row(property);
       rows.put(property, row);
-      row.managedProperty().bind(row.visibleProperty());
       body.getChildren().add(row);
     }
     conflict = new ConflictSection(i18n);
@@ -74,9 +75,7 @@ public final class SafetyPanel extends BorderPane {
             new GuardRow(SwitchName.PRE_VOTE, SafetyPanelMsg.PRE_VOTE, actions, i18n));
     body.getChildren().add(conflict);
     body.getChildren().addAll(guards);
-    ScrollPane scroll = new LiveScrollPane(body);
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    ScrollPane scroll = LiveScrollPane.vertical(body);
     setCenter(scroll);
     i18n.languageProperty().addListener((o, was, is) -> refresh());
     display.absoluteTimeProperty().addListener((o, was, is) -> refresh());
@@ -97,7 +96,7 @@ public final class SafetyPanel extends BorderPane {
 
   private void render(SafetyPanelModel model) {
     shown = model;
-    rows.forEach((property, row) -> row.setVisible(model.has(property)));
+    rows.forEach((property, row) -> Labels.setShown(row, model.has(property)));
     summary.setText(i18n.text(model.summary()));
     for (PropertyResult judgement : model.judgements()) {
       Objects.requireNonNull(rows.get(judgement.property())).show(judgement, model);
@@ -128,33 +127,27 @@ public final class SafetyPanel extends BorderPane {
   private final class Row extends HBox {
     private final Property property;
     private final SafetyMark mark = new SafetyMark();
-    private final Label name = new Label();
-    private final Label verdict = new Label();
-    private final Label evidence = new Label();
-    private final Label meaning = new Label();
-    private final Button moment = new Button();
+    private final Label name = Labels.plain("safety-name");
+    private final Label verdict = Labels.plain("safety-verdict");
+    private final Label evidence = Labels.wrapping();
+    private final Label meaning = Labels.wrapping("safety-meaning");
+    private final Button moment;
     private long sequence;
 
     Row(Property property) {
       this.property = property;
-      String id = property.name().toLowerCase(Locale.ROOT).replace('_', '-');
+      String id = kebabCase(property);
       setId("safety-" + id);
       getStyleClass().add("safety-row");
-      name.getStyleClass().add("safety-name");
       verdict.setId("verdict-" + id);
-      verdict.getStyleClass().add("safety-verdict");
       evidence.setId("evidence-" + id);
-      evidence.setWrapText(true);
-      evidence.setMinHeight(USE_PREF_SIZE);
-      meaning.setWrapText(true);
-      meaning.setMinHeight(USE_PREF_SIZE);
-      meaning.getStyleClass().add("safety-meaning");
-      moment.setId("moment-" + id);
-      moment.getStyleClass().add("small");
-      moment.textProperty().bind(i18n.bind(SafetyPanelMsg.SHOW_MOMENT));
-      moment.setOnAction(e -> onOpen.accept(sequence));
-      VBox left = new VBox(name, verdict);
-      left.getStyleClass().add("safety-left");
+      moment =
+          Buttons.of(
+              "moment-" + id,
+              i18n.bind(SafetyPanelMsg.SHOW_MOMENT),
+              () -> onOpen.accept(sequence),
+              "small");
+      VBox left = Boxes.column("safety-left", name, verdict);
       left.setMinWidth(USE_PREF_SIZE);
       VBox right = new VBox(meaning, evidence, moment);
       right.setMinWidth(0);
@@ -175,8 +168,7 @@ public final class SafetyPanel extends BorderPane {
       evidence.setText(i18n.text(judgement.evidence()));
       meaning.setText(i18n.text(SafetyPanelModel.definition(property)));
       sequence = judgement.sequences().isEmpty() ? -1 : judgement.sequences().getLast();
-      moment.setVisible(broken && sequence >= 0);
-      moment.setManaged(moment.isVisible());
+      Labels.setShown(moment, broken && sequence >= 0);
       setAccessibleText(
           i18n.text(
               SafetyPanelMsg.SPOKEN,

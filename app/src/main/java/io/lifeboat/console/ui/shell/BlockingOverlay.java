@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
@@ -16,7 +17,7 @@ final class BlockingOverlay extends StackPane {
   private static final PseudoClass OPAQUE = PseudoClass.getPseudoClass("opaque");
 
   private final I18n i18n;
-  private final Label label = new Label();
+  private final Label label = Labels.plain("overlay-words");
   private final StringProperty note = new SimpleStringProperty("");
 
   BlockingOverlay(String id, Scene scene, I18n i18n) {
@@ -24,7 +25,6 @@ final class BlockingOverlay extends StackPane {
     setId(id);
     getStyleClass().add("veil");
     label.setId(id + "-words");
-    label.getStyleClass().add("overlay-words");
     label.setWrapText(true);
     getChildren().add(label);
     setVisible(false);

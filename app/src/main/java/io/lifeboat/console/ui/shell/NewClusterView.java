@@ -6,6 +6,7 @@ import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -133,16 +134,10 @@ final class NewClusterView extends StackPane {
   }
 
   private Label label(UiMsg text, String style) {
-    Label label = new Label(i18n.text(text));
-    label.getStyleClass().add(style);
-    label.setWrapText(true);
-    return label;
+    return Labels.of(i18n.text(text), style);
   }
 
   private Button button(UiMsg text, Runnable action) {
-    Button button = new Button(i18n.text(text));
-    button.setId(text.key());
-    button.setOnAction(e -> action.run());
-    return button;
+    return Buttons.of(text.key(), i18n.bind(text), action);
   }
 }

@@ -4,6 +4,7 @@ import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
 import io.lifeboat.console.application.training.tour.Tour;
 import io.lifeboat.console.ui.control.Foldable;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.drill.TeamBar;
 import io.lifeboat.console.ui.frame.MessageLine;
@@ -33,7 +34,7 @@ final class Overlays {
   private final TourView tour;
   private final BlockingOverlay held;
   private final Lazy<TeamBar> team;
-  private final Label closing = new Label();
+  private final Label closing;
   private final StackPane form = new StackPane();
   private boolean tourSeen;
 
@@ -84,9 +85,8 @@ final class Overlays {
               body.showAbovePage(bar);
               return bar;
             });
+    closing = Labels.line(i18n.bind(UiMsg.CLOSING), "overlay-words");
     closing.setId("closing");
-    closing.getStyleClass().add("overlay-words");
-    closing.textProperty().bind(i18n.bind(UiMsg.CLOSING));
     closing.setVisible(false);
   }
 

@@ -3,6 +3,8 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.control.TabGroup;
@@ -23,10 +25,8 @@ import io.lifeboat.console.ui.workload.WorkloadView;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
-import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -87,13 +87,17 @@ final class SideTabs {
             });
     tabs = panels.registerDeck(WindowLayout.SIDE, new TabGroup(WindowLayout.SIDE));
     panels.add(
-        tabs, NODE, UiMsg.PANEL_NODE, wrapInScrollPane(faceplate), (s, now) -> faceplate.show(s));
+        tabs,
+        NODE,
+        UiMsg.PANEL_NODE,
+        LiveScrollPane.vertical(faceplate),
+        (s, now) -> faceplate.show(s));
     panels.add(tabs, FAULTS, UiMsg.PANEL_FAULTS, nemesis, (s, now) -> nemesis.get().show(s));
     panels.add(
         tabs,
         LOAD,
         UiMsg.PANEL_LOAD,
-        new Lazy<>(() -> wrapInScrollPane(workload.get())),
+        new Lazy<>(() -> LiveScrollPane.vertical(workload.get())),
         (s, now) -> workload.get().show(s));
     tabs.setMinSize(0, 0);
     tabs.setPrefHeight(0);
@@ -104,24 +108,15 @@ final class SideTabs {
     pane.setMinSize(330, 0);
   }
 
-  private static ScrollPane wrapInScrollPane(Node content) {
-    ScrollPane scroll = new LiveScrollPane(content);
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-    return scroll;
-  }
-
   private VBox createLogsSection() {
     openLog.setId("log-ends-open");
     openLog.textProperty().bind(i18n.bind(PictureMsg.LOGS));
     openLog.accessibleHelpProperty().bind(i18n.bind(PictureMsg.LOGS_OPEN));
     openLog.setOnAction(e -> panels.select(DataTab.LOG.id()));
     logEnds.setOnMouseClicked(e -> openLog.fire());
-    Label checksum = new Label();
-    checksum.textProperty().bind(i18n.bind(PictureMsg.LOGS_CHECKSUM));
-    checksum.getStyleClass().add("column-head");
-    VBox box = new VBox(new BorderPane(null, null, checksum, null, openLog), logEnds);
-    box.getStyleClass().add("log-ends");
+    Label checksum = Labels.line(i18n.bind(PictureMsg.LOGS_CHECKSUM), "column-head");
+    VBox box =
+        Boxes.column("log-ends", new BorderPane(null, null, checksum, null, openLog), logEnds);
     box.setMinHeight(Region.USE_PREF_SIZE);
     return box;
   }

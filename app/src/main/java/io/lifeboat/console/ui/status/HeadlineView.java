@@ -4,6 +4,8 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.HeadlineMsg;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Fonts;
 import javafx.css.PseudoClass;
@@ -26,9 +28,9 @@ final class HeadlineView extends HBox {
   private static final double FULL_SIZE = 1.35;
 
   private final I18n i18n;
-  private final Label sentence = new Label();
-  private final Tooltip whole = new Tooltip();
-  private final Label when = new Label();
+  private final Label sentence = Labels.plain("headline");
+  private final Tooltip whole = Tooltips.wrapping(520);
+  private final Label when = Labels.plain("muted");
 
   HeadlineView(I18n i18n) {
     this.i18n = i18n;
@@ -36,17 +38,13 @@ final class HeadlineView extends HBox {
     getStyleClass().add("headline-bar");
     setAlignment(Pos.CENTER_LEFT);
     sentence.setId("headline");
-    sentence.getStyleClass().add("headline");
     sentence.setWrapText(true);
     sentence.setMinWidth(0);
     sentence.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
     sentence.setAccessibleRole(AccessibleRole.TEXT);
     sentence.setTooltip(whole);
-    whole.setWrapText(true);
-    whole.setMaxWidth(520);
     HBox.setHgrow(sentence, Priority.ALWAYS);
     when.setId("headline-when");
-    when.getStyleClass().add("muted");
     when.setMinWidth(USE_PREF_SIZE);
     getChildren().addAll(sentence, when);
     sentence.textProperty().addListener((o, was, is) -> fitText());

@@ -17,8 +17,11 @@ import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.alarm.AlarmBanner;
 import io.lifeboat.console.ui.control.ActionButton;
-import io.lifeboat.console.ui.control.IconButtons;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.SteadyButton;
+import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.FrameMsg;
@@ -62,7 +65,7 @@ public final class StatusBand extends VBox {
   private final ToggleButton freeze;
   private final HeadlineView headline;
   private final Label past = pill("past-mark", MaterialDesignH.HISTORY);
-  private final HBox marks = new HBox(past);
+  private final HBox marks = Boxes.row("status-marks", past);
   private final SteadyButton action = new SteadyButton();
 
   public StatusBand(
@@ -74,13 +77,15 @@ public final class StatusBand extends VBox {
     setId("status-band");
     getStyleClass().add("status-band");
     setMinWidth(0);
-    heal = new ActionButton("heal-all", healAll);
+    heal = new ActionButton("heal-all", healAll, "heal-all");
     freeze =
-        IconButtons.of(
+        Buttons.withIcon(
             new ToggleButton(),
             "freeze-display",
             MaterialDesignP.PAUSE,
-            i18n.bind(UiMsg.CMD_FREEZE));
+            i18n.bind(UiMsg.CMD_FREEZE),
+            "icon-button",
+            "flat");
     headline = new HeadlineView(i18n);
     getChildren().addAll(createStatusRow(), createHeadlineRow());
   }
@@ -88,21 +93,12 @@ public final class StatusBand extends VBox {
   private HBox createStatusRow() {
     state.setMinWidth(USE_PREF_SIZE);
     leader.setGraphic(new FontIcon(MaterialDesignC.CROWN));
-    Tooltip means = new Tooltip();
-    means.textProperty().bind(i18n.bind(FrameMsg.WRITES_MEANS));
-    means.setWrapText(true);
-    means.setMaxWidth(420);
-    writes.setTooltip(means);
-    quorum.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(quorum, Priority.ALWAYS);
-    heal.button().getStyleClass().add("heal-all");
+    writes.setTooltip(Tooltips.bound(i18n.bind(FrameMsg.WRITES_MEANS)));
+    Boxes.stretched(quorum);
     heal.setMinWidth(USE_PREF_SIZE);
-    freeze.getStyleClass().addAll("icon-button", "flat");
     freeze.selectedProperty().bindBidirectional(display.frozenProperty());
     freeze.setMinWidth(USE_PREF_SIZE);
-    HBox row = new HBox(state, leader, pips, quorum, writes, freeze, heal);
-    row.getStyleClass().add("status-answers");
-    return row;
+    return Boxes.row("status-answers", state, leader, pips, quorum, writes, freeze, heal);
   }
 
   private HBox createHeadlineRow() {
@@ -111,13 +107,10 @@ public final class StatusBand extends VBox {
     words.setMinWidth(0);
     words.setPrefWidth(0);
     HBox.setHgrow(words, Priority.ALWAYS);
-    past.managedProperty().bind(past.visibleProperty());
-    marks.getStyleClass().add("status-marks");
     marks.setMinWidth(USE_PREF_SIZE);
     action.getStyleClass().add("status-action");
-    HBox row = new HBox(marks, words, action);
+    HBox row = Boxes.row("status-sentence", marks, words, action);
     row.setId("status-sentence");
-    row.getStyleClass().add("status-sentence");
     return row;
   }
 
@@ -165,12 +158,10 @@ public final class StatusBand extends VBox {
         display.frozenProperty().get()
             ? Text.of(UiMsg.FROZEN_MARK, display.lagMicros() / 1_000_000L)
             : replay;
-    past.setVisible(notNow != null);
-    past.setText(notNow == null ? "" : i18n.text(notNow));
-    heal.setVisible(!shown.ledger().hidden());
-    heal.setManaged(heal.isVisible());
+    Labels.showOrHide(past, i18n, notNow);
+    Labels.setShown(heal, !shown.ledger().hidden());
     ActionItem all = actions.healAll();
-    heal.show(i18n.text(all.name()), i18n.text(all.statusText()), all.isPossible());
+    heal.show(i18n, all);
     // A trainee must also acknowledge the alarms that have cleared.
     boolean waits = alarm.isVisible() || (shown.ledger().hidden() && alarm.alarm() != null);
     action.offer(waits && offer == null ? alarm.acknowledgement() : suggestedAction(offer));

@@ -1,5 +1,15 @@
 package io.lifeboat.console.ui.theme;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import javafx.scene.paint.Color;
 
 /**
@@ -27,63 +37,40 @@ public record Palette(
     Color riskText,
     Color node) {
 
-  static final Palette LIGHT =
-      new Palette(
-          Color.web("#eef1f4"),
-          Color.web("#ffffff"),
-          Color.web("#161b22"),
-          Color.web("#4b5563"),
-          Color.web("#27303b"),
-          Color.web("#d3d9e0"),
-          Color.web("#c9302c"),
-          Color.web("#1668c4"),
-          Color.web("#00756a"),
-          Color.web("#a36600"),
-          Color.web("#7d4e00"),
-          Color.web("#ccd4de"));
+  private static final Pattern TOKEN = Pattern.compile("-lb-([a-z-]+): (#\\w{6});");
 
-  static final Palette DARK =
-      new Palette(
-          Color.web("#12161c"),
-          Color.web("#0e1116"),
-          Color.web("#edf0f4"),
-          Color.web("#a5afbc"),
-          Color.web("#d5dbe3"),
-          Color.web("#2f3844"),
-          Color.web("#ff6b5e"),
-          Color.web("#5eaaff"),
-          Color.web("#2fc7a9"),
-          Color.web("#f2b233"),
-          Color.web("#f5bf52"),
-          Color.web("#48566b"));
+  /** Reads the tokens of these style sheets. A later sheet overrides an earlier one. */
+  static Palette read(List<String> sheets) {
+    Map<String, String> tokens = new HashMap<>();
+    for (String sheet : sheets) {
+      TOKEN
+          .matcher(textOf(sheet))
+          .results()
+          .forEach(each -> tokens.put(each.group(1), each.group(2)));
+    }
+    Function<String, Color> token =
+        name -> Color.web(Objects.requireNonNull(tokens.get(name), name));
+    return new Palette(
+        token.apply("ground"),
+        token.apply("plot"),
+        token.apply("text"),
+        token.apply("muted"),
+        token.apply("line"),
+        token.apply("faint"),
+        token.apply("alarm"),
+        token.apply("notice"),
+        token.apply("leader"),
+        token.apply("risk-line"),
+        token.apply("risk-text"),
+        token.apply("node"));
+  }
 
-  static final Palette LIGHT_CONTRAST =
-      new Palette(
-          Color.web("#ffffff"),
-          Color.web("#ffffff"),
-          Color.web("#000000"),
-          Color.web("#262626"),
-          Color.web("#000000"),
-          Color.web("#8c8c8c"),
-          Color.web("#c9302c"),
-          Color.web("#0f55a5"),
-          Color.web("#005f56"),
-          Color.web("#7d4e00"),
-          Color.web("#7d4e00"),
-          Color.web("#ccd4de"));
-
-  static final Palette DARK_CONTRAST =
-      new Palette(
-          Color.web("#000000"),
-          Color.web("#000000"),
-          Color.web("#ffffff"),
-          Color.web("#e2e2e2"),
-          Color.web("#ffffff"),
-          Color.web("#7a7a7a"),
-          Color.web("#ff7d71"),
-          Color.web("#7cbaff"),
-          Color.web("#3fe0c0"),
-          Color.web("#f2b233"),
-          Color.web("#f5bf52"),
-          Color.web("#48566b"));
+  private static String textOf(String sheet) {
+    try (InputStream in =
+        Palette.class.getResourceAsStream("/io/lifeboat/assets/themes/" + sheet + ".css")) {
+      return new String(Objects.requireNonNull(in, sheet).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 }

@@ -3,6 +3,8 @@ package io.lifeboat.console.ui.theme;
 import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The light and dark themes, each with a high-contrast variant. They add our colour tokens to
@@ -13,6 +15,8 @@ public enum Theme {
   DARK,
   LIGHT_CONTRAST,
   DARK_CONTRAST;
+
+  private static final Map<Theme, Palette> PALETTES = new ConcurrentHashMap<>();
 
   public boolean isDark() {
     return this == DARK || this == DARK_CONTRAST;
@@ -51,11 +55,6 @@ public enum Theme {
 
   /** The colours for canvases, which CSS cannot style. */
   public Palette palette() {
-    return switch (this) {
-      case LIGHT -> Palette.LIGHT;
-      case DARK -> Palette.DARK;
-      case LIGHT_CONTRAST -> Palette.LIGHT_CONTRAST;
-      case DARK_CONTRAST -> Palette.DARK_CONTRAST;
-    };
+    return PALETTES.computeIfAbsent(this, theme -> Palette.read(theme.sheets()));
   }
 }

@@ -18,6 +18,7 @@ import io.lifeboat.console.ui.control.DurationFormatter;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.TimelineMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.theme.Palette;
 import java.util.List;
 import java.util.function.BiConsumer;
 import javafx.scene.paint.Color;
@@ -190,22 +191,24 @@ final class BandPainter {
   }
 
   private void drawTerminated(Box box, Color color, MessageKey word) {
-    pen.fill(box.x0, box.x1, box.y, box.height, blendWithBackground(color, SOFT / 2));
-    pen.fillHatched(box.x0, box.x1, box.y, box.height, color);
-    pen.outline(box.x0, box.x1, box.y, box.height, color, 1.2);
+    drawHatched(box, color, SOFT / 2);
     drawLabel(box, word);
   }
 
+  private void drawHatched(Box box, Color color, double share) {
+    pen.fill(box.x0, box.x1, box.y, box.height, blendWithBackground(color, share));
+    pen.fillHatched(box.x0, box.x1, box.y, box.height, color);
+    pen.outline(box.x0, box.x1, box.y, box.height, color, 1.2);
+  }
+
   private void drawLabel(Box box, MessageKey word) {
+    drawLabel(box, i18n.text(word), i18n.text(word).substring(0, 1));
+  }
+
+  private void drawLabel(Box box, String... texts) {
+    Palette palette = pen.palette();
     pen.drawLabelWithBackground(
-        box.x0,
-        box.x1,
-        box.middle(),
-        box.height - 2,
-        pen.palette().plot(),
-        pen.palette().text(),
-        i18n.text(word),
-        i18n.text(word).substring(0, 1));
+        box.x0, box.x1, box.middle(), box.height - 2, palette.plot(), palette.text(), texts);
   }
 
   private void drawIsolation(Box box, IsolationSpan cut) {
@@ -224,20 +227,9 @@ final class BandPainter {
     LeadershipSpan value = band.value();
     NodeId leader = value.leader();
     if (leader == null) {
-      Color alarm = pen.palette().alarm();
-      pen.fill(box.x0, box.x1, box.y, box.height, blendWithBackground(alarm, SOFT));
-      pen.fillHatched(box.x0, box.x1, box.y, box.height, alarm);
-      pen.outline(box.x0, box.x1, box.y, box.height, alarm, 1.2);
+      drawHatched(box, pen.palette().alarm(), SOFT);
       String nobody = i18n.text(TimelineMsg.BAND_NOBODY);
-      pen.drawLabelWithBackground(
-          box.x0,
-          box.x1,
-          box.middle(),
-          box.height - 2,
-          pen.palette().plot(),
-          pen.palette().text(),
-          nobody + " " + formatDuration(band),
-          nobody);
+      drawLabel(box, nobody + " " + formatDuration(band), nobody);
       return;
     }
     Color color = pen.palette().leader();
@@ -272,10 +264,7 @@ final class BandPainter {
       case IDLE -> pen.drawHorizontalLine(box.x0, box.x1, Pen.snap(box.middle()), muted, 1, 1, 4);
       case PAUSED -> drawTerminated(box, muted, TimelineMsg.BAND_PAUSED);
       case REFUSED -> {
-        Color notice = pen.palette().notice();
-        pen.fill(box.x0, box.x1, box.y, box.height, blendWithBackground(notice, SOFT));
-        pen.fillHatched(box.x0, box.x1, box.y, box.height, notice);
-        pen.outline(box.x0, box.x1, box.y, box.height, notice, 1.2);
+        drawHatched(box, pen.palette().notice(), SOFT);
         drawLabel(box, TimelineMsg.BAND_REFUSED);
       }
       case UNAVAILABLE -> {

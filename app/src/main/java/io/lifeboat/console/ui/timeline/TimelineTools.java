@@ -1,16 +1,13 @@
 package io.lifeboat.console.ui.timeline;
 
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.TimelineMsg;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
-import javafx.scene.control.Button;
-import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.Ikon;
-import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
@@ -29,8 +26,14 @@ final class TimelineTools extends HBox {
     setId("timeline-tools");
     getStyleClass().add("timeline-tools");
     setAlignment(Pos.CENTER_LEFT);
-    configureButton(
-        follow, "timeline-follow", TimelineMsg.FOLLOW_NOW, MaterialDesignA.ARROW_COLLAPSE_RIGHT);
+    Buttons.withIcon(
+        follow,
+        "timeline-follow",
+        MaterialDesignA.ARROW_COLLAPSE_RIGHT,
+        i18n.bind(TimelineMsg.FOLLOW_NOW),
+        "small",
+        "icon-toggle");
+    getChildren().add(follow);
     follow
         .selectedProperty()
         .addListener(
@@ -46,20 +49,7 @@ final class TimelineTools extends HBox {
   }
 
   private void addButton(String id, TimelineMsg name, Ikon icon, Runnable run) {
-    Button button = new Button();
-    button.setOnAction(e -> run.run());
-    configureButton(button, id, name, icon);
-  }
-
-  private void configureButton(ButtonBase button, String id, TimelineMsg name, Ikon icon) {
-    button.setId(id);
-    button.getStyleClass().addAll("small", "icon-toggle");
-    button.setGraphic(new FontIcon(icon));
-    button.accessibleTextProperty().bind(i18n.bind(name));
-    Tooltip tooltip = new Tooltip();
-    tooltip.textProperty().bind(i18n.bind(name));
-    button.setTooltip(tooltip);
-    getChildren().add(button);
+    getChildren().add(Buttons.icon(id, icon, i18n.bind(name), run, "small", "icon-toggle"));
   }
 
   /** Updates the follow button without triggering it. */

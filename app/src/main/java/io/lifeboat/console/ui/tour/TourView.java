@@ -7,6 +7,8 @@ import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.tour.Tour;
 import io.lifeboat.console.application.training.tour.Tour.Step;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.DurationFormatter;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -14,7 +16,6 @@ import io.lifeboat.console.ui.i18n.TourMsg;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.geometry.Bounds;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
@@ -38,12 +39,12 @@ public final class TourView extends Pane {
   private final Consumer<Tour> arrived;
   private final Runnable seen;
   private final Region frame = new Region();
-  private final Label title = new Label();
+  private final Label title = Labels.plain("muted");
   private final Label words = Labels.wrapping();
-  private final Button back = new Button();
-  private final Button next = new Button();
-  private final Button skip = new Button();
-  private final Button skipPart = new Button();
+  private final Button back;
+  private final Button next;
+  private final Button skip;
+  private final Button skipPart;
   private final VBox callout;
   private @Nullable Runnable drill;
   private @Nullable Tour tour;
@@ -66,27 +67,15 @@ public final class TourView extends Pane {
     frame.getStyleClass().add("tour-frame");
     frame.setMouseTransparent(true);
     title.setId("tour-title");
-    title.getStyleClass().add("muted");
     words.setId("tour-words");
-    back.setId("tour-back");
-    back.getStyleClass().addAll("flat", "small");
-    back.textProperty().bind(i18n.bind(TourMsg.BACK));
-    back.setOnAction(e -> goToStep(tour == null ? null : tour.back()));
-    next.setId("tour-next");
-    next.getStyleClass().add("small");
-    next.setDefaultButton(false);
-    next.setOnAction(e -> advance());
-    skip.setId("tour-skip");
-    skip.getStyleClass().addAll("flat", "small");
-    skip.setOnAction(e -> stop());
-    skipPart.setId("tour-skip-part");
-    skipPart.getStyleClass().addAll("flat", "small");
-    skipPart.textProperty().bind(i18n.bind(TourMsg.SKIP_PART));
-    skipPart.setOnAction(e -> advance());
+    back = Buttons.of("tour-back", i18n.bind(TourMsg.BACK), this::goBack, "flat", "small");
+    next = Buttons.of("tour-next", this::advance, "small");
+    skip = Buttons.of("tour-skip", this::stop, "flat", "small");
+    skipPart =
+        Buttons.of("tour-skip-part", i18n.bind(TourMsg.SKIP_PART), this::advance, "flat", "small");
     Region gap = new Region();
     HBox.setHgrow(gap, javafx.scene.layout.Priority.ALWAYS);
-    HBox buttons = new HBox(6, skip, skipPart, gap, back, next);
-    buttons.setAlignment(Pos.CENTER_LEFT);
+    HBox buttons = Boxes.centredRow(6, skip, skipPart, gap, back, next);
     callout = new VBox(8, title, words, buttons);
     callout.setId("tour-callout");
     // Cache the callout: messages move beneath it, and its shadow takes longer to paint than all of
@@ -119,6 +108,10 @@ public final class TourView extends Pane {
       setVisible(false);
       seen.run();
     }
+  }
+
+  private void goBack() {
+    goToStep(tour == null ? null : tour.back());
   }
 
   private void advance() {

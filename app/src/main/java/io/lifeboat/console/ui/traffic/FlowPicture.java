@@ -5,6 +5,7 @@ import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Figure;
 import io.lifeboat.console.ui.control.FillBar;
 import io.lifeboat.console.ui.control.Labels;
@@ -43,10 +44,10 @@ final class FlowPicture extends Region {
   private final Appearance look;
   private final Canvas canvas = new Canvas();
   private final Label offered = Labels.plain("flow-heading");
-  private final Label outcome = Labels.plain("flow-heading");
+  private final Label outcome;
   private final Label queue = Labels.plain("flow-heading");
   private final FillBar queueBar = new FillBar();
-  private final VBox gateway = new VBox(queue, queueBar);
+  private final VBox gateway = Boxes.column("flow-gateway", queue, queueBar);
   private final List<Figure> sources = new ArrayList<>();
   private final List<Figure> sinks = new ArrayList<>();
   private final Pane chips = new Pane();
@@ -59,8 +60,7 @@ final class FlowPicture extends Region {
     setId("flow");
     offered.setId("flow-offered");
     queue.setId("flow-queue");
-    outcome.textProperty().bind(i18n.bind(DegradationPanelMsg.FLOW_OUTCOME));
-    gateway.getStyleClass().add("flow-gateway");
+    outcome = Labels.line(i18n.bind(DegradationPanelMsg.FLOW_OUTCOME), "flow-heading");
     for (RequestPriority priority : RequestPriority.values()) {
       sources.add(figure("flow-" + priority.name().toLowerCase(Locale.ROOT), "flow-source"));
     }

@@ -42,7 +42,7 @@ final class MinuteChart extends Region {
   private final I18n i18n;
   private final Appearance look;
   private final Canvas canvas = new Canvas();
-  private final Label caption = Labels.plain("caption");
+  private final Label caption;
   private @Nullable ConsoleState state;
 
   record Mark(long atMicros, Text label, boolean isByOperator) {}
@@ -51,7 +51,7 @@ final class MinuteChart extends Region {
     this.i18n = i18n;
     this.look = look;
     setId("last-minute");
-    caption.textProperty().bind(i18n.bind(DegradationPanelMsg.LAST_MINUTE));
+    caption = Labels.line(i18n.bind(DegradationPanelMsg.LAST_MINUTE), "caption");
     getChildren().addAll(canvas, caption);
     setMinSize(0, 0);
     setPrefSize(0, 0);

@@ -1,14 +1,18 @@
 package io.lifeboat.console.ui.workload;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
 import io.lifeboat.cluster.model.RequestMix;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.ClientView;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Switch;
 import io.lifeboat.console.ui.faults.FaultForm;
 import io.lifeboat.console.ui.faults.FaultType;
@@ -39,7 +43,7 @@ public final class WorkloadView extends VBox {
   private final Slider writes = new Slider(0, 100, 50);
   private final Label writesValue = new Label();
 
-  private final GridPane figures = new GridPane();
+  private final GridPane figures = Boxes.grid("figures", 4);
 
   private WorkloadSettings settings = WorkloadSettings.DEFAULT;
   private Consumer<FaultForm> onSetUp = form -> {};
@@ -53,29 +57,16 @@ public final class WorkloadView extends VBox {
     setId("workload");
     getStyleClass().add("panel");
     figures.setId("client-figures");
-    figures.getStyleClass().add("figures");
-    for (int i = 0; i < 4; i++) {
-      ColumnConstraints column = new ColumnConstraints();
-      column.setPercentWidth(25);
-      figures.getColumnConstraints().add(column);
-    }
 
     getChildren()
         .addAll(
-            heading(UiMsg.WORKLOAD_HEADING),
+            Labels.line(i18n.bind(UiMsg.WORKLOAD_HEADING), "panel-heading"),
             createLoadSection(),
-            heading(UiMsg.CLIENT_HEADING),
+            Labels.line(i18n.bind(UiMsg.CLIENT_HEADING), "panel-heading"),
             figures,
-            heading(NemesisMsg.DISTURB_LOAD),
+            Labels.line(i18n.bind(NemesisMsg.DISTURB_LOAD), "panel-heading"),
             createLoadFaultButtons());
     i18n.languageProperty().addListener((o, was, is) -> refresh());
-  }
-
-  private Node heading(MessageKey key) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(key));
-    label.getStyleClass().add("panel-heading");
-    return label;
   }
 
   private Node createLoadSection() {
@@ -129,11 +120,11 @@ public final class WorkloadView extends VBox {
   private Node createLoadFaultButtons() {
     FlowPane row = new FlowPane(6, 6);
     for (FaultType type : FaultType.in(Description.Family.LOAD)) {
-      Button button = new Button();
-      button.setId("load-" + type.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-      button.setMnemonicParsing(false);
-      button.textProperty().bind(i18n.bind(NemesisMsg.AND_MORE, type.message()));
-      button.setOnAction(e -> onSetUp.accept(FaultForm.of(type)));
+      Button button =
+          Buttons.of(
+              "load-" + type.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+              i18n.bind(NemesisMsg.AND_MORE, type.message()),
+              () -> onSetUp.accept(FaultForm.of(type)));
       row.getChildren().add(button);
     }
     return row;
@@ -144,9 +135,7 @@ public final class WorkloadView extends VBox {
   }
 
   private Label label(UiMsg key) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(key));
-    label.getStyleClass().add("row-label");
+    Label label = Labels.line(i18n.bind(key), "row-label");
     label.setMinWidth(USE_PREF_SIZE);
     return label;
   }
@@ -252,14 +241,12 @@ public final class WorkloadView extends VBox {
   }
 
   private void addFigure(int column, int row, UiMsg key, String text, boolean notable) {
-    Label number = new Label(text);
-    number.getStyleClass().add("figure-value");
+    Label number = Labels.line(text, "figure-value");
     if (notable) {
       number.getStyleClass().add("notable");
     }
-    number.setId("figure-" + key.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-    Label caption = new Label(i18n.text(key));
-    caption.getStyleClass().add("figure-caption");
+    number.setId("figure-" + kebabCase(key));
+    Label caption = Labels.line(i18n.text(key), "figure-caption");
     figures.add(new VBox(number, caption), column, row);
   }
 
