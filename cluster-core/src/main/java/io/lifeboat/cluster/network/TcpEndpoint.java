@@ -17,6 +17,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -325,7 +326,7 @@ final class TcpEndpoint implements MessagingService {
     try {
       while (!closed) {
         selector.select(this::onKeyReady, pending.waitMs());
-        for (TcpConnection next : scheduled) {
+        for (TcpConnection next : List.copyOf(scheduled)) {
           scheduled.remove(next);
           serve(next, true);
         }

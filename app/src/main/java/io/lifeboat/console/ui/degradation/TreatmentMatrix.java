@@ -24,14 +24,12 @@ import javafx.scene.layout.VBox;
 
 /** Shows how each request class is handled and why. Rows are kinds, columns are priorities. */
 final class TreatmentMatrix extends VBox {
-  private final I18n i18n;
   private final GridPane grid = new GridPane();
   private final Label unknown;
   private final Label spare;
   private final Map<RequestClass, TreatmentCell> cells = new HashMap<>();
 
   TreatmentMatrix(I18n i18n) {
-    this.i18n = i18n;
     getStyleClass().add("treatments");
     Label heading = Labels.line(i18n.bind(DegradationPanelMsg.MATRIX), "kit-title");
     grid.setId("treatments");
