@@ -123,6 +123,7 @@ final class NodeLifecycleReducer {
         node,
         card -> {
           card.role = Role.INACTIVE;
+          card.statusReason = null;
           card.commitIndex = 0;
           card.appliedIndex = 0;
           card.lastLogIndex = 0;

@@ -392,6 +392,7 @@ class ConsoleReducerTest {
         .extracting(event -> event.title().key())
         .contains(FactsMsg.NODE_EXITED)
         .doesNotContain(FactsMsg.NODE_KILLED);
+    assertThat(node(facts.add(new Fact.NodeRemoved(N2)), 2).statusReason()).isNull();
   }
 
   @Test
