@@ -59,7 +59,7 @@ public final class BackgroundScanner implements AutoCloseable {
   private static final long PAUSE_MICROS_PER_BYTE = 1;
 
   private final ClusterContext context;
-  private final ScanFindings scans;
+  private final ScanFindings findings;
   private final Predicate<SwitchName> isOn;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final ThreadPoolExecutor thread =
@@ -76,9 +76,10 @@ public final class BackgroundScanner implements AutoCloseable {
   private boolean busy;
   private long dueMicros = EVERY_MICROS;
 
-  public BackgroundScanner(ClusterContext context, ScanFindings scans, Predicate<SwitchName> isOn) {
+  public BackgroundScanner(
+      ClusterContext context, ScanFindings findings, Predicate<SwitchName> isOn) {
     this.context = context;
-    this.scans = scans;
+    this.findings = findings;
     this.isOn = isOn;
   }
 
@@ -181,9 +182,9 @@ public final class BackgroundScanner implements AutoCloseable {
       result.completeExceptionally(new CancellationException());
       return;
     }
-    scans.publish(handle.node(), occasion, found, cause);
+    findings.publish(handle.node(), occasion, found, cause);
     result.complete(found);
-    if (scans.damage(handle.node()).isPresent()) {
+    if (findings.damage(handle.node()).isPresent()) {
       onDamage.accept(handle.node());
     }
   }
@@ -234,7 +235,7 @@ public final class BackgroundScanner implements AutoCloseable {
   }
 
   private ScanProgressListener progress(NodeId node, ScanOccasion occasion) {
-    ScanProgressListener listener = scans.progress(node, occasion);
+    ScanProgressListener listener = findings.progress(node, occasion);
     return occasion == ScanOccasion.BACKGROUND ? throttle(listener) : listener;
   }
 

@@ -28,7 +28,7 @@ public final class ScanFindings {
   private static final long PROGRESS_EVERY_MICROS = 200_000;
 
   private final ClusterContext context;
-  private final DamagedReplicas copies;
+  private final DamagedReplicas damaged;
   private final Map<NodeId, Damage> known = new ConcurrentHashMap<>();
 
   /**
@@ -38,9 +38,9 @@ public final class ScanFindings {
    */
   public record Damage(ScanResult scan, long foundMicros) {}
 
-  public ScanFindings(ClusterContext context, DamagedReplicas copies) {
+  public ScanFindings(ClusterContext context, DamagedReplicas damaged) {
     this.context = context;
-    this.copies = copies;
+    this.damaged = damaged;
   }
 
   /** Reports the progress of a scan a few times a second. */
@@ -77,7 +77,7 @@ public final class ScanFindings {
       clearDamage(node);
       return;
     }
-    copies.markFilesDamaged(node);
+    damaged.markFilesDamaged(node);
     Damage before = known.get(node);
     if (before != null && before.scan.findings().containsAll(scan.findings())) {
       return;
@@ -102,7 +102,7 @@ public final class ScanFindings {
   /** Forgets the damage of a node, because its files are sound or were replaced. */
   public void clearDamage(NodeId node) {
     known.remove(node);
-    copies.markFilesIntact(node);
+    damaged.markFilesIntact(node);
   }
 
   /** Why a node with these files is not started, in one sentence. */

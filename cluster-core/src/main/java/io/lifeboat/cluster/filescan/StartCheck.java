@@ -19,7 +19,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a node's files before the engine opens them. Never runs on the conductor's thread. */
-public record StartCheck(ClusterContext context, ScanFindings scans, Predicate<SwitchName> isOn) {
+public record StartCheck(
+    ClusterContext context, ScanFindings findings, Predicate<SwitchName> isOn) {
 
   /**
    * Wipes the files if a rebuild has ordered that, scans them, and prepares them for the start.
@@ -40,9 +41,9 @@ public record StartCheck(ClusterContext context, ScanFindings scans, Predicate<S
     if (scanning) {
       ScanOptions options =
           ScanOptions.forStoppedNode()
-              .withProgress(scans.progress(node, ScanOccasion.BEFORE_START));
+              .withProgress(findings.progress(node, ScanOccasion.BEFORE_START));
       ScanResult scan = files.scanStopped(node, directory, options, handle.tookPart());
-      scans.publish(node, ScanOccasion.BEFORE_START, scan, cause);
+      findings.publish(node, ScanOccasion.BEFORE_START, scan, cause);
       if (scan.verdict() == ScanVerdict.DAMAGED) {
         throw new DamagedFilesException(ScanFindings.refusalReason(scan));
       }

@@ -24,7 +24,7 @@ public record DiskFaults(
     FaultLifecycle faults,
     ProcessControl processes,
     ProcessFaults kills,
-    DamagedReplicas copies) {
+    DamagedReplicas damaged) {
 
   public CompletableFuture<Outcome> wipe(
       CommandId id, NodeHandle handle, NemesisCommand.WipeDisk command) {
@@ -34,10 +34,10 @@ public record DiskFaults(
     if (faults.isActive(handle.node(), FaultKind.WIPED_DISK)) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, handle.node());
     }
-    if (!command.evenIfLast() && !copies.canDamage(handle.node(), context.topology())) {
+    if (!command.evenIfLast() && !damaged.canDamage(handle.node(), context.topology())) {
       return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_FILES);
     }
-    copies.markFilesDamaged(handle.node());
+    damaged.markFilesDamaged(handle.node());
     ActiveFault fault =
         faults.register(
             FaultKind.WIPED_DISK, List.of(handle.node()), id, 0, new Wipe(this, handle));

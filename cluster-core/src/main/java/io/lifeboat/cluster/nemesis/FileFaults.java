@@ -28,13 +28,13 @@ public final class FileFaults {
 
   private final ClusterContext context;
   private final FaultLifecycle faults;
-  private final DamagedReplicas copies;
+  private final DamagedReplicas damaged;
   private final Random random;
 
-  public FileFaults(ClusterContext context, FaultLifecycle faults, DamagedReplicas copies) {
+  public FileFaults(ClusterContext context, FaultLifecycle faults, DamagedReplicas damaged) {
     this.context = context;
     this.faults = faults;
-    this.copies = copies;
+    this.damaged = damaged;
     this.random = new Random(context.config.seed());
   }
 
@@ -43,11 +43,11 @@ public final class FileFaults {
     if (handle.isRemoved() || handle.isStarting()) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.NO_FILES_TO_DAMAGE, handle.node());
     }
-    if (!command.evenIfLast() && !copies.canDamage(handle.node(), context.topology())) {
+    if (!command.evenIfLast() && !damaged.canDamage(handle.node(), context.topology())) {
       return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_FILES);
     }
-    boolean soundBefore = !copies.areFilesDamaged(handle.node());
-    copies.markFilesDamaged(handle.node());
+    boolean soundBefore = !damaged.areFilesDamaged(handle.node());
+    damaged.markFilesDamaged(handle.node());
     ActiveFault fault = faults.begin(FaultKind.FILES, handle.node(), id, 0, Injection.IRREVERSIBLE);
     long committed = highestCommitIndex();
     long seed = random.nextLong();
@@ -56,7 +56,7 @@ public final class FileFaults {
         .handleAsync(
             (damage, error) -> {
               if (error != null && soundBefore) {
-                copies.markFilesIntact(handle.node()); // or it would count against the next damage
+                damaged.markFilesIntact(handle.node()); // or it would count against the next damage
               }
               return report(id, fault, damage, error);
             },

@@ -34,13 +34,13 @@ public final class StateFaults {
 
   private final ClusterContext context;
   private final FaultLifecycle faults;
-  private final DamagedReplicas copies;
+  private final DamagedReplicas damaged;
   private final Random random;
 
-  public StateFaults(ClusterContext context, FaultLifecycle faults, DamagedReplicas copies) {
+  public StateFaults(ClusterContext context, FaultLifecycle faults, DamagedReplicas damaged) {
     this.context = context;
     this.faults = faults;
-    this.copies = copies;
+    this.damaged = damaged;
     this.random = new Random(context.config.seed());
   }
 
@@ -58,11 +58,11 @@ public final class StateFaults {
     NodeProcess process = handle.process();
     if (initial == null
         || process == null
-        || (!command.evenIfLast() && !copies.canDamage(handle.node(), context.topology()))) {
+        || (!command.evenIfLast() && !damaged.canDamage(handle.node(), context.topology()))) {
       return change(id, handle, command);
     }
     // A second flip would undo the first.
-    if (process.probe().isCorrupted() || copies.isStateDamaged(handle.node())) {
+    if (process.probe().isCorrupted() || damaged.isStateDamaged(handle.node())) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, handle.node());
     }
     ReplicaView newest =
@@ -106,12 +106,12 @@ public final class StateFaults {
     if (process == null) {
       return Outcomes.unavailable(handle);
     }
-    if (!command.evenIfLast() && !copies.canDamage(handle.node(), context.topology())) {
+    if (!command.evenIfLast() && !damaged.canDamage(handle.node(), context.topology())) {
       return rejectAsUnsafe(handle);
     }
     ActiveFault fault = faults.begin(FaultKind.STATE, handle.node(), id, 0, Injection.IRREVERSIBLE);
-    boolean soundBefore = !copies.isStateDamaged(handle.node());
-    copies.markStateDamaged(handle.node());
+    boolean soundBefore = !damaged.isStateDamaged(handle.node());
+    damaged.markStateDamaged(handle.node());
 
     return process
         .corruptValue(command.key(), random.nextLong())
@@ -119,7 +119,7 @@ public final class StateFaults {
             (changed, error) -> {
               StateCorruptor.Change change = error == null ? changed.orElse(null) : null;
               if (soundBefore && change == null && isCertain(error)) {
-                copies.markStateIntact(handle.node());
+                damaged.markStateIntact(handle.node());
               }
               return complete(faults, id, handle, fault, change, error);
             },
@@ -158,14 +158,14 @@ public final class StateFaults {
     if (process == null) {
       return Outcomes.unavailable(handle);
     }
-    if (!command.evenIfLast() && !copies.canDamage(handle.node(), context.topology())) {
+    if (!command.evenIfLast() && !damaged.canDamage(handle.node(), context.topology())) {
       return rejectAsUnsafe(handle);
     }
     if (faults.isActive(handle.node(), FaultKind.WRONG_APPLY)) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.WRONG_WRITE_PENDING, handle.node());
     }
     CorruptWriteInjection injection = new CorruptWriteInjection(handle, process);
-    copies.markWrongWritePending(handle.node());
+    damaged.markWrongWritePending(handle.node());
     ActiveFault fault =
         faults.register(FaultKind.WRONG_APPLY, List.of(handle.node()), id, 0, injection);
     process.corruptNextPut(
@@ -176,8 +176,8 @@ public final class StateFaults {
 
   private void onWriteCorrupted(
       NodeHandle handle, ActiveFault fault, StateCorruptor.Change change) {
-    copies.markStateDamaged(handle.node());
-    copies.clearWrongWritePending(handle.node());
+    damaged.markStateDamaged(handle.node());
+    damaged.clearWrongWritePending(handle.node());
     faults.markDone(
         fault,
         Explanation.APPLIED_WRONGLY.of(
@@ -205,7 +205,7 @@ public final class StateFaults {
     }
 
     private void cancel() {
-      copies.clearWrongWritePending(handle.node());
+      damaged.clearWrongWritePending(handle.node());
       var _ = process.cancelPutCorruption(); // if it is too late, the replica reports the write
     }
 

@@ -37,10 +37,10 @@ public final class AutoRepair {
   private final RepairService repairs;
   private final MembershipChanges membership;
   private final NodeProcesses processes;
-  private final BackgroundScanner scrubbing;
-  private final ScanFindings scans;
+  private final BackgroundScanner scanner;
+  private final ScanFindings findings;
   private final ReplicaArbiter arbiter;
-  private final StateCopyGuard states;
+  private final StateCopyGuard guard;
   private final Predicate<SwitchName> isOn;
   private final RepairPreconditions preconditions;
   private final Map<NodeId, Backoff> pauses = new HashMap<>();
@@ -56,19 +56,19 @@ public final class AutoRepair {
       RepairService repairs,
       MembershipChanges membership,
       NodeProcesses processes,
-      BackgroundScanner scrubbing,
-      ScanFindings scans,
+      BackgroundScanner scanner,
+      ScanFindings findings,
       ReplicaArbiter arbiter,
-      StateCopyGuard states,
+      StateCopyGuard guard,
       Predicate<SwitchName> isOn) {
     this.context = context;
     this.repairs = repairs;
     this.membership = membership;
     this.processes = processes;
-    this.scrubbing = scrubbing;
-    this.scans = scans;
+    this.scanner = scanner;
+    this.findings = findings;
     this.arbiter = arbiter;
-    this.states = states;
+    this.guard = guard;
     this.isOn = isOn;
     this.preconditions = new RepairPreconditions(context, arbiter);
   }
@@ -96,7 +96,7 @@ public final class AutoRepair {
     CompletableFuture<?> scanned =
         context.config.hosting().placement() == Placement.HOSTS
             ? CompletableFuture.completedFuture(null)
-            : scrubbing.scan(handle, ScanOccasion.ON_DEMAND, null);
+            : scanner.scan(handle, ScanOccasion.ON_DEMAND, null);
     context.whenDone(
         scanned,
         (result, error) -> {
@@ -176,7 +176,7 @@ public final class AutoRepair {
   /** Whether it is known in advance that copies of single records cannot repair the node. */
   private boolean needsRebuild(NodeHandle handle) {
     return !supportsRecordRepair()
-        || scans
+        || findings
             .damage(handle.node())
             .map(damage -> RecordRepairer.findUnrepairableDamage(damage.scan()).isPresent())
             .orElse(!handle.isQuarantined());
@@ -191,7 +191,7 @@ public final class AutoRepair {
     if (supportsRecordRepair() && handle.isQuarantined()) {
       return repairRecordsOrRebuild(id, handle);
     }
-    if (!supportsRecordRepair() || scans.damage(handle.node()).isEmpty()) {
+    if (!supportsRecordRepair() || findings.damage(handle.node()).isEmpty()) {
       return repairs.startRebuild(id, handle);
     }
     return processes
@@ -207,7 +207,7 @@ public final class AutoRepair {
   private void startAutomatically(NodeHandle handle) {
     repairing = true;
     context.whenDone(
-        states
+        guard
             .settle()
             .thenCompose(
                 settled ->
@@ -227,7 +227,7 @@ public final class AutoRepair {
    */
   private CompletableFuture<Outcome> quarantineAndRepair(CommandId id, NodeHandle handle) {
     Phrase reason =
-        scans
+        findings
             .damage(handle.node())
             .map(damage -> ScanFindings.refusalReason(damage.scan()))
             .orElseGet(Explanation.FILES_DAMAGED::of);

@@ -48,7 +48,7 @@ public final class BackupService {
   private static final long MARK_LIMIT_MS = 15_000;
 
   private final ClusterContext context;
-  private final DigestBarrier marks;
+  private final DigestBarrier barrier;
   private final ReplicaArbiter arbiter;
   private final Executor thread;
   private final Predicate<SwitchName> isOn;
@@ -61,14 +61,14 @@ public final class BackupService {
 
   public BackupService(
       ClusterContext context,
-      DigestBarrier marks,
+      DigestBarrier barrier,
       ReplicaArbiter arbiter,
       Gateway.Sessions sessions,
       Executor thread,
       Predicate<SwitchName> isOn,
       RestoreClientGate clients) {
     this.context = context;
-    this.marks = marks;
+    this.barrier = barrier;
     this.arbiter = arbiter;
     this.thread = thread;
     this.isOn = isOn;
@@ -119,7 +119,7 @@ public final class BackupService {
 
   private DigestBarrier.MarkResult mark()
       throws InterruptedException, ExecutionException, TimeoutException {
-    return marks.mark().get(MARK_LIMIT_MS, TimeUnit.MILLISECONDS);
+    return barrier.mark().get(MARK_LIMIT_MS, TimeUnit.MILLISECONDS);
   }
 
   // Writing

@@ -38,7 +38,7 @@ public final class MemoryDamageHandler {
 
   private final ClusterContext context;
   private final NodeProcesses processes;
-  private final DamagedReplicas copies;
+  private final DamagedReplicas damaged;
   private final RepairService repairs;
   private final AutoRepair autoRepair;
   private final Map<NodeId, KnownDamage> known = new HashMap<>();
@@ -49,12 +49,12 @@ public final class MemoryDamageHandler {
   public MemoryDamageHandler(
       ClusterContext context,
       NodeProcesses processes,
-      DamagedReplicas copies,
+      DamagedReplicas damaged,
       RepairService repairs,
       AutoRepair autoRepair) {
     this.context = context;
     this.processes = processes;
-    this.copies = copies;
+    this.damaged = damaged;
     this.repairs = repairs;
     this.autoRepair = autoRepair;
     processes.onOpened(
@@ -77,7 +77,7 @@ public final class MemoryDamageHandler {
     if (now.keys.size() >= MAX_KEYS_REPORTED || !now.keys.add(change.key())) {
       return;
     }
-    copies.markStateDamaged(handle.node());
+    damaged.markStateDamaged(handle.node());
     Finding finding =
         new Finding(
             FilePart.STATE,

@@ -25,7 +25,7 @@ public record RemovalGuard(
     ClusterContext context,
     MembershipChanges membership,
     BackgroundScanner scanner,
-    ScanFindings scans,
+    ScanFindings findings,
     DamagedReplicas injected,
     ReplicaArbiter arbiter) {
 
@@ -66,7 +66,7 @@ public record RemovalGuard(
     Topology left = context.topology().withoutMember(node);
     NodeSet damaged =
         NodeSet.copyOf(
-            left.voters().stream().filter(voter -> scans.damage(voter).isPresent()).toList());
+            left.voters().stream().filter(voter -> findings.damage(voter).isPresent()).toList());
     return isIntact(node)
             && !damaged.isEmpty()
             && !left.withOnlySuspects(damaged).hasIntactMajority()

@@ -42,11 +42,11 @@ public final class RepairService {
   private final ClusterContext context;
   private final MembershipChanges membership;
   private final NodeProcesses processes;
-  private final BackgroundScanner scrubbing;
-  private final ScanFindings scans;
+  private final BackgroundScanner scanner;
+  private final ScanFindings findings;
   private final DamagedReplicas injected;
   private final ReplicaArbiter arbiter;
-  private final StateCopyGuard states;
+  private final StateCopyGuard guard;
   private final RepairPreconditions preconditions;
   private final RemovalGuard removals;
   private final Map<NodeId, Long> outvotedMicros = new ConcurrentHashMap<>();
@@ -59,21 +59,21 @@ public final class RepairService {
       ClusterContext context,
       MembershipChanges membership,
       NodeProcesses processes,
-      BackgroundScanner scrubbing,
-      ScanFindings scans,
+      BackgroundScanner scanner,
+      ScanFindings findings,
       DamagedReplicas injected,
       ReplicaArbiter arbiter,
-      StateCopyGuard states) {
+      StateCopyGuard guard) {
     this.context = context;
     this.membership = membership;
     this.processes = processes;
-    this.scrubbing = scrubbing;
-    this.scans = scans;
+    this.scanner = scanner;
+    this.findings = findings;
     this.injected = injected;
     this.arbiter = arbiter;
-    this.states = states;
+    this.guard = guard;
     this.preconditions = new RepairPreconditions(context, arbiter);
-    this.removals = new RemovalGuard(context, membership, scrubbing, scans, injected, arbiter);
+    this.removals = new RemovalGuard(context, membership, scanner, findings, injected, arbiter);
   }
 
   public RemovalGuard removals() {
@@ -98,7 +98,7 @@ public final class RepairService {
   /** When the node's damage was found; null when no damage is known. */
   private @Nullable Long foundMicros(NodeId node) {
     Long suspected = suspects.getOrDefault(node, outvotedMicros.get(node));
-    return scans.damage(node).map(ScanFindings.Damage::foundMicros).orElse(suspected);
+    return findings.damage(node).map(ScanFindings.Damage::foundMicros).orElse(suspected);
   }
 
   /** Runs one repair from its first fact to its last. No other repair runs meanwhile. */
@@ -115,7 +115,7 @@ public final class RepairService {
           boolean done = end instanceof Outcome.Ok;
           if (done) {
 
-            var _ = states.settle();
+            var _ = guard.settle();
           }
           publishPhase(
               handle,
@@ -134,7 +134,7 @@ public final class RepairService {
   /** Rebuilds a node at an operator's request. */
   public CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle handle) {
     return awaitLeader(context.config.electionTimeoutMs())
-        .thenCompose(led -> states.settle())
+        .thenCompose(led -> guard.settle())
         .thenCompose(settled -> removals.scanOthers(handle.node()))
         .thenCompose(scanned -> startRebuild(id, handle, injected.isStateDamaged(handle.node())));
   }
@@ -186,12 +186,12 @@ public final class RepairService {
     if (endsDispute) {
       // No other wrong replica may become the source of the repair.
       arbiter.disputed().stream().filter(injected::isStateDamaged).forEach(arbiter::decideAgainst);
-      states.tick();
+      guard.tick();
     }
     Long found = foundMicros(handle.node());
     underWay = handle.node();
     Phrase why =
-        scans
+        findings
             .damage(handle.node())
             .map(damage -> ScanFindings.refusalReason(damage.scan()))
             .orElse(Phrase.EMPTY);
@@ -210,7 +210,7 @@ public final class RepairService {
   }
 
   private void forgetDamage(NodeId node) {
-    scans.clearDamage(node);
+    findings.clearDamage(node);
     injected.markStateIntact(node);
     onNodeRestarted(node);
   }
@@ -270,19 +270,19 @@ public final class RepairService {
   private CompletableFuture<Outcome> writeRecords(CommandId id, NodeHandle handle) {
     List<RecordRepairer.Peer> peers =
         context.runningNodes().stream()
-            .filter(other -> other != handle && scans.damage(other.node()).isEmpty())
+            .filter(other -> other != handle && findings.damage(other.node()).isEmpty())
             .map(
                 other ->
                     new RecordRepairer.Peer(
                         context.data.of(other.node()), other.report().commitIndex()))
             .toList();
     int members = context.members().size();
-    return scrubbing
+    return scanner
         .scan(handle, ScanOccasion.ON_DEMAND, id)
         .thenCompose(
             scan ->
                 scan.verdict() == ScanVerdict.DAMAGED
-                    ? scrubbing.runOnScanThread(() -> repairFromPeers(handle, scan, peers, members))
+                    ? scanner.runOnScanThread(() -> repairFromPeers(handle, scan, peers, members))
                     : CompletableFuture.completedFuture(
                         new RecordRepairer.Result(0, null, Explanation.NO_DAMAGE.of())))
         .thenCompose(
@@ -293,7 +293,7 @@ public final class RepairService {
               }
               context.effects.recordChange(id, Explanation.DID_WRITE_RECORDS, handle.node());
               return context
-                  .call(() -> scrubbing.scan(handle, ScanOccasion.ON_DEMAND, id))
+                  .call(() -> scanner.scan(handle, ScanOccasion.ON_DEMAND, id))
                   .thenApply(scan -> liftQuarantine(id, handle, scan, written));
             });
   }
@@ -340,7 +340,7 @@ public final class RepairService {
   public boolean isKnownDamaged(NodeId node) {
     return suspects.containsKey(node)
         || arbiter.outvoted().contains(node)
-        || scans.damage(node).isPresent();
+        || findings.damage(node).isPresent();
   }
 
   /** The node was restarted, so its memory was rebuilt from its log. */

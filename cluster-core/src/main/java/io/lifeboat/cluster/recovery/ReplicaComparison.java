@@ -52,8 +52,8 @@ public final class ReplicaComparison {
   private static final int MAX_PAIRS_REPORTED = 6;
 
   private final ClusterContext context;
-  private final DigestBarrier marks;
-  private final DamagedReplicas copies;
+  private final DigestBarrier barrier;
+  private final DamagedReplicas damaged;
   private final ReplicaArbiter arbiter;
   private final Predicate<SwitchName> isOn;
   private CompletableFuture<?> underWay = CompletableFuture.completedFuture(null);
@@ -73,14 +73,14 @@ public final class ReplicaComparison {
 
   public ReplicaComparison(
       ClusterContext context,
-      DigestBarrier marks,
-      DamagedReplicas copies,
+      DigestBarrier barrier,
+      DamagedReplicas damaged,
       ReplicaArbiter arbiter,
       Executor computing,
       Predicate<SwitchName> isOn) {
     this.context = context;
-    this.marks = marks;
-    this.copies = copies;
+    this.barrier = barrier;
+    this.damaged = damaged;
     this.arbiter = arbiter;
     this.isOn = isOn;
     this.computing = computing;
@@ -177,7 +177,7 @@ public final class ReplicaComparison {
     List<Replica> processes = context.replicas();
     wereSuspicious = suspicious(processes);
     CompletableFuture<Outcome> result =
-        marks
+        barrier
             .mark()
             .handleAsync(
                 (marked, error) ->
@@ -245,7 +245,7 @@ public final class ReplicaComparison {
     lastIndex = Math.max(lastIndex, index);
     DigestGroup majority = verdict.majority();
     if (majority != null) {
-      majority.nodes().forEach(copies::markStateIntact);
+      majority.nodes().forEach(damaged::markStateIntact);
     }
     return switch (verdict.kind()) {
       case NOT_KNOWN -> inconclusiveOutcome(marked);

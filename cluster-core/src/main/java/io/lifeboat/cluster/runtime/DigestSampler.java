@@ -18,7 +18,7 @@ import java.util.OptionalLong;
  * ahead is reported when the others have stopped.
  */
 final class DigestSampler {
-  private final Map<NodeId, Fact.ReplicaDigest> told = new HashMap<>();
+  private final Map<NodeId, Fact.ReplicaDigest> reported = new HashMap<>();
   private final Frontier frontier = new Frontier();
   private long lastCommon;
 
@@ -66,9 +66,9 @@ final class DigestSampler {
       }
       Fact.ReplicaDigest fact =
           new Fact.ReplicaDigest(node, index, HexFormat.of().toHexDigits(digest.getAsLong()));
-      Fact.ReplicaDigest before = told.get(node);
+      Fact.ReplicaDigest before = reported.get(node);
       if (before == null || (before.index() <= index && !before.equals(fact))) {
-        told.put(node, fact);
+        reported.put(node, fact);
         news.add(fact);
       }
     }
@@ -76,6 +76,6 @@ final class DigestSampler {
 
   /** A replica was restarted, so its earlier reports no longer count. */
   void forget(NodeId node) {
-    told.remove(node);
+    reported.remove(node);
   }
 }

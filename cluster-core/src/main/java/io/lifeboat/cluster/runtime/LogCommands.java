@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 /** Compacts and reads the logs of nodes on request. */
 record LogCommands(
     ClusterContext context,
-    CompactionVerifier judge,
-    BackgroundScanner scrubbing,
-    StateCopyGuard states) {
+    CompactionVerifier verifier,
+    BackgroundScanner scanner,
+    StateCopyGuard guard) {
   private static final long COMPACT_TIMEOUT_MS = 45_000;
 
   CompletableFuture<Outcome> inspect(CommandId id, OperatorCommand.InspectLog command) {
@@ -51,7 +51,7 @@ record LogCommands(
     }
     handle.beginOperation(Explanation.COMPACTING);
     long generation = handle.generation();
-    return states
+    return guard
         .compact(handle.node(), process, Compaction.Extent.ALL)
         .orTimeout(COMPACT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
         .handleAsync(
@@ -68,7 +68,7 @@ record LogCommands(
   }
 
   private Outcome verifyCompaction(CommandId id, NodeHandle handle, Compaction compaction) {
-    scrubbing.scanNext(handle.node()); // the checksum of the new snapshot is not stored yet
-    return judge.verify(id, handle.node(), compaction);
+    scanner.scanNext(handle.node()); // the checksum of the new snapshot is not stored yet
+    return verifier.verify(id, handle.node(), compaction);
   }
 }

@@ -5,13 +5,8 @@ import io.lifeboat.cluster.model.ReplicationProgress;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A leader's information about the other members (Raft Figure 2: nextIndex and matchIndex).
- *
- * @param atMicros the time of the report
- */
-public record ReplicationView(
-    NodeId leader, long term, List<ReplicationProgress> members, long atMicros) {
+/** A leader's information about the other members (Raft Figure 2: nextIndex and matchIndex). */
+public record ReplicationView(NodeId leader, long term, List<ReplicationProgress> members) {
   public ReplicationView {
     members = List.copyOf(members);
   }

@@ -48,7 +48,7 @@ final class DetectionReducer {
           draft ->
               draft.states =
                   draft.states.with(
-                      f.node(), before.stateOf(f.node()).withChangedEntry(first.file(), at)));
+                      f.node(), before.stateOf(f.node()).withChangedEntry(first.file())));
     }
     return updateFiles(before, f.node(), view -> view.withDamage(f, at));
   }
@@ -96,13 +96,12 @@ final class DetectionReducer {
     return next == before.replicas() ? before : with(before, draft -> draft.replicas = next);
   }
 
-  static DetectionView onReplicasAgree(DetectionView before, Fact.ReplicasAgree f, long at) {
+  static DetectionView onReplicasAgree(DetectionView before, Fact.ReplicasAgree f) {
     Map<NodeId, StateVerdict> states = new HashMap<>(before.states());
     f.nodes()
         .forEach(
             node ->
-                states.put(
-                    node, before.stateOf(node).withComparison(Integrity.SOUND, f.index(), at)));
+                states.put(node, before.stateOf(node).withComparison(Integrity.SOUND, f.index())));
     boolean settled =
         states.entrySet().stream()
             .allMatch(
@@ -121,7 +120,7 @@ final class DetectionReducer {
   }
 
   /** Without a majority it is not known which replicas are correct. */
-  static DetectionView onReplicasDiffer(DetectionView before, Fact.ReplicasDiffer f, long at) {
+  static DetectionView onReplicasDiffer(DetectionView before, Fact.ReplicasDiffer f) {
     Map<NodeId, StateVerdict> states = new HashMap<>(before.states());
     for (DigestGroup group : f.groups()) {
       for (NodeId node : group.nodes()) {
@@ -129,7 +128,7 @@ final class DetectionReducer {
             f.suspects().isEmpty()
                 ? Integrity.NOT_KNOWN
                 : f.suspects().contains(node) ? Integrity.DAMAGED : Integrity.SOUND;
-        states.put(node, before.stateOf(node).withComparison(soundness, f.index(), at));
+        states.put(node, before.stateOf(node).withComparison(soundness, f.index()));
       }
     }
     return with(

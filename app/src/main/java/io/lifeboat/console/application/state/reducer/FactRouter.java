@@ -30,7 +30,7 @@ record FactRouter(StateBuilder draft) {
         draft.digests = draft.digests.plus(f.node(), f.index(), f.digest(), draft.at);
         draft.digestsChanged = true;
       }
-      case Fact.Replication f -> draft.logs = LogsReducer.onReplication(draft.logs, f, draft.at);
+      case Fact.Replication f -> draft.logs = LogsReducer.onReplication(draft.logs, f);
       case Fact.LogBlock _, Fact.BallotOvertaken _, Fact.ConnectionRefused _ -> {}
       case Fact.ClientTally _,
           Fact.ValuesSampled _,
@@ -122,11 +122,11 @@ record FactRouter(StateBuilder draft) {
       case Fact.JournalRecords f ->
           draft.detection = DetectionReducer.onJournalRecords(draft.detection, f);
       case Fact.ReplicasAgree f -> {
-        draft.detection = DetectionReducer.onReplicasAgree(draft.detection, f, draft.at);
+        draft.detection = DetectionReducer.onReplicasAgree(draft.detection, f);
         draft.ledger = FaultLedgerReducer.onReplicasAgree(draft.ledger, f, draft.at);
       }
       case Fact.ReplicasDiffer f -> {
-        draft.detection = DetectionReducer.onReplicasDiffer(draft.detection, f, draft.at);
+        draft.detection = DetectionReducer.onReplicasDiffer(draft.detection, f);
         f.suspects().forEach(node -> draft.addMark(TimelineMark.Kind.DAMAGE, node));
       }
       case Fact.KeysDiffer f -> draft.detection = DetectionReducer.onKeysDiffer(draft.detection, f);

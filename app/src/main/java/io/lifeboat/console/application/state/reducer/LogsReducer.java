@@ -69,10 +69,10 @@ final class LogsReducer {
     return with(before, log.withFetched(log.fetched().plus(f.entries())));
   }
 
-  static LogsView onReplication(LogsView before, Fact.Replication f, long atMicros) {
+  static LogsView onReplication(LogsView before, Fact.Replication f) {
     Map<NodeId, ReplicationView> next =
         NodeMap.copyOf(before.replication())
-            .with(f.leader(), new ReplicationView(f.leader(), f.term(), f.members(), atMicros));
+            .with(f.leader(), new ReplicationView(f.leader(), f.term(), f.members()));
     return before.withReplication(next);
   }
 

@@ -14,7 +14,7 @@ import java.util.List;
 public record Attendance(List<String> trainees) {
   public static final Attendance NONE = new Attendance(List.of());
 
-  private static final int MOST_TRAINEES = 64;
+  private static final int MAX_TRAINEES = 64;
 
   public Attendance {
     trainees = List.copyOf(trainees);
@@ -28,7 +28,7 @@ public record Attendance(List<String> trainees) {
     List<String> next = new ArrayList<>(trainees);
     // An entry that a named person submits changes that person's name.
     next.remove(asked.name());
-    if (present && !next.contains(name) && next.size() < MOST_TRAINEES) {
+    if (present && !next.contains(name) && next.size() < MAX_TRAINEES) {
       next.add(name);
     } else if (!present && !hasStarted) {
       next.remove(name);

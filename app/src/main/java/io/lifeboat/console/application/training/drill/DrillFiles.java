@@ -24,7 +24,7 @@ public final class DrillFiles {
   private static final String SUFFIX = ".drill.json";
 
   private static final Logger log = LoggerFactory.getLogger(DrillFiles.class);
-  private static final int MOST_FILES = 200;
+  private static final int MAX_FILES = 200;
 
   private final Path folder;
 
@@ -86,7 +86,7 @@ public final class DrillFiles {
       return found
           .filter(path -> path.toString().endsWith(BuiltInDrills.SUFFIX))
           .sorted()
-          .limit(MOST_FILES)
+          .limit(MAX_FILES)
           .toList();
     } catch (IOException e) {
       log.warn("The folder of drills cannot be read: {}", folder, e);

@@ -25,14 +25,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The results of a trainee's drills: a file with one line of JSON for each, oldest first. Lines are
- * only appended. When there are more than {@value #MOST_LINES}, the older half is moved to another
+ * only appended. When there are more than {@value #MAX_LINES}, the older half is moved to another
  * file. Unreadable lines are kept and counted.
  */
 public final class DrillHistory {
-  static final int MOST_LINES = 2_000;
+  static final int MAX_LINES = 2_000;
 
-  private static final long MOST_BYTES = 4L * 1024 * 1024;
-  private static final int MOST_NAME = 60;
+  private static final long MAX_BYTES = 4L * 1024 * 1024;
+  private static final int MAX_NAME = 60;
   private static final byte[] BREAK = {'\n'};
 
   /** The replacement character for bytes that cannot be decoded. */
@@ -84,7 +84,7 @@ public final class DrillHistory {
           seconds(score.times().restoreMicros()),
           name == null || name.isBlank()
               ? null
-              : name.strip().substring(0, Math.min(MOST_NAME, name.strip().length())),
+              : name.strip().substring(0, Math.min(MAX_NAME, name.strip().length())),
           score.passed());
     }
 
@@ -147,12 +147,12 @@ public final class DrillHistory {
       Files.createDirectories(folder);
     }
     byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
-    if (bytes.length > MOST_BYTES) {
+    if (bytes.length > MAX_BYTES) {
       log.warn("The history of drills was too large and is now {}", RejectedFile.moveAside(file));
       bytes = new byte[0];
     }
     List<String> lines = lines(bytes);
-    if (lines.size() >= MOST_LINES) {
+    if (lines.size() >= MAX_LINES) {
       archiveOlderHalf(lines, isValidText(lines));
       bytes = BREAK;
     } else if (TextFile.detectUtf16(bytes) != null && isValidText(lines)) {
@@ -192,7 +192,7 @@ public final class DrillHistory {
 
   private List<String> lines() {
     try {
-      if (Files.exists(file) && Files.size(file) > MOST_BYTES) {
+      if (Files.exists(file) && Files.size(file) > MAX_BYTES) {
         log.warn("The history of drills is larger than it can be: {}", file);
         return List.of();
       }

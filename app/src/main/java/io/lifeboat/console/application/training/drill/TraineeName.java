@@ -15,9 +15,9 @@ import org.slf4j.LoggerFactory;
 /** The name that the user entered for drills. An empty file means that they chose to give none. */
 public final class TraineeName {
   private static final Logger log = LoggerFactory.getLogger(TraineeName.class);
-  private static final int MOST_CHARS = 60;
+  private static final int MAX_CHARS = 60;
 
-  private static final int MOST_BYTES = 1024;
+  private static final int MAX_BYTES = 1024;
 
   private final Path file;
 
@@ -28,14 +28,14 @@ public final class TraineeName {
   /** One line of limited length without control characters; empty for no name. */
   public static String clean(String typed) {
     String line = PlainLine.of(typed).replace("\ufeff", "").strip();
-    int length = Math.min(MOST_CHARS, line.codePointCount(0, line.length()));
+    int length = Math.min(MAX_CHARS, line.codePointCount(0, line.length()));
     return line.substring(0, line.offsetByCodePoints(0, length)).strip();
   }
 
   /** Null if the user has not been asked yet. */
   public @Nullable String load() {
     try {
-      return clean(TextFile.read(file, MOST_BYTES));
+      return clean(TextFile.read(file, MAX_BYTES));
     } catch (IOException e) {
       log.debug("No name is saved: {}", e.toString());
       return null;

@@ -268,14 +268,14 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
 
   /** The sending node counts the messages of a link. */
   private Fact filterTraffic(Fact.Traffic f) {
-    List<LinkTraffic> told =
+    List<LinkTraffic> visible =
         f.links().stream().filter(link -> !frozen.contains(link.from())).toList();
-    return new Fact.Traffic(f.periodMs(), told);
+    return new Fact.Traffic(f.periodMs(), visible);
   }
 
   private Fact filterSuspicions(Fact.Suspicions f) {
-    List<LinkSuspicion> told =
+    List<LinkSuspicion> visible =
         f.links().stream().filter(link -> !frozen.contains(link.by())).toList();
-    return new Fact.Suspicions(told);
+    return new Fact.Suspicions(visible);
   }
 }

@@ -83,11 +83,11 @@ class DrillHistoryTest {
     DrillHistory history = new DrillHistory(file());
     history.add(done(null));
     String line = Files.readString(file()).strip();
-    Files.write(file(), Collections.nCopies(DrillHistory.MOST_LINES, line));
+    Files.write(file(), Collections.nCopies(DrillHistory.MAX_LINES, line));
     history.add(done("Ada"));
-    assertThat(history.load().done()).hasSize(DrillHistory.MOST_LINES / 2 + 1);
+    assertThat(history.load().done()).hasSize(DrillHistory.MAX_LINES / 2 + 1);
     assertThat(Files.readAllLines(file().resolveSibling("drills.jsonl.old")))
-        .hasSize(DrillHistory.MOST_LINES / 2);
+        .hasSize(DrillHistory.MAX_LINES / 2);
   }
 
   @Test
