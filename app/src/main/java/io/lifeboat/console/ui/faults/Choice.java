@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.faults;
 
-import io.lifeboat.console.application.text.NemesisMsg;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -18,7 +18,7 @@ public final class Choice<T> extends ChoiceBox<T> {
 
   /** Creates an empty choice box. */
   public Choice(
-      String id, NemesisMsg what, I18n i18n, Function<T, Text> name, Consumer<T> onChosen) {
+      String id, MessageKey what, I18n i18n, Function<T, Text> name, Consumer<T> onChosen) {
     this.i18n = i18n;
     this.name = name;
     setId(id);

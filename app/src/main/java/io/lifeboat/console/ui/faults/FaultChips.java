@@ -13,6 +13,8 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.FrameMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
@@ -38,7 +40,7 @@ public final class FaultChips extends Region {
   private final Actions actions;
   private final I18n i18n;
   private final Map<String, Chip> chips = new LinkedHashMap<>();
-  private final Button more = new Button();
+  private final Button more;
 
   /**
    * What a chip shows.
@@ -56,9 +58,7 @@ public final class FaultChips extends Region {
     this.actions = actions;
     this.i18n = i18n;
     setId("fault-chips");
-    more.setId("chips-more");
-    more.getStyleClass().addAll("flat", "small");
-    more.setOnAction(e -> openList.run());
+    more = Buttons.of("chips-more", openList, "flat", "small");
     more.accessibleTextProperty().bind(i18n.bind(NemesisMsg.CMD_SHOW_LEDGER));
     more.setVisible(false);
     getChildren().add(more);
@@ -135,13 +135,12 @@ public final class FaultChips extends Region {
 
   private final class Chip extends HBox {
     private final Label name = new Label();
-    private final Label left = new Label();
+    private final Label left = Labels.plain("chip-left");
     private final ActionButton end;
 
     Chip(Entry entry) {
       setId("chip-" + entry.id);
       getStyleClass().add("fault-chip");
-      left.getStyleClass().add("chip-left");
       left.setManaged(entry.secondsLeft != null);
       end = new ActionButton("chip-end-" + entry.id, () -> actions.submit(entry.end));
       end.setMinWidth(USE_PREF_SIZE);

@@ -12,8 +12,11 @@ import io.lifeboat.console.ui.action.ActionGroup;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.action.NodeIdAllocator;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
@@ -24,7 +27,6 @@ import java.util.function.UnaryOperator;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
@@ -44,13 +46,13 @@ final class FaultFormView extends BorderPane {
   private final I18n i18n;
   private final Map<Family, ToggleButton> families = new EnumMap<>(Family.class);
   private final Choice<FaultType> type;
-  private final ToggleButton aboutButton = new ToggleButton();
-  private final Label about = new Label();
+  private final ToggleButton aboutButton;
+  private final Label about = Labels.wrapping("fault-about");
   private final Label newcomer = new Label();
   private final HBox newcomerRow;
   private final List<FormPart> parts;
   private final HBox durationRow;
-  private final Label preview = new Label();
+  private final Label preview = Labels.wrapping("preview-line", "fault-preview");
   private final ActionButton inject;
   private final Confirmation confirm;
   private FaultForm form = FaultForm.of(CommandKind.KILL);
@@ -76,25 +78,21 @@ final class FaultFormView extends BorderPane {
             new NumbersPart(i18n, this::updateForm),
             new KindsPart(i18n, this::updateForm),
             new LastCopyPart(i18n, this::updateForm));
+    aboutButton =
+        FormPart.chip(
+            "fault-about-button", i18n.bind(NemesisMsg.ABOUT_BUTTON), () -> show(display.latest()));
     newcomer.setId("newcomer");
     newcomerRow = FormPart.row(i18n, NemesisMsg.FIELD_NEWCOMER, newcomer);
     durationRow =
         FormPart.row(
             i18n,
             NemesisMsg.FIELD_DURATION,
-            new DurationChooser("partition-duration", display, i18n));
-    VBox fields = new VBox(familyRow(), typeRow(), about, newcomerRow);
-    fields.getStyleClass().add("fault-fields");
+            DurationChooser.create("partition-duration", display, i18n));
+    VBox fields = Boxes.column("fault-fields", familyRow(), typeRow(), about, newcomerRow);
     fields.getChildren().addAll(parts);
     fields.getChildren().add(durationRow);
     about.setId("fault-about");
-    about.getStyleClass().add("fault-about");
-    about.setWrapText(true);
-    about.setMinHeight(Region.USE_PREF_SIZE);
-    ScrollPane scroll = new ScrollPane(fields);
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-    scroll.getStyleClass().add("fault-scroll");
+    ScrollPane scroll = LiveScrollPane.vertical(fields, "fault-scroll");
     scroll.setMinHeight(48);
     setCenter(scroll);
     inject = new ActionButton("inject", this::confirmOrInject);
@@ -107,65 +105,47 @@ final class FaultFormView extends BorderPane {
 
   private Node createFooter() {
     preview.setId("fault-preview");
-    preview.getStyleClass().addAll("preview-line", "fault-preview");
-    preview.setWrapText(true);
     preview.setMaxWidth(Double.MAX_VALUE);
-    preview.setMinHeight(Region.USE_PREF_SIZE);
     inject.button().getStyleClass().add("inject");
-    inject.button().setDefaultButton(false);
     inject.button().setMinHeight(Region.USE_PREF_SIZE);
-    VBox foot = new VBox(preview, confirm, inject);
-    foot.getStyleClass().add("fault-foot");
-    return foot;
+    return Boxes.column("fault-foot", preview, confirm, inject);
   }
 
   private Node familyRow() {
-    FlowPane row = new FlowPane();
+    FlowPane row = Boxes.flow("families");
     row.setId("families");
-    row.getStyleClass().add("families");
     ToggleGroup group = new ToggleGroup();
     for (Family family : Family.values()) {
-      ToggleButton button = new ToggleButton();
-      button.setId("family-" + family.name().toLowerCase(Locale.ROOT));
-      button.getStyleClass().addAll("chip", "family");
-      button.setMnemonicParsing(false);
-      button.textProperty().bind(i18n.bind(CommandKey.FAMILY.of(family)));
+      String id = "family-" + family.name().toLowerCase(Locale.ROOT);
+      ToggleButton button =
+          FormPart.chip(id, i18n.bind(CommandKey.FAMILY.of(family)), () -> selectFamily(family));
+      button.getStyleClass().add("family");
       button.setToggleGroup(group);
-      button.setOnAction(
-          e -> {
-            button.setSelected(true);
-            if (form.type().family() != family) {
-              updateForm(f -> f.withType(FaultType.in(family).getFirst()));
-            }
-          });
       families.put(family, button);
       row.getChildren().add(button);
     }
     return row;
   }
 
+  private void selectFamily(Family family) {
+    setForm(form.type().family() == family ? form : form.withType(FaultType.in(family).getFirst()));
+  }
+
   private Node typeRow() {
-    aboutButton.setId("fault-about-button");
-    aboutButton.textProperty().bind(i18n.bind(NemesisMsg.ABOUT_BUTTON));
-    aboutButton.getStyleClass().add("chip");
     aboutButton.setMinWidth(Region.USE_PREF_SIZE);
-    aboutButton.setMnemonicParsing(false);
-    aboutButton.setOnAction(e -> show(display.latest()));
-    MenuButton shapes = new MenuButton();
+    MenuButton shapes = Boxes.styled(new MenuButton(), "presets");
     shapes.setId("presets");
     shapes.textProperty().bind(i18n.bind(NemesisMsg.PRESETS));
-    shapes.getStyleClass().add("presets");
     shapes.setMnemonicParsing(false);
     shapes.setMinWidth(Region.USE_PREF_SIZE);
     for (Preset preset : Preset.values()) {
-      MenuItem item = new MenuItem();
-      item.setId("preset-" + preset.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-      item.setMnemonicParsing(false);
-      item.textProperty().bind(i18n.bind(preset.message()));
-      item.setOnAction(e -> setForm(preset.form(display.latest())));
-      shapes.getItems().add(item);
+      String id = "preset-" + preset.name().toLowerCase(Locale.ROOT).replace('_', '-');
+      shapes
+          .getItems()
+          .add(
+              Buttons.menuItem(
+                  id, i18n.bind(preset.message()), () -> setForm(preset.form(display.latest()))));
     }
-    type.setPrefWidth(Region.USE_COMPUTED_SIZE);
     return new FlowPane(4, 4, type, aboutButton, shapes);
   }
 

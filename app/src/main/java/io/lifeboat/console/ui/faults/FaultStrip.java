@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.FrameMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -22,7 +23,7 @@ public final class FaultStrip extends HBox {
   private final Map<QuickFault, ActionButton> buttons = new EnumMap<>(QuickFault.class);
   private final ActionButton custom;
   private final Runnable openReplicas;
-  private final Label preview = new Label();
+  private final Label preview = Labels.plain("cut-words");
   private @Nullable QuickFault previewed;
 
   /**
@@ -50,7 +51,6 @@ public final class FaultStrip extends HBox {
     custom = new ActionButton("quick-custom", openForm);
     getChildren().add(custom);
     preview.setId("quick-preview");
-    preview.getStyleClass().add("cut-words");
     preview.setWrapText(true);
     preview.setMouseTransparent(true);
     preview.setVisible(false);

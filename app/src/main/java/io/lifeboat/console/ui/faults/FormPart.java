@@ -2,14 +2,17 @@ package io.lifeboat.console.ui.faults;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.function.UnaryOperator;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** A stateless section of the fault form. It displays a form and reports changes. */
@@ -36,11 +39,20 @@ abstract class FormPart extends VBox {
 
   final void showOrHide(FaultForm form, ConsoleState state) {
     boolean mine = appliesTo(form.type());
-    setVisible(mine);
-    setManaged(mine);
+    Labels.setShown(this, mine);
     if (mine) {
       show(form, state);
     }
+  }
+
+  /** A small toggle. Its owner shows whether it is selected. */
+  static ToggleButton chip(String id, ObservableValue<String> name, Runnable action) {
+    ToggleButton chip = Boxes.styled(new ToggleButton(), "chip");
+    chip.setId(id);
+    chip.setMnemonicParsing(false);
+    chip.textProperty().bind(name);
+    chip.setOnAction(e -> action.run());
+    return chip;
   }
 
   /** A row with a label and its control. */
@@ -49,14 +61,9 @@ abstract class FormPart extends VBox {
   }
 
   static HBox row(I18n i18n, MessageKey key, Node... controls) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(key));
-    label.getStyleClass().add("field-label");
-    label.setMinHeight(Region.USE_PREF_SIZE);
-    label.setWrapText(true);
-    HBox row = new HBox(label);
+    Label label = Labels.bound(i18n.bind(key), "field-label");
+    HBox row = Boxes.row("field-row", label);
     row.getChildren().addAll(controls);
-    row.getStyleClass().add("field-row");
     row.setAlignment(Pos.BASELINE_LEFT);
     for (Node control : controls) {
       HBox.setHgrow(control, Priority.ALWAYS);

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.KindNames;
 import io.lifeboat.console.application.text.NemesisMsg;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
@@ -21,24 +22,21 @@ import javafx.scene.layout.Priority;
 /** Selects the affected message kinds. No selection means all. */
 final class KindsPart extends FormPart {
   private final Map<MessageKind, ToggleButton> buttons = new EnumMap<>(MessageKind.class);
-  private final Label all = Labels.wrapping();
+  private final Label all;
 
   KindsPart(I18n i18n, Editor editor) {
     super(i18n, editor);
-    FlowPane pane = new FlowPane();
-    pane.getStyleClass().add("endpoint-toggles");
+    FlowPane pane = Boxes.flow("endpoint-toggles");
     for (MessageKind kind : MessageKind.values()) {
-      ToggleButton button = new ToggleButton();
-      button.setId("kind-" + kind.name().toLowerCase(Locale.ROOT));
-      button.getStyleClass().add("chip");
-      button.setMnemonicParsing(false);
-      button.textProperty().bind(i18n.bind(KindNames.of(kind).label()));
-      button.setOnAction(e -> editor.change(f -> f.withKinds(toggleKind(f.kinds(), kind))));
+      ToggleButton button =
+          chip(
+              "kind-" + kind.name().toLowerCase(Locale.ROOT),
+              i18n.bind(KindNames.of(kind).label()),
+              () -> editor.change(f -> f.withKinds(toggleKind(f.kinds(), kind))));
       buttons.put(kind, button);
       pane.getChildren().add(button);
     }
-    all.getStyleClass().add("muted");
-    all.textProperty().bind(i18n.bind(NemesisMsg.KINDS_ALL));
+    all = Labels.bound(i18n.bind(NemesisMsg.KINDS_ALL), "muted");
     HBox head = row(NemesisMsg.FIELD_KINDS, all);
     HBox.setHgrow(all, Priority.NEVER);
     getChildren().addAll(head, pane);

@@ -8,6 +8,7 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.faults.LedgerViewModel.Entry;
@@ -22,7 +23,6 @@ import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -37,12 +37,12 @@ final class LedgerView extends BorderPane {
 
   private final Actions actions;
   private final I18n i18n;
-  private final VBox list = new VBox();
+  private final VBox list = Boxes.column("ledger");
   private final TextField reason = new TextField();
   private final ActionButton heal;
   private final ActionButton rearm;
   private final ActionButton lock;
-  private final Label blocked = new Label();
+  private final Label blocked = Labels.wrapping();
   private final Map<String, Row> rows = new LinkedHashMap<>();
   private @Nullable LedgerViewModel last;
   private Consumer<String> onHeal = why -> {};
@@ -53,12 +53,7 @@ final class LedgerView extends BorderPane {
     this.i18n = i18n;
     setId("ledger-page");
     list.setId("ledger");
-    list.getStyleClass().add("ledger");
-    ScrollPane scroll = new LiveScrollPane(list);
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-    scroll.getStyleClass().add("fault-scroll");
-    setCenter(scroll);
+    setCenter(LiveScrollPane.vertical(list, "fault-scroll"));
     heal = new ActionButton("ledger-heal-all", this::healAll);
     heal.button().getStyleClass().add("heal-all");
     rearm = new ActionButton("ledger-rearm", () -> actions.submit(new RearmFaults()));
@@ -81,14 +76,9 @@ final class LedgerView extends BorderPane {
     HBox.setHgrow(reason, Priority.ALWAYS);
     heal.setMinWidth(Region.USE_PREF_SIZE);
     rearm.setMinWidth(Region.USE_PREF_SIZE);
-    HBox buttons = new HBox(6, reason, heal);
-    buttons.setAlignment(Pos.CENTER_LEFT);
     blocked.setId("ledger-blocked");
-    blocked.setWrapText(true);
-    blocked.setMinHeight(Region.USE_PREF_SIZE);
     HBox.setHgrow(blocked, Priority.ALWAYS);
-    HBox lever = new HBox(8, blocked, rearm);
-    lever.setAlignment(Pos.CENTER_LEFT);
+    HBox lever = Boxes.centredRow(8, blocked, rearm);
     lever.visibleProperty().bind(rearm.button().disableProperty().not());
     lever.managedProperty().bind(lever.visibleProperty());
     lock.setMinWidth(Region.USE_PREF_SIZE);
@@ -96,9 +86,7 @@ final class LedgerView extends BorderPane {
     locking.setAlignment(Pos.CENTER_RIGHT);
     locking.visibleProperty().bind(lock.visibleProperty());
     locking.managedProperty().bind(lock.visibleProperty());
-    VBox foot = new VBox(lever, buttons, locking);
-    foot.getStyleClass().add("fault-foot");
-    return foot;
+    return Boxes.column("fault-foot", lever, Boxes.centredRow(6, reason, heal), locking);
   }
 
   /**
@@ -152,9 +140,7 @@ final class LedgerView extends BorderPane {
       rows.clear();
       list.getChildren().clear();
       if (ids.isEmpty()) {
-        Label none = new Label(i18n.text(UiMsg.LEDGER_EMPTY));
-        none.getStyleClass().add("empty-words");
-        list.getChildren().add(none);
+        list.getChildren().add(Labels.line(i18n.text(UiMsg.LEDGER_EMPTY), "empty-words"));
       }
       for (Entry entry : model.entries()) {
         Row row = new Row(entry);
@@ -172,9 +158,9 @@ final class LedgerView extends BorderPane {
 
   /** One fault. It stays the same control while the fault is active, so that it keeps the focus. */
   private final class Row extends HBox {
-    private final Label name = new Label();
-    private final Label detail = new Label();
-    private final Label evidence = new Label();
+    private final Label name = Labels.wrapping("ledger-name");
+    private final Label detail = Labels.wrapping("muted");
+    private final Label evidence = Labels.wrapping("muted", "ledger-evidence");
     private final ActionButton revert;
 
     Row(Entry entry) {
@@ -182,13 +168,6 @@ final class LedgerView extends BorderPane {
       setId("fault-" + entry.id());
       getStyleClass().add("ledger-row");
       setAlignment(Pos.CENTER_LEFT);
-      name.getStyleClass().add("ledger-name");
-      detail.getStyleClass().add("muted");
-      evidence.getStyleClass().addAll("muted", "ledger-evidence");
-      for (Label label : List.of(name, detail, evidence)) {
-        label.setWrapText(true);
-        label.setMinHeight(Region.USE_PREF_SIZE);
-      }
       VBox words = new VBox(name, detail, evidence);
       words.setMinWidth(0);
       HBox.setHgrow(words, Priority.ALWAYS);
@@ -200,9 +179,7 @@ final class LedgerView extends BorderPane {
     void show(Entry entry) {
       name.setText(i18n.text(entry.name()));
       detail.setText(i18n.text(UiMsg.LEDGER_DETAIL, entry.id(), entry.phase(), entry.timeLeft()));
-      String seen = entry.evidence();
-      evidence.setText(seen == null ? "" : seen);
-      Labels.setShown(evidence, seen != null && !seen.isBlank());
+      Labels.showOrHide(evidence, entry.evidence());
       ActionItem item = actions.item("revert", entry.revert());
       revert.show(i18n.text(UiMsg.REVERT), i18n.text(item.statusText()), item.isPossible());
       pseudoClassStateChanged(VERIFIED, entry.verified());

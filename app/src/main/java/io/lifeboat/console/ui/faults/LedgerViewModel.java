@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.FaultFormatter;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,23 +40,11 @@ record LedgerViewModel(List<Entry> entries) {
     return new Entry(
         fault.id(),
         FaultNames.of(fault, state),
-        phase(fault.phase()),
+        FaultFormatter.phase(fault.phase()),
         timeLeft(fault, state.nowMicros()),
         fault.phase() == FaultPhase.VERIFIED,
         fault.evidence(),
         new RevertFault(fault.id()));
-  }
-
-  static Text phase(FaultPhase phase) {
-    return Text.of(
-        switch (phase) {
-          case INJECTING -> UiMsg.PHASE_INJECTING;
-          case RUNNING -> UiMsg.PHASE_RUNNING;
-          case VERIFIED -> UiMsg.PHASE_VERIFIED;
-          case REVERTING -> UiMsg.PHASE_REVERTING;
-          case COMPLETED -> UiMsg.PHASE_COMPLETED;
-          case FAILED -> UiMsg.PHASE_FAILED;
-        });
   }
 
   private static Text timeLeft(FaultView fault, long nowMicros) {

@@ -5,6 +5,7 @@ import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.training.demo.Demo.Part;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -16,7 +17,6 @@ import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
 import org.controlsfx.control.SegmentedButton;
 
 /** The Faults tab, with one page for injecting and one for active faults. */
@@ -42,11 +42,9 @@ public final class NemesisView extends BorderPane implements Foldable {
     activePage.setMnemonicParsing(false);
     setUpPage.setOnAction(e -> openPage(form));
     activePage.setOnAction(e -> openPage(ledger));
-    SegmentedButton pages = new SegmentedButton(setUpPage, activePage);
-    pages.getStyleClass().add("pages");
-    HBox head = new HBox(pages);
-    head.getStyleClass().add("nemesis-head");
-    setTop(head);
+    setTop(
+        Boxes.row(
+            "nemesis-head", Boxes.styled(new SegmentedButton(setUpPage, activePage), "pages")));
     openPage(form);
   }
 

@@ -8,6 +8,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.HashMap;
 import java.util.List;
@@ -99,8 +100,7 @@ final class NumbersPart extends FormPart {
 
   /** Puts a parameter in the same row as the previous, related one: "200 ms ± 50 ms". */
   private void addToSameRow(HBox row, NumberInput input) {
-    Label word = new Label();
-    word.textProperty().bind(i18n.bind(input.label()));
+    Label word = Labels.line(i18n.bind(input.label()));
     word.setMinWidth(USE_PREF_SIZE);
     HBox first = (HBox) row.getChildren().getLast();
     first.getChildren().add(word);
@@ -125,9 +125,7 @@ final class NumbersPart extends FormPart {
             });
     field.addEventFilter(KeyEvent.KEY_PRESSED, e -> onArrowKey(e, input, field));
     fields.put(parameter, field);
-    Label unit = new Label();
-    unit.textProperty().bind(i18n.bind(input.unit()));
-    unit.getStyleClass().add("muted");
+    Label unit = Labels.line(i18n.bind(input.unit()), "muted");
     unit.setMinWidth(USE_PREF_SIZE);
     HBox box = new HBox(6, field, unit);
     box.setAlignment(Pos.BASELINE_LEFT);

@@ -1,19 +1,18 @@
 package io.lifeboat.console.ui.faults;
 
 import io.lifeboat.cluster.command.Description.Targets;
-import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.LinkFormatter;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Endpoints;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.faults.FaultForm.Direction;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -33,10 +32,10 @@ final class SidesPart extends FormPart {
   private final HBox with;
   private final EndpointToggles linksOf;
   private final EndpointToggles linksWith;
-  private final Label nobodyNamed = new Label();
+  private final Label nobodyNamed;
   private final Choice<Direction> direction;
   private final HBox directionRow;
-  private final Label picked = new Label();
+  private final Label picked = Labels.wrapping();
   private final HBox pickedRow;
 
   SidesPart(I18n i18n, Editor editor) {
@@ -54,17 +53,14 @@ final class SidesPart extends FormPart {
             i18n,
             SidesPart::name,
             d -> editor.change(f -> f.withDirection(d)));
-    nobodyNamed.textProperty().bind(i18n.bind(NemesisMsg.WITH_ALL_OTHERS));
-    nobodyNamed.getStyleClass().addAll("muted", "field-note");
+    nobodyNamed = Labels.line(i18n.bind(NemesisMsg.WITH_ALL_OTHERS), "muted", "field-note");
     picked.setId("picked-links");
-    picked.setWrapText(true);
-    picked.setMinHeight(Region.USE_PREF_SIZE);
-    HBox.setHgrow(picked, Priority.ALWAYS);
-    Button clear = new Button();
-    clear.setId("picked-clear");
-    clear.getStyleClass().add("small");
-    clear.textProperty().bind(i18n.bind(NemesisMsg.PICKED_CLEAR));
-    clear.setOnAction(e -> editor.change(f -> f.withSelectedLinks(Set.of())));
+    Button clear =
+        Buttons.of(
+            "picked-clear",
+            i18n.bind(NemesisMsg.PICKED_CLEAR),
+            () -> editor.change(f -> f.withSelectedLinks(Set.of())),
+            "small");
     clear.setMinWidth(Region.USE_PREF_SIZE);
     sideA = row(NemesisMsg.FIELD_SIDE_A, a);
     sideB = row(NemesisMsg.FIELD_SIDE_B, b);
@@ -115,15 +111,11 @@ final class SidesPart extends FormPart {
       a.show(all, form.sideA());
       b.show(all, form.sideB());
     } else if (byHand) {
-      showSelectedLinks(form.picked());
+      picked.setText(i18n.text(LinkFormatter.of(form.picked())));
     } else {
       linksOf.show(all, form.sideA());
       linksWith.show(all, form.sideB());
       direction.show(List.of(Direction.values()), form.direction());
     }
-  }
-
-  private void showSelectedLinks(Set<Link> links) {
-    picked.setText(i18n.text(LinkFormatter.of(new TreeSet<>(links))));
   }
 }

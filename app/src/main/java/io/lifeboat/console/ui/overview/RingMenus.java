@@ -1,10 +1,12 @@
 package io.lifeboat.console.ui.overview;
 
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description.Family;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.narration.CommandKey;
 import io.lifeboat.console.application.state.narration.LinkNames;
-import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
@@ -21,6 +23,8 @@ import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.links.LinkActions;
 import io.lifeboat.console.ui.overview.OverviewViewModel.Edge;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.scene.control.ContextMenu;
@@ -33,13 +37,6 @@ import javafx.scene.layout.VBox;
 
 /** The context menus of nodes and links, with previews and reasons for refusal. */
 final class RingMenus {
-  private static final List<String> PROCESSES =
-      List.of("kill", "stop", "start", "restart", "freeze", "unfreeze");
-  private static final List<String> LINKS = List.of("isolate", "rejoin");
-  private static final List<String> LEADERSHIP = List.of("transfer", "step-down", "candidate");
-  private static final List<String> MEMBERSHIP = List.of("replace", "remove");
-  private static final List<String> DATA = List.of("compact");
-
   private final Display display;
   private final Actions actions;
   private final I18n i18n;
@@ -68,27 +65,35 @@ final class RingMenus {
   /** A node's actions, grouped by family to fit the smallest window. */
   void fill(ContextMenu menu, NodeId node) {
     List<ActionItem> all = actions.forNode(node, duration());
-    Menu links = familyMenu("menu-links", CommandMsg.FAMILY_LINKS, filterByIds(LINKS, all));
-    addFaults(links.getItems(), linksOf(node), "");
-    addLinksItem(links.getItems(), linksOf(node));
-    Menu data = familyMenu("menu-data", CommandMsg.FAMILY_DATA, filterByIds(DATA, all));
-    actions.dataFaults(node).forEach(item -> data.getItems().add(entry(item, "")));
+    menu.getItems().clear();
+    for (Family family : Family.values()) {
+      List<ActionItem> items = all.stream().filter(item -> familyOf(item) == family).toList();
+      Menu submenu =
+          familyMenu(
+              "menu-" + family.name().toLowerCase(Locale.ROOT),
+              CommandKey.FAMILY.of(family),
+              items);
+      if (family == Family.LINKS) {
+        addFaults(submenu.getItems(), linksOf(node), "");
+        addLinksItem(submenu.getItems(), linksOf(node));
+      } else if (family == Family.DATA) {
+        actions.dataFaults(node).forEach(item -> submenu.getItems().add(entry(item, "")));
+      }
+      if (!items.isEmpty()) {
+        menu.getItems().add(submenu);
+      }
+    }
     menu.getItems()
-        .setAll(
-            familyMenu("menu-processes", CommandMsg.FAMILY_PROCESSES, filterByIds(PROCESSES, all)),
-            links,
-            familyMenu(
-                "menu-leadership", CommandMsg.FAMILY_LEADERSHIP, filterByIds(LEADERSHIP, all)),
-            familyMenu(
-                "menu-membership", CommandMsg.FAMILY_MEMBERSHIP, filterByIds(MEMBERSHIP, all)),
-            data,
+        .addAll(
             familyMenu("menu-detection", NemesisMsg.MENU_DETECTION, actions.recovery(node)),
             new SeparatorMenuItem(),
             faultFormItem(FaultForm.withTargetNode(node)));
   }
 
-  private static List<ActionItem> filterByIds(List<String> ids, List<ActionItem> all) {
-    return all.stream().filter(item -> ids.contains(item.id())).toList();
+  /** Compaction has no family, because the form does not offer it. */
+  private static Family familyOf(ActionItem item) {
+    return Objects.requireNonNullElse(
+        CommandKind.of(item.command()).description().family(), Family.DATA);
   }
 
   private Menu familyMenu(String id, MessageKey name, List<ActionItem> items) {

@@ -69,7 +69,7 @@ final class SideTabs {
     this.say = say;
     faceplate =
         new FaceplateView(
-            display, actions, i18n, new DurationChooser("face-duration", display, i18n));
+            display, actions, i18n, DurationChooser.create("face-duration", display, i18n));
     faceplate.setOnOpenFaultForm(node -> openFaultForm(FaultForm.withTargetNode(node)));
     nemesis =
         new Lazy<>(
