@@ -42,9 +42,7 @@ public enum CommandKey {
     return of(parameter.name().replaceAll("[A-Z]", "_$0").toUpperCase(Locale.ROOT));
   }
 
-  /**
-   * @param constant a name in the style of an enum constant
-   */
+  /** The key for a name in the style of an enum constant. */
   public CommandMsg of(String constant) {
     return CommandMsg.valueOf(name() + "_" + constant);
   }

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Creates a drill from the faults in a run. Each fault becomes a malfunction with its time and
@@ -41,37 +42,6 @@ public final class RecordingToDrillConverter {
 
   /** The load never writes keys that start so, so a wrong value lasts until it is repaired. */
   private static final String LASTING_KEY = "ledger-";
-
-  /**
-   * What every draft has. Its arguments are the time of the cue, the time limit and the verdicts.
-   */
-  private static final String TASKS_AND_RULE =
-      """
-      {"tasks": [
-        {"id": "diagnose",
-         "cue": {"brokenMs": %1$s, "en": "Say what is wrong, and where.", "zh": "指出问题及其位置。"},
-         "standard": {"do": "diagnose", "withinMs": 90000},
-         "points": 30, %3$s},
-        {"id": "restore",
-         "cue": {"after": "diagnose", "en": "Get all nodes running again.", "zh": "让所有节点恢复运行。"},
-         "standard": {"do": "nodes-running", "withinMs": 90000},
-         "points": 30, %3$s},
-        {"id": "data",
-         "cue": {"atMs": 0, "en": "Throughout: put no acknowledged data at risk.",
-                 "zh": "全程要求：不得使已确认的数据陷入危险。"},
-         "standard": {"do": "keep-data"},
-         "points": 10, %3$s}],
-       "actions": [{"do": "start"}, {"do": "kill"}, {"do": "unfreeze"}, {"do": "restart"},
-                   {"do": "rebuild"}, {"do": "repair-records"}],
-       "limits": {"timeMs": %2$s},
-       "rule": {"en": "Find out what is wrong before you repair anything.",
-                "zh": "先查明问题，再动手修复。", "section": "Raft §5"}}
-      """;
-
-  private static final String VERDICTS =
-      """
-      "met": {"en": "Well done.", "zh": "做得好。"}, "notMet": {"en": "Not done.", "zh": "未完成。"}
-      """;
 
   private RecordingToDrillConverter() {}
 
@@ -273,10 +243,40 @@ public final class RecordingToDrillConverter {
       drill.put("preparation", preparation);
     }
     drill.put("malfunctions", malfunctions);
-    String rest =
-        TASKS_AND_RULE.formatted(last - firstMs + CUE_AFTER_MS, last + AFTER_MS, VERDICTS);
-    JsonMappers.ONE_LINE.readTree(rest).forEachEntry(drill::put);
+    tasksAndRule(last - firstMs + CUE_AFTER_MS, last + AFTER_MS).forEachEntry(drill::put);
     return drill;
+  }
+
+  /** The fields that every draft has. */
+  private static JsonNode tasksAndRule(long cueMs, long limitMs) {
+    String verdicts =
+        """
+        "met": {"en": "Well done.", "zh": "做得好。"}, "notMet": {"en": "Not done.", "zh": "未完成。"}
+        """;
+    String fields =
+        """
+        {"tasks": [
+          {"id": "diagnose",
+           "cue": {"brokenMs": %1$s, "en": "Say what is wrong, and where.", "zh": "指出问题及其位置。"},
+           "standard": {"do": "diagnose", "withinMs": 90000},
+           "points": 30, %3$s},
+          {"id": "restore",
+           "cue": {"after": "diagnose", "en": "Get all nodes running again.", "zh": "让所有节点恢复运行。"},
+           "standard": {"do": "nodes-running", "withinMs": 90000},
+           "points": 30, %3$s},
+          {"id": "data",
+           "cue": {"atMs": 0, "en": "Throughout: put no acknowledged data at risk.",
+                   "zh": "全程要求：不得使已确认的数据陷入危险。"},
+           "standard": {"do": "keep-data"},
+           "points": 10, %3$s}],
+         "actions": [{"do": "start"}, {"do": "kill"}, {"do": "unfreeze"}, {"do": "restart"},
+                     {"do": "rebuild"}, {"do": "repair-records"}],
+         "limits": {"timeMs": %2$s},
+         "rule": {"en": "Find out what is wrong before you repair anything.",
+                  "zh": "先查明问题，再动手修复。", "section": "Raft §5"}}
+        """
+            .formatted(cueMs, limitMs, verdicts);
+    return JsonMappers.ONE_LINE.readTree(fields);
   }
 
   private static Map<String, Object> createWriteStep(String key, long atMs) {
