@@ -24,13 +24,19 @@ import io.lifeboat.console.bootstrap.RecordingApplication;
 import io.lifeboat.console.bootstrap.SmokeTestRunner;
 import io.lifeboat.console.cli.LifeboatCommand;
 import io.lifeboat.console.cli.common.ConsoleOptions;
+import io.lifeboat.console.cli.common.ConsoleOptions.Bench;
+import io.lifeboat.console.cli.common.ConsoleOptions.DrillChoice;
+import io.lifeboat.console.cli.common.ConsoleOptions.Exercise;
+import io.lifeboat.console.cli.common.ConsoleOptions.JoinClass;
+import io.lifeboat.console.cli.common.ConsoleOptions.JoinExercise;
+import io.lifeboat.console.cli.common.ConsoleOptions.Replay;
+import io.lifeboat.console.cli.common.ConsoleOptions.Smoke;
+import io.lifeboat.console.cli.common.ConsoleOptions.Talk;
 import io.lifeboat.console.cli.installation.LogProvider;
 import io.lifeboat.console.cli.installation.Versions;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -71,90 +77,83 @@ public final class Launcher {
   }
 
   private static int open(ConsoleOptions options) {
-    Comparison comparison =
-        new Comparison(
-            new ScenarioRunner(EmbeddedCluster::new, RunLimits.DEFAULT, ConsoleAlarmWatch::new));
     String operator = options.operator();
     if (operator != null) {
       OperatorName.set(operator);
     }
-    ConsoleOptions.Smoke smoke = options.smoke();
-    Path file = options.file();
-    if (file != null) {
-      LogFiles.start(UserDirectories.ofCurrentUser().logs());
-      return new RecordingApplication(
-              file,
-              new Recordings(UserDirectories.ofCurrentUser().recordings()),
-              new PreferencesStore(UserDirectories.ofCurrentUser().preferences()),
-              options.language(),
-              theme(options.theme()))
-          .run();
+    UserDirectories directories = UserDirectories.ofCurrentUser();
+    if (!(options.start() instanceof Smoke)) {
+      LogFiles.start(directories.logs());
     }
-    ConsoleOptions.Bench bench = options.bench();
-    if (bench != null) {
-      LogFiles.start(UserDirectories.ofCurrentUser().logs());
-      return BenchmarkRunner.runIsolated(
-          switch (bench) {
-            case ConsoleOptions.Bench.Idle idle -> new IdleBenchmark(idle.each(), idle.result());
-            case ConsoleOptions.Bench.Age age -> new AgeBenchmark(age.plan(), age.measured());
-          },
-          (preferences, recordings) -> createConsole(options, comparison, preferences, recordings));
-    }
-    if (smoke == null) {
-      LogFiles.start(UserDirectories.ofCurrentUser().logs());
-      Logger log = LoggerFactory.getLogger(Launcher.class);
-      log.info("Starts: {}", String.join(", ", Versions.lines()));
-      ConsoleApplication console =
-          createConsole(
-              options,
-              comparison,
-              UserDirectories.ofCurrentUser().preferences(),
-              userRecordings(options));
-      Optional.ofNullable(options.classLine()).ifPresent(console::joinClass);
-      if (options.talk() != null && options.talk().demo() == null) {
-        console.openStageChooser();
-      }
-      return console.run();
-    }
-    return SmokeTestRunner.runIsolated(
-        smoke.told(),
-        smoke.limit(),
-        preferences -> createConsole(options, comparison, preferences, userRecordings(options)));
+    return switch (options.start()) {
+      case Replay(Path file) ->
+          new RecordingApplication(
+                  file,
+                  new Recordings(directories.recordings()),
+                  new PreferencesStore(directories.preferences()),
+                  options.language(),
+                  theme(options.theme()))
+              .run();
+      case Bench bench ->
+          BenchmarkRunner.runIsolated(
+              switch (bench) {
+                case Bench.Idle idle -> new IdleBenchmark(idle.each(), idle.result());
+                case Bench.Age age -> new AgeBenchmark(age.plan(), age.measured());
+              },
+              (preferences, recordings) -> createConsole(options, preferences, recordings));
+      case Smoke smoke ->
+          SmokeTestRunner.runIsolated(
+              smoke.progress(),
+              smoke.limit(),
+              preferences -> createConsole(options, preferences, null));
+      default -> openForUser(options, directories);
+    };
   }
 
-  private static @Nullable Recordings userRecordings(ConsoleOptions options) {
-    return options.records() ? new Recordings(UserDirectories.ofCurrentUser().recordings()) : null;
+  private static int openForUser(ConsoleOptions options, UserDirectories directories) {
+    LoggerFactory.getLogger(Launcher.class).info("Starts: {}", String.join(", ", Versions.lines()));
+    Recordings recordings = options.records() ? new Recordings(directories.recordings()) : null;
+    ConsoleApplication console = createConsole(options, directories.preferences(), recordings);
+    if (options.start() instanceof JoinClass join) {
+      console.joinClass(join.line());
+    } else if (options.start() instanceof Talk talk && talk.demo() == null) {
+      console.openStageChooser();
+    }
+    return console.run();
   }
 
   private static ConsoleApplication createConsole(
-      ConsoleOptions options,
-      Comparison comparison,
-      Path preferences,
-      @Nullable Recordings recordings) {
-    ConsoleOptions.DrillChoice choice = options.drill();
-    JoinedExercise.Target joined = options.joined();
+      ConsoleOptions options, Path preferences, @Nullable Recordings recordings) {
+    Comparison comparison =
+        new Comparison(
+            new ScenarioRunner(EmbeddedCluster::new, RunLimits.DEFAULT, ConsoleAlarmWatch::new));
     return new ConsoleApplication(
-        new ConsoleApplication.StartupOptions(
-            config -> joined == null ? new EmbeddedCluster(config) : new JoinedExercise(joined),
-            options
-                .cluster()
-                .withAccess(
-                    new Access(
-                        options.cluster().access().role(),
-                        options.operator() == null || options.operator().isBlank()
-                            ? null
-                            : OperatorName.current(),
-                        UserDirectories.ofCurrentUser().audit())),
-            choice == null ? null : choice.drill(),
-            choice == null ? 0 : choice.seed(),
-            options.led(),
-            options.talk() == null ? null : options.talk().demo()),
+        startupOptions(options),
         new PreferencesStore(preferences),
         (scenario, config, variant) -> comparison.run(scenario, config, variant, record -> {}),
         recordings,
         UserDirectories.ofCurrentUser().data(),
         options.language(),
         theme(options.theme()));
+  }
+
+  private static ConsoleApplication.StartupOptions startupOptions(ConsoleOptions options) {
+    boolean named = options.operator() != null && !options.operator().isBlank();
+    Access access =
+        new Access(
+            options.cluster().access().role(),
+            named ? OperatorName.current() : null,
+            UserDirectories.ofCurrentUser().audit());
+    DrillChoice choice = options.drill();
+    return new ConsoleApplication.StartupOptions(
+        options.start() instanceof JoinExercise join
+            ? _ -> new JoinedExercise(join.target())
+            : EmbeddedCluster::new,
+        options.cluster().withAccess(access),
+        choice == null ? null : choice.drill(),
+        choice == null ? 0 : choice.seed(),
+        options.start() instanceof Exercise,
+        options.start() instanceof Talk talk ? talk.demo() : null);
   }
 
   private static @Nullable ThemeChoice theme(ConsoleOptions.@Nullable ThemeChoice choice) {

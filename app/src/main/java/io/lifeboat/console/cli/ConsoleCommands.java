@@ -12,6 +12,9 @@ import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
+import io.lifeboat.console.cli.common.ConsoleOptions.OwnCluster;
+import io.lifeboat.console.cli.common.ConsoleOptions.Replay;
+import io.lifeboat.console.cli.common.ConsoleOptions.Start;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
 import io.lifeboat.console.cli.common.DataOption;
 import io.lifeboat.console.cli.common.EngineOptions;
@@ -34,12 +37,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "lifeboat",
     description = "${cli.lifeboat-about}",
-    exitCodeList = {
-      "0:${cli.exit-ended}",
-      "2:${cli.exit-usage}",
-      "3:${cli.exit-not-started}",
-      "4:${cli.exit-unexpected}"
-    },
+    exitCodeList = {"0:${cli.exit-ended}", "3:${cli.exit-not-started}"},
     footer = "${cli.lifeboat-footer}")
 final class ConsoleCommands extends BaseCommand {
   private static final int MIN_ELECTION_TIMEOUT_MS = 100;
@@ -125,21 +123,9 @@ final class ConsoleCommands extends BaseCommand {
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
     Logging.applyVerbosity(verbose);
+    ClusterConfig config = EngineOptions.requireAvailable(cluster());
     return open(
-        new ConsoleOptions(
-            EngineOptions.requireAvailable(cluster()),
-            language,
-            theme,
-            operator,
-            !noRecording,
-            null,
-            null,
-            false,
-            null,
-            null,
-            null,
-            null,
-            null));
+        new ConsoleOptions(new OwnCluster(!noRecording), config, language, theme, operator));
   }
 
   ClusterConfig cluster() throws UserErrorException, BadScenarioException {
@@ -168,7 +154,7 @@ final class ConsoleCommands extends BaseCommand {
   /** Opens the given file, or the usual console if there is none. */
   @Command(
       description = "${recordings.open-about}",
-      exitCodeList = {"0:${cli.exit-ended}", "2:${cli.exit-usage}", "4:${cli.exit-unexpected}"},
+      exitCodeList = "0:${cli.exit-ended}",
       footer = "${recordings.open-footer}")
   static final class Open extends BaseCommand {
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "${recordings.parameter-open}")
@@ -191,9 +177,10 @@ final class ConsoleCommands extends BaseCommand {
         return open(
             DrillFinder.beginning(DrillFinder.load(file), anySeed(), false, language, theme));
       }
-      ConsoleOptions options =
-          new ConsoleOptions(new ConsoleCommands(context).cluster(), language, theme);
-      return open(file == null ? options : options.withFile(RecordingFile.findForReplay(file)));
+      ClusterConfig config = new ConsoleCommands(context).cluster();
+      Start start =
+          file == null ? new OwnCluster(true) : new Replay(RecordingFile.findForReplay(file));
+      return open(new ConsoleOptions(start, config, language, theme));
     }
   }
 }

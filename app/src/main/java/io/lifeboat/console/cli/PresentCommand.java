@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli;
 
+import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.cluster.text.PlainLine;
@@ -18,7 +19,6 @@ import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.Logging;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
-import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,12 +32,7 @@ import picocli.CommandLine.Parameters;
 /** Opens the console on the stage, or lists what it can show there. */
 @Command(
     description = "${cli.present-about}",
-    exitCodeList = {
-      "0:${cli.exit-ended}",
-      "2:${cli.exit-usage}",
-      "3:${cli.exit-not-started}",
-      "4:${cli.exit-unexpected}"
-    })
+    exitCodeList = {"0:${cli.exit-ended}", "3:${cli.exit-not-started}"})
 final class PresentCommand extends BaseCommand {
   @Parameters(paramLabel = "NAME|FILE", arity = "0..1", description = "${cli.parameter-present}")
   private String asked = "";
@@ -69,9 +64,8 @@ final class PresentCommand extends BaseCommand {
     if (auto || !asked.isEmpty()) {
       demo = (asked.isEmpty() ? shipped().getFirst() : find()).withAuto(auto);
     }
-    return open(
-        new ConsoleOptions(new ConsoleCommands(context).cluster(), language, theme)
-            .withTalk(new ConsoleOptions.Talk(demo)));
+    ClusterConfig config = new ConsoleCommands(context).cluster();
+    return open(new ConsoleOptions(new ConsoleOptions.Talk(demo), config, language, theme));
   }
 
   private static List<Demo> shipped() {
@@ -116,10 +110,7 @@ final class PresentCommand extends BaseCommand {
     try {
       return DemoFiles.load(file);
     } catch (IOException e) {
-      UserErrorException mistake =
-          new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, asked, UserErrorPrinter.reason(e));
-      mistake.initCause(e);
-      throw mistake;
+      throw UserErrorException.cannotRead(asked, e);
     }
   }
 }

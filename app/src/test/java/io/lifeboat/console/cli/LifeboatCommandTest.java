@@ -152,6 +152,7 @@ class LifeboatCommandTest {
     assertThat(opened)
         .containsExactly(
             new ConsoleOptions(
+                new ConsoleOptions.OwnCluster(true),
                 ClusterConfig.defaults(-42)
                     .withSize(3)
                     .withTimeouts(1_000, 150)
@@ -162,6 +163,15 @@ class LifeboatCommandTest {
                     .withPolicy(BuiltInPolicies.source("cost-first", PolicyLanguage.PYTHON)),
                 Language.CHINESE,
                 ThemeChoice.DARK));
+  }
+
+  @Test
+  void helpListsSharedExitCodesAmongThoseOfTheCommand() {
+    execute("smoke", "--help", "--lang", "en");
+
+    assertThat(out.toString().lines().filter(line -> line.matches(" +\\d +.*")))
+        .map(line -> line.strip().substring(0, 1))
+        .containsExactly("0", "2", "3", "4");
   }
 
   @Test

@@ -20,13 +20,13 @@ class PresentCommandTest extends ConsoleCommandTest {
 
   private Demo present(String... arguments) {
     assertThat(execute(arguments)).as(err.toString()).isEqualTo(OPENED);
-    return Objects.requireNonNull(Objects.requireNonNull(opened.getLast().talk()).demo());
+    return Objects.requireNonNull(((ConsoleOptions.Talk) opened.getLast().start()).demo());
   }
 
   @Test
   void withoutNameOpensChooser() {
     assertThat(execute("present")).isEqualTo(OPENED);
-    assertThat(opened.getLast().talk()).isEqualTo(new ConsoleOptions.Talk(null));
+    assertThat(opened.getLast().start()).isEqualTo(new ConsoleOptions.Talk(null));
   }
 
   @Test

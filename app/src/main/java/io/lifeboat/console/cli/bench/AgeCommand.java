@@ -22,12 +22,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "age",
     description = "${bench.age-about}",
-    exitCodeList = {
-      "0:${bench.exit-measured}",
-      "2:${cli.exit-usage}",
-      "3:${bench.exit-incomplete}",
-      "4:${cli.exit-unexpected}"
-    },
+    exitCodeList = {"0:${bench.exit-measured}", "3:${bench.exit-incomplete}"},
     footer = "${bench.age-footer}")
 final class AgeCommand extends BaseCommand {
   private static final int DEFAULT_WRITES = 1_000_000;
@@ -85,7 +80,7 @@ final class AgeCommand extends BaseCommand {
               }
               steps.add(step);
             });
-    int code = open(new ConsoleOptions(config, language, null).withBench(bench));
+    int code = open(new ConsoleOptions(bench, config, language, null));
     if (json) {
       terminal.out().println(JsonOutput.of(steps));
     }

@@ -38,12 +38,7 @@ public final class BenchCommands extends CommandGroup {
   @Command(
       name = "console",
       description = "${bench.console-about}",
-      exitCodeList = {
-        "0:${bench.exit-measured}",
-        "2:${cli.exit-usage}",
-        "3:${cli.exit-not-started}",
-        "4:${cli.exit-unexpected}"
-      },
+      exitCodeList = {"0:${bench.exit-measured}", "3:${cli.exit-not-started}"},
       footer = "${bench.console-footer}")
   private static final class Idle extends BaseCommand {
     @Option(names = "--seconds", paramLabel = "SECONDS", description = "${bench.option-seconds}")
@@ -68,10 +63,8 @@ public final class BenchCommands extends CommandGroup {
         int about = FIXED_SECONDS + seconds * MEASURED;
         terminal.err().println(messages.get(BenchMsg.RUNNING, String.valueOf(about)));
       }
-      ConsoleOptions options =
-          new ConsoleOptions(ClusterConfig.defaults(anySeed()), language, null)
-              .withBench(new ConsoleOptions.Bench.Idle(Duration.ofSeconds(seconds), this::print));
-      return open(options);
+      var bench = new ConsoleOptions.Bench.Idle(Duration.ofSeconds(seconds), this::print);
+      return open(new ConsoleOptions(bench, ClusterConfig.defaults(anySeed()), language, null));
     }
 
     private void print(ConsoleCost cost) {

@@ -5,6 +5,8 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +14,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -85,12 +88,25 @@ public abstract class BaseCommand implements Callable<Integer> {
     CommandLine line = new CommandLine(this);
     line.setResourceBundle(new HelpTexts(messages, helpArguments()));
     if (!spec.usageMessage().exitCodeList().isEmpty()) {
-      spec.usageMessage()
-          .exitCodeListHeading("%n" + messages.get(CliMsg.EXIT_CODES_HEADING) + "%n");
+      completeExitCodes(spec.usageMessage());
     }
     OptionValues.addConverters(line);
     subcommands().forEach(command -> line.addSubcommand(command.commandLine()));
     return line;
+  }
+
+  /**
+   * Adds the two error codes that the commands share. A command whose list has a line for a usage
+   * error lists all its codes itself.
+   */
+  private void completeExitCodes(UsageMessageSpec usage) {
+    Map<String, String> codes = new TreeMap<>(usage.exitCodeList());
+    if (!codes.containsKey(String.valueOf(ExitCode.USAGE))) {
+      codes.put(String.valueOf(ExitCode.USAGE), messages.get(CliMsg.EXIT_USAGE));
+      codes.put(String.valueOf(ExitCode.UNEXPECTED), messages.get(CliMsg.EXIT_UNEXPECTED));
+    }
+    usage.exitCodeList(codes);
+    usage.exitCodeListHeading("%n" + messages.get(CliMsg.EXIT_CODES_HEADING) + "%n");
   }
 
   @Override

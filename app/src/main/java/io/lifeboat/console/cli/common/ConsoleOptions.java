@@ -20,47 +20,69 @@ import org.jspecify.annotations.Nullable;
  *
  * @param language null to follow the user's locale
  * @param theme null to let the console choose
- * @param smoke the smoke test's options, or null
- * @param bench the benchmark's options, or null
  * @param operator the name shown on switches and in recordings; null for a pseudonym
- * @param records whether the run is recorded
- * @param file a recording to open instead of a cluster, or null
- * @param drill the drill to start with, or null
- * @param classLine the class to join, or null
- * @param talk what to present, or null
- * @param led whether an instructor leads, with a window for them and one for a trainee
  */
 public record ConsoleOptions(
+    Start start,
     ClusterConfig cluster,
     @Nullable Language language,
     @Nullable ThemeChoice theme,
-    @Nullable String operator,
-    boolean records,
-    @Nullable Path file,
-    @Nullable DrillChoice drill,
-    boolean led,
-    @Nullable Smoke smoke,
-    @Nullable Bench bench,
-    JoinedExercise.@Nullable Target joined,
-    @Nullable JoinLine classLine,
-    @Nullable Talk talk) {
+    @Nullable String operator) {
 
-  /** Options for a recorded, live cluster. */
+  /** Options without an operator's name. */
   public ConsoleOptions(
-      ClusterConfig cluster, @Nullable Language language, @Nullable ThemeChoice theme) {
-    this(cluster, language, theme, null, true, null, null, false, null, null, null, null, null);
+      Start start,
+      ClusterConfig cluster,
+      @Nullable Language language,
+      @Nullable ThemeChoice theme) {
+    this(start, cluster, language, theme, null);
   }
 
+  /** The values of {@code --theme}. */
+  public enum ThemeChoice {
+    LIGHT,
+    DARK
+  }
+
+  /** What the console opens with. */
+  public sealed interface Start {}
+
+  /** The user's own cluster. */
+  public record OwnCluster(boolean recorded) implements Start {}
+
+  /** A recording instead of a cluster. */
+  public record Replay(Path file) implements Start {}
+
+  /** A drill and its random seed. */
+  public record DrillChoice(Drill drill, long seed) implements Start {}
+
+  /** A window for an instructor and one for a trainee, with a drill or without. */
+  public record Exercise(@Nullable DrillChoice drill) implements Start {}
+
+  /** A trainee's window on the exercise of another machine. */
+  public record JoinExercise(JoinedExercise.Target target) implements Start {}
+
+  /** The user's own cluster, and a place in a class. */
+  public record JoinClass(JoinLine line) implements Start {}
+
   /**
-   * The options of a smoke test.
+   * A start on the stage.
    *
-   * @param told receives each step, on any thread
+   * @param demo null to let the speaker choose
+   */
+  public record Talk(@Nullable Demo demo) implements Start {}
+
+  /**
+   * A smoke test.
+   *
+   * @param progress receives each step, on any thread
    * @param limit the overall time limit
    */
-  public record Smoke(Consumer<SmokeProgress> told, Duration limit) {}
+  public record Smoke(Consumer<SmokeProgress> progress, Duration limit) implements Start {}
 
   /** A benchmark that runs in the console. Its figures arrive on any thread. */
-  public sealed interface Bench {
+  public sealed interface Bench extends Start {
+
     /**
      * Measures the idle console.
      *
@@ -72,81 +94,31 @@ public record ConsoleOptions(
     record Age(AgeingBenchmark.Plan plan, Consumer<AgeingMeasurement> measured) implements Bench {}
   }
 
-  /** A copy that runs the benchmark. */
-  public ConsoleOptions withBench(Bench asked) {
-    return new ConsoleOptions(
-        cluster, language, theme, operator, records, file, drill, led, null, asked, joined,
-        classLine, talk);
+  /** Whether the run is recorded. A joined exercise is recorded by the other machine. */
+  public boolean records() {
+    return switch (start) {
+      case OwnCluster own -> own.recorded();
+      case JoinExercise _, Smoke _ -> false;
+      default -> true;
+    };
   }
 
-  /** A copy that runs the smoke test, which is not recorded. */
-  public ConsoleOptions withSmoke(Smoke asked) {
-    return new ConsoleOptions(
-        cluster, language, theme, operator, false, file, drill, led, asked, null, joined, classLine,
-        talk);
+  /** The drill to start with, or null. */
+  public @Nullable DrillChoice drill() {
+    return switch (start) {
+      case DrillChoice drill -> drill;
+      case Exercise exercise -> exercise.drill();
+      default -> null;
+    };
   }
 
-  /** A copy that opens this file. */
-  public ConsoleOptions withFile(Path chosen) {
-    return new ConsoleOptions(
-        cluster, language, theme, operator, records, chosen, drill, led, smoke, bench, joined,
-        classLine, talk);
-  }
-
-  /** A copy that starts this drill. */
-  public ConsoleOptions withDrill(DrillChoice chosen) {
-    return new ConsoleOptions(
-        cluster, language, theme, operator, records, file, chosen, led, smoke, bench, joined,
-        classLine, talk);
-  }
-
-  /** A copy that starts an exercise. */
+  /** A copy in which an instructor leads. */
   public ConsoleOptions asInstructor() {
-    return new ConsoleOptions(
-        cluster, language, theme, operator, records, file, drill, true, smoke, bench, joined,
-        classLine, talk);
-  }
-
-  /** The values of {@code --theme}. */
-  public enum ThemeChoice {
-    LIGHT,
-    DARK
-  }
-
-  /** A drill and its random seed. */
-  public record DrillChoice(Drill drill, long seed) {}
-
-  /** A copy that joins an exercise as a trainee. The other machine records the exercise. */
-  public ConsoleOptions withJoinTarget(JoinedExercise.Target target) {
-    return new ConsoleOptions(
-        cluster, language, theme, operator, false, file, drill, led, smoke, bench, target,
-        classLine, talk);
-  }
-
-  /**
-   * A start on the stage.
-   *
-   * @param demo null to let the speaker choose
-   */
-  public record Talk(@Nullable Demo demo) {}
-
-  public ConsoleOptions withTalk(Talk asked) {
-    return new ConsoleOptions(
-        cluster, language, theme, operator, records, file, drill, led, smoke, bench, joined,
-        classLine, asked);
-  }
-
-  /** A copy that joins a class. */
-  public ConsoleOptions withClassLine(JoinLine line) {
-    return new ConsoleOptions(
-        cluster, language, theme, operator, records, file, drill, led, smoke, bench, joined, line,
-        talk);
+    return new ConsoleOptions(new Exercise(drill()), cluster, language, theme, operator);
   }
 
   /** A copy with the user's name; null for none. */
   public ConsoleOptions withOperator(@Nullable String name) {
-    return new ConsoleOptions(
-        cluster, language, theme, name, records, file, drill, led, smoke, bench, joined, classLine,
-        talk);
+    return new ConsoleOptions(start, cluster, language, theme, name);
   }
 }

@@ -102,9 +102,7 @@ public final class PathArgument {
   }
 
   private static UserErrorException invalidPathError(String asked, Exception cause) {
-    UserErrorException mistake = new UserErrorException(CliMsg.MISTAKE_NO_PATH, asked);
-    mistake.initCause(cause);
-    return mistake;
+    return new UserErrorException(CliMsg.MISTAKE_NO_PATH, asked).causedBy(cause);
   }
 
   private static String unquote(String asked) {

@@ -84,10 +84,7 @@ public final class ReportFile {
   }
 
   public static UserErrorException writeError(String file, IOException e) {
-    UserErrorException mistake =
-        new UserErrorException(CliMsg.MISTAKE_NOT_WRITTEN, file, UserErrorPrinter.reason(e));
-    mistake.initCause(e);
-    return mistake;
+    return UserErrorException.ofFile(CliMsg.MISTAKE_NOT_WRITTEN, file, e);
   }
 
   /** The stream for all other output, which must not mix with the report. */

@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli.common;
 
+import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
@@ -27,11 +28,23 @@ public final class UserErrorException extends Exception {
     return text;
   }
 
-  /** A file that the user named cannot be read. */
+  public UserErrorException causedBy(Exception cause) {
+    initCause(cause);
+    return this;
+  }
+
+  /** An error whose message takes the name of a file and the reason why it cannot be used. */
+  public static UserErrorException ofFile(MessageKey key, Object file, IOException cause) {
+    return new UserErrorException(key, file, UserErrorPrinter.reason(cause)).causedBy(cause);
+  }
+
+  /** The input of a command cannot be read. */
+  public static UserErrorException cannotRead(Object file, IOException cause) {
+    return ofFile(CliMsg.MISTAKE_CANNOT_BE_READ, file, cause);
+  }
+
+  /** A file or folder that describes a cluster cannot be read. */
   public static UserErrorException unreadable(String file, IOException cause) {
-    UserErrorException mistake =
-        new UserErrorException(SurroundingsMsg.UNREADABLE, file, UserErrorPrinter.reason(cause));
-    mistake.initCause(cause);
-    return mistake;
+    return ofFile(SurroundingsMsg.UNREADABLE, file, cause);
   }
 }

@@ -44,12 +44,7 @@ import picocli.CommandLine.Parameters;
 /** Teaches a class without a window, and prints the table of scores. */
 @Command(
     description = "${classroom.class-about}",
-    exitCodeList = {
-      "0:${classroom.exit-ended}",
-      "2:${cli.exit-usage}",
-      "3:${classroom.exit-not-opened}",
-      "4:${cli.exit-unexpected}"
-    },
+    exitCodeList = {"0:${classroom.exit-ended}", "3:${classroom.exit-not-opened}"},
     footer = "${classroom.class-footer}")
 public final class ClassCommand extends BaseCommand {
   private static final Duration POLL = Duration.ofMillis(200);

@@ -25,12 +25,7 @@ import picocli.CommandLine.Parameters;
 /** Lists past classes, saves the results of one, or ends one that was interrupted. */
 @Command(
     description = "${classroom.classes-about}",
-    exitCodeList = {
-      "0:${classroom.exit-done}",
-      "2:${cli.exit-usage}",
-      "3:${classroom.exit-not-done}",
-      "4:${cli.exit-unexpected}"
-    })
+    exitCodeList = {"0:${classroom.exit-done}", "3:${classroom.exit-not-done}"})
 public final class ClassesCommand extends BaseCommand {
   @Parameters(paramLabel = "CLASS", arity = "0..1", description = "${classroom.parameter-class}")
   private @Nullable String asked;

@@ -91,13 +91,13 @@ public abstract class DrillCommands extends BaseCommand {
     @Override
     protected int run() throws UserErrorException, BadScenarioException {
       Logging.applyVerbosity(verbose);
-      Hosting hosting = processes ? Hosting.PROCESSES : Hosting.THREADS;
-      ConsoleOptions options =
-          asked.isEmpty()
-              ? new ConsoleOptions(
-                  ClusterConfig.defaults(seed).withHosting(hosting), language, theme)
-              : DrillFinder.beginning(DrillFinder.find(asked), seed, processes, language, theme);
-      return open(options.asInstructor());
+      if (asked.isEmpty()) {
+        Hosting hosting = processes ? Hosting.PROCESSES : Hosting.THREADS;
+        ClusterConfig config = ClusterConfig.defaults(seed).withHosting(hosting);
+        return open(new ConsoleOptions(new ConsoleOptions.Exercise(null), config, language, theme));
+      }
+      Drill drill = DrillFinder.find(asked);
+      return open(DrillFinder.beginning(drill, seed, processes, language, theme).asInstructor());
     }
   }
 

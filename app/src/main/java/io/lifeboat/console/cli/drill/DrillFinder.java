@@ -19,7 +19,6 @@ import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
 import io.lifeboat.console.cli.common.EngineOptions;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
-import io.lifeboat.console.cli.common.UserErrorPrinter;
 import io.lifeboat.console.cli.policy.PolicyCommands;
 import io.lifeboat.console.cli.recording.RecordingFile;
 import java.io.IOException;
@@ -59,12 +58,12 @@ public final class DrillFinder {
                         String.valueOf(drill.beginning().policy()),
                         PolicyCommands.allFiles()));
     return new ConsoleOptions(
-            EngineOptions.requireAvailable(config)
-                .withAccess(Access.FULL)
-                .withHosting(processes ? Hosting.PROCESSES : config.hosting()),
-            language,
-            theme)
-        .withDrill(new ConsoleOptions.DrillChoice(drill, seed));
+        new ConsoleOptions.DrillChoice(drill, seed),
+        EngineOptions.requireAvailable(config)
+            .withAccess(Access.FULL)
+            .withHosting(processes ? Hosting.PROCESSES : config.hosting()),
+        language,
+        theme);
   }
 
   /** Finds a drill in the file system, then among the built-in drills. */
@@ -101,10 +100,7 @@ public final class DrillFinder {
       Drill drill = DrillParser.load(path);
       return IncidentParser.parse(path.toString(), drill).map(Incident::drill).orElse(drill);
     } catch (IOException e) {
-      UserErrorException mistake =
-          new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, file, UserErrorPrinter.reason(e));
-      mistake.initCause(e);
-      throw mistake;
+      throw UserErrorException.cannotRead(file, e);
     }
   }
 }

@@ -47,12 +47,7 @@ import picocli.CommandLine.Parameters;
 /** Scores the drill in a recording as the trainee saw it, or lists the scores of many. */
 @Command(
     description = "${results.about}",
-    exitCodeList = {
-      "0:${results.exit-scored}",
-      "2:${cli.exit-usage}",
-      "3:${results.exit-not-scored}",
-      "4:${cli.exit-unexpected}"
-    },
+    exitCodeList = {"0:${results.exit-scored}", "3:${results.exit-not-scored}"},
     footer = "${results.footer}")
 public final class ScoreCommand extends BaseCommand {
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "${results.parameter-files}")
@@ -103,7 +98,7 @@ public final class ScoreCommand extends BaseCommand {
     try {
       table = ScoreTable.read(paths);
     } catch (IOException e) {
-      throw readError(String.join(" ", files), e);
+      throw UserErrorException.cannotRead(String.join(" ", files), e);
     }
     target.finish(format.render(table, messages, separator), messages);
     if (format != ScoreFormat.TEXT || !destination.equals("-")) {
@@ -156,15 +151,8 @@ public final class ScoreCommand extends BaseCommand {
     try {
       return RecordedScore.of(path);
     } catch (IOException e) {
-      throw readError(file, e);
+      throw UserErrorException.cannotRead(file, e);
     }
-  }
-
-  private static UserErrorException readError(String file, IOException e) {
-    UserErrorException mistake =
-        new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, file, UserErrorPrinter.reason(e));
-    mistake.initCause(e);
-    return mistake;
   }
 
   private void print(PrintWriter console, Drill drill, DrillScore score) {

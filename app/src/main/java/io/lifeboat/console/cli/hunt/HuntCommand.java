@@ -42,13 +42,7 @@ import picocli.CommandLine.Option;
 /** Defines and runs {@code hunt}. */
 @Command(
     description = "${hunt.about}",
-    exitCodeList = {
-      "0:${hunt.exit-nothing}",
-      "1:${hunt.exit-found}",
-      "2:${cli.exit-usage}",
-      "3:${hunt.exit-not-known}",
-      "4:${cli.exit-unexpected}"
-    },
+    exitCodeList = {"0:${hunt.exit-nothing}", "1:${hunt.exit-found}", "3:${hunt.exit-not-known}"},
     footer = "${hunt.footer}")
 public final class HuntCommand extends BaseCommand {
   private static final int DEFAULT_MINUTES = 10;

@@ -16,12 +16,7 @@ import picocli.CommandLine.Option;
 /** Runs the console's smoke test and reports each step. */
 @Command(
     description = "${cli.smoke-about}",
-    exitCodeList = {
-      "0:${cli.exit-smoke-passed}",
-      "2:${cli.exit-usage}",
-      "3:${cli.exit-smoke-failed}",
-      "4:${cli.exit-unexpected}"
-    },
+    exitCodeList = {"0:${cli.exit-smoke-passed}", "3:${cli.exit-smoke-failed}"},
     footer = "${cli.smoke-footer}")
 public final class SmokeCommand extends BaseCommand {
   private static final int DEFAULT_LIMIT_S = 120;
@@ -42,16 +37,13 @@ public final class SmokeCommand extends BaseCommand {
 
   @Override
   protected int run() {
-    ClusterConfig config = ClusterConfig.defaults(anySeed());
-    ConsoleOptions options =
-        new ConsoleOptions(config, language, null)
-            .withSmoke(new ConsoleOptions.Smoke(this::printProgress, Duration.ofSeconds(limitS)));
-    return open(options);
+    var smoke = new ConsoleOptions.Smoke(this::printProgress, Duration.ofSeconds(limitS));
+    return open(new ConsoleOptions(smoke, ClusterConfig.defaults(anySeed()), language, null));
   }
 
-  private void printProgress(SmokeProgress told) {
+  private void printProgress(SmokeProgress progress) {
     CliMsg step =
-        switch (told.step()) {
+        switch (progress.step()) {
           case FIRST_FRAME -> CliMsg.SMOKE_FIRST_FRAME;
           case FIRST_LEADER -> CliMsg.SMOKE_FIRST_LEADER;
           case LEADER_KILLED -> CliMsg.SMOKE_LEADER_KILLED;
@@ -59,14 +51,17 @@ public final class SmokeCommand extends BaseCommand {
           case CLOSED -> CliMsg.SMOKE_CLOSED;
         };
     String what = messages.get(step);
-    if (told.reached()) {
+    if (progress.reached()) {
       terminal
           .out()
           .println(
               messages.get(
-                  CliMsg.SMOKE_REACHED, String.valueOf(told.sinceStartMs()), what, told.detail()));
+                  CliMsg.SMOKE_REACHED,
+                  String.valueOf(progress.sinceStartMs()),
+                  what,
+                  progress.detail()));
     } else {
-      terminal.err().println(messages.get(CliMsg.SMOKE_NOT_REACHED, what, told.detail()));
+      terminal.err().println(messages.get(CliMsg.SMOKE_NOT_REACHED, what, progress.detail()));
     }
   }
 }

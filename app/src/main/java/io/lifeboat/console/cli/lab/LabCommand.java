@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "checksums",
     description = "${cli.lab-checksums-about}",
-    exitCodeList = {"0:${cli.exit-measured}", "2:${cli.exit-usage}", "4:${cli.exit-unexpected}"},
+    exitCodeList = "0:${cli.exit-measured}",
     footer = "${cli.lab-checksums-footer}")
 final class LabCommand extends BaseCommand {
   private static final String BYTES = "--bytes";
@@ -138,15 +138,10 @@ final class LabCommand extends BaseCommand {
         }
       }
       return of(input, others);
-    } catch (NumberFormatException | IOException e) {
-      UserErrorException mistake =
-          invalidRecordError(
-              asked,
-              e instanceof IOException io
-                  ? (Object) UserErrorPrinter.reason(io)
-                  : asked.substring(colon + 1));
-      mistake.initCause(e);
-      throw mistake;
+    } catch (NumberFormatException e) {
+      throw invalidRecordError(asked, asked.substring(colon + 1)).causedBy(e);
+    } catch (IOException e) {
+      throw invalidRecordError(asked, UserErrorPrinter.reason(e)).causedBy(e);
     }
   }
 

@@ -76,20 +76,9 @@ final class LabTable {
   }
 
   private void print(List<List<String>> rows) {
-    int columns = rows.getFirst().size();
-    int[] widths = new int[columns];
-    for (List<String> row : rows) {
-      for (int i = 0; i < columns; i++) {
-        widths[i] = Math.max(widths[i], Columns.width(row.get(i)));
-      }
-    }
-    for (List<String> row : rows) {
-      StringBuilder line = new StringBuilder(Columns.padRight(row.getFirst(), widths[0]));
-      for (int i = 1; i < columns - 1; i++) {
-        line.append("  ").append(Columns.padLeft(row.get(i), widths[i]));
-      }
-      out.println(line.append("  ").append(row.getLast()));
-    }
+    int last = rows.getFirst().size() - 1;
+    Columns.formatTable(rows, column -> column > 0 && column < last)
+        .forEach(line -> out.println(line.strip()));
   }
 
   private static Text describeError(LabReport report) {

@@ -20,7 +20,6 @@ import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
-import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,9 +42,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:${cli.exit-policy-sound}",
       "1:${cli.exit-policy-faulty}",
-      "2:${cli.exit-usage}",
-      "3:${cli.exit-policy-not-known}",
-      "4:${cli.exit-unexpected}"
+      "3:${cli.exit-policy-not-known}"
     },
     footer = "${cli.policy-check-footer}")
 public final class PolicyCheckCommand extends BaseCommand {
@@ -223,20 +220,12 @@ public final class PolicyCheckCommand extends BaseCommand {
     try {
       return PolicyFiles.readText(file);
     } catch (TextTooLongException e) {
-      UserErrorException mistake =
-          new UserErrorException(CliMsg.MISTAKE_POLICY_TOO_LARGE, asked, PolicySource.MAX_BYTES);
-      mistake.initCause(e);
-      throw mistake;
+      throw new UserErrorException(CliMsg.MISTAKE_POLICY_TOO_LARGE, asked, PolicySource.MAX_BYTES)
+          .causedBy(e);
     } catch (NotTextException e) {
-      UserErrorException mistake =
-          new UserErrorException(CliMsg.MISTAKE_NO_UTF8, asked, e.line(), e.column());
-      mistake.initCause(e);
-      throw mistake;
+      throw new UserErrorException(CliMsg.MISTAKE_NO_UTF8, asked, e.line(), e.column()).causedBy(e);
     } catch (IOException e) {
-      UserErrorException mistake =
-          new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, asked, UserErrorPrinter.reason(e));
-      mistake.initCause(e);
-      throw mistake;
+      throw UserErrorException.cannotRead(asked, e);
     }
   }
 }

@@ -12,7 +12,6 @@ import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
-import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -49,11 +48,7 @@ public final class RecordingCommands extends BaseCommand {
       print(new Recordings(folder));
       return ExitCode.HOLDS;
     } catch (IOException e) {
-      UserErrorException mistake =
-          new UserErrorException(
-              RecordingMsg.MISTAKE_UNREADABLE, folder, UserErrorPrinter.reason(e));
-      mistake.initCause(e);
-      throw mistake;
+      throw UserErrorException.ofFile(RecordingMsg.MISTAKE_UNREADABLE, folder, e);
     }
   }
 

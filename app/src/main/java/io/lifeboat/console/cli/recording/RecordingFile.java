@@ -6,14 +6,12 @@ import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.console.application.recording.Recordings;
-import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.ShellQuoter;
 import io.lifeboat.console.cli.common.UserErrorException;
-import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,10 +42,11 @@ public final class RecordingFile {
       HistoryTape.open(file).close();
       return file.toAbsolutePath();
     } catch (HistoryDamagedException e) {
-      throw userError(
-          RecordingMsg.MISTAKE_NO_RECORDING, name, Phrases.toText(e.damage().phrase()), e);
+      throw new UserErrorException(
+              RecordingMsg.MISTAKE_NO_RECORDING, name, Phrases.toText(e.damage().phrase()))
+          .causedBy(e);
     } catch (IOException e) {
-      throw userError(RecordingMsg.MISTAKE_NO_RECORDING, name, UserErrorPrinter.reason(e), e);
+      throw UserErrorException.ofFile(RecordingMsg.MISTAKE_NO_RECORDING, name, e);
     }
   }
 
@@ -74,12 +73,5 @@ public final class RecordingFile {
       log.debug("No scenario: {}", e.getMessage());
       return false;
     }
-  }
-
-  private static UserErrorException userError(
-      MessageKey key, String name, Object why, Exception e) {
-    UserErrorException mistake = new UserErrorException(key, name, why);
-    mistake.initCause(e);
-    return mistake;
   }
 }

@@ -11,7 +11,6 @@ import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
-import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.CsvOptions;
 import io.lifeboat.console.cli.common.ExitCode;
@@ -32,12 +31,7 @@ import picocli.CommandLine.Parameters;
 /** Creates a report from a recording. */
 @Command(
     description = "${report.about}",
-    exitCodeList = {
-      "0:${report.exit-whole}",
-      "2:${cli.exit-usage}",
-      "3:${report.exit-damaged}",
-      "4:${cli.exit-unexpected}"
-    },
+    exitCodeList = {"0:${report.exit-whole}", "3:${report.exit-damaged}"},
     footer = "${report.examples}")
 public final class ReportCommand extends BaseCommand {
   @Parameters(paramLabel = "FILE", description = "${report.parameter-file}")
@@ -65,10 +59,7 @@ public final class ReportCommand extends BaseCommand {
     try {
       report = RunReader.read(file);
     } catch (IOException e) {
-      UserErrorException mistake =
-          new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, file, UserErrorPrinter.reason(e));
-      mistake.initCause(e);
-      throw mistake;
+      throw UserErrorException.cannotRead(file, e);
     }
     target.finish(format.write(report, messages, separator), format.filePrefix(), messages);
     return reportOutcome(report, file);

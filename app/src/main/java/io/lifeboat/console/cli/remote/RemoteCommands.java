@@ -100,19 +100,17 @@ public final class RemoteCommands {
       if (JoinLine.isIntended(asked)) {
         JoinLine line =
             JoinLine.parse(asked).orElseThrow(() -> new UserErrorException(ClassMsg.BAD_LINE));
-        return open(
-            new ConsoleOptions(ClusterConfig.defaults(anySeed()), language, theme)
-                .withOperator(name)
-                .withClassLine(line));
+        return open(new ConsoleOptions.JoinClass(line), anySeed());
       }
       String host = asked.strip();
       List<String> relay = new ArrayList<>(HostsFile.ssh(host, program, "relay"));
       // A window must not keep showing a cluster that it has lost contact with.
       relay.addAll(1, List.of("-o", "ServerAliveInterval=3"));
-      return open(
-          new ConsoleOptions(ClusterConfig.defaults(0), language, theme)
-              .withOperator(name)
-              .withJoinTarget(new JoinedExercise.Target(host, relay)));
+      return open(new ConsoleOptions.JoinExercise(new JoinedExercise.Target(host, relay)), 0);
+    }
+
+    private int open(ConsoleOptions.Start start, long seed) {
+      return open(new ConsoleOptions(start, ClusterConfig.defaults(seed), language, theme, name));
     }
   }
 }

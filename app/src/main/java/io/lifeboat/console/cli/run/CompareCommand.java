@@ -40,12 +40,7 @@ import picocli.CommandLine.Parameters;
 /** Runs a scenario against different clusters in turn, and compares the results. */
 @Command(
     description = "${cli.compare-about}",
-    exitCodeList = {
-      "0:${cli.exit-ended}",
-      "2:${cli.exit-usage}",
-      "3:${cli.exit-not-known}",
-      "4:${cli.exit-unexpected}"
-    },
+    exitCodeList = {"0:${cli.exit-ended}", "3:${cli.exit-not-known}"},
     footer = "${cli.compare-footer}")
 public final class CompareCommand extends BaseCommand {
   private static final String LEVELS = "--levels";
@@ -150,14 +145,12 @@ public final class CompareCommand extends BaseCommand {
       try {
         variants.add(Variant.ofStrategies(normaliseStrategyName(name)));
       } catch (IllegalArgumentException e) {
-        UserErrorException mistake =
-            new UserErrorException(
+        throw new UserErrorException(
                 CliMsg.MISTAKE_ONE_OF,
                 STRATEGIES,
                 "nothing, backup, retry, degrade, backup+retry+degrade …",
-                name);
-        mistake.initCause(e);
-        throw mistake;
+                name)
+            .causedBy(e);
       }
     }
     for (String word : splitList(algorithms)) {

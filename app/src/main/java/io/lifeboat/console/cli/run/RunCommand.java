@@ -39,13 +39,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     description = "${cli.run-about}",
-    exitCodeList = {
-      "0:${cli.exit-holds}",
-      "1:${cli.exit-broken}",
-      "2:${cli.exit-usage}",
-      "3:${cli.exit-not-known}",
-      "4:${cli.exit-unexpected}"
-    },
+    exitCodeList = {"0:${cli.exit-holds}", "1:${cli.exit-broken}", "3:${cli.exit-not-known}"},
     footer = "${cli.run-footer}")
 public final class RunCommand extends BaseCommand {
   private static final int MAX_REPEAT = 1_000;

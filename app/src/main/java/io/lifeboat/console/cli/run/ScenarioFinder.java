@@ -17,7 +17,6 @@ import io.lifeboat.console.cli.common.EngineOptions;
 import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
-import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -39,11 +38,7 @@ public final class ScenarioFinder {
       try {
         return resolvePolicyPath(IncidentParser.loadScenario(file.get()), file.get());
       } catch (IOException e) {
-        UserErrorException mistake =
-            new UserErrorException(
-                CliMsg.MISTAKE_SCENARIO_UNREADABLE, asked, UserErrorPrinter.reason(e));
-        mistake.initCause(e);
-        throw mistake;
+        throw UserErrorException.ofFile(CliMsg.MISTAKE_SCENARIO_UNREADABLE, asked, e);
       }
     }
     Optional<String> shipped = KeywordMatcher.find(stripExtension(asked), BuiltInScenarios.NAMES);

@@ -9,7 +9,6 @@ import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
-import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,13 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Lists and verifies backups without changing them. */
-@Command(
-    exitCodeList = {
-      "0:${cli.exit-sound}",
-      "1:${cli.exit-not-sound}",
-      "2:${cli.exit-usage}",
-      "4:${cli.exit-unexpected}"
-    })
+@Command(exitCodeList = {"0:${cli.exit-sound}", "1:${cli.exit-not-sound}"})
 abstract class BackupCommand extends BaseCommand {
   /** Where a cluster keeps its backups, in its data directory. */
   private static final String BACKUPS = "backups";
@@ -54,16 +47,9 @@ abstract class BackupCommand extends BaseCommand {
             .println(messages.get(CliMsg.BACKUP_TOTAL, backups.size() - damaged, backups.size()));
       }
     } catch (IOException e) {
-      throw readError(asked, e);
+      throw UserErrorException.cannotRead(asked, e);
     }
     return damaged == 0 ? ExitCode.HOLDS : ExitCode.BROKEN;
-  }
-
-  static UserErrorException readError(String asked, IOException e) {
-    UserErrorException mistake =
-        new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, asked, UserErrorPrinter.reason(e));
-    mistake.initCause(e);
-    return mistake;
   }
 
   /** Describes the file's problem without naming the file. */

@@ -9,7 +9,6 @@ import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
-import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -46,10 +45,7 @@ public final class RenewCommand extends BaseCommand {
       terminal.out().println(messages.get(SurroundingsMsg.RENEWED, owners));
       return ExitCode.HOLDS;
     } catch (IOException e) {
-      UserErrorException mistake =
-          new UserErrorException(SurroundingsMsg.RENEW_FAILED, asked, UserErrorPrinter.reason(e));
-      mistake.initCause(e);
-      throw mistake;
+      throw UserErrorException.ofFile(SurroundingsMsg.RENEW_FAILED, asked, e);
     }
   }
 }

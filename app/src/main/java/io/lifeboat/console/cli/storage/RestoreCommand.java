@@ -44,9 +44,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:${cli.exit-restored}",
       "1:${cli.exit-not-restored}",
-      "2:${cli.exit-usage}",
-      "3:${cli.exit-restore-not-known}",
-      "4:${cli.exit-unexpected}"
+      "3:${cli.exit-restore-not-known}"
     },
     footer = "${cli.restore-footer}")
 public final class RestoreCommand extends BaseCommand {
@@ -106,7 +104,7 @@ public final class RestoreCommand extends BaseCommand {
                   CliMsg.RESTORE_REFUSED, asked, e.file(), BackupCommand.describeDamage(e)));
       return ExitCode.BROKEN;
     } catch (IOException e) {
-      throw BackupCommand.readError(asked, e);
+      throw UserErrorException.cannotRead(asked, e);
     }
   }
 

@@ -16,7 +16,6 @@ import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.ProgressLine;
 import io.lifeboat.console.cli.common.UserErrorException;
-import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -31,12 +30,7 @@ import picocli.CommandLine.Parameters;
 /** Scans the files of nodes and reports any damage. Changes nothing. */
 @Command(
     description = "${cli.scrub-about}",
-    exitCodeList = {
-      "0:${cli.exit-sound}",
-      "1:${cli.exit-not-sound}",
-      "2:${cli.exit-usage}",
-      "4:${cli.exit-unexpected}"
-    },
+    exitCodeList = {"0:${cli.exit-sound}", "1:${cli.exit-not-sound}"},
     footer = "${cli.scrub-footer}")
 public final class ScrubCommand extends BaseCommand {
   @Parameters(paramLabel = "DIR", description = "${cli.parameter-scrub}")
@@ -72,10 +66,7 @@ public final class ScrubCommand extends BaseCommand {
       }
       return report.sound() ? ExitCode.HOLDS : ExitCode.BROKEN;
     } catch (IOException e) {
-      UserErrorException mistake =
-          new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, asked, UserErrorPrinter.reason(e));
-      mistake.initCause(e);
-      throw mistake;
+      throw UserErrorException.cannotRead(asked, e);
     }
   }
 

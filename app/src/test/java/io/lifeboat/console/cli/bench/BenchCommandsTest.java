@@ -15,7 +15,6 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -47,7 +46,7 @@ class BenchCommandsTest {
   private int execute(String... arguments) {
     ToIntFunction<ConsoleOptions> opener =
         options -> {
-          switch (Objects.requireNonNull(options.bench())) {
+          switch ((ConsoleOptions.Bench) options.start()) {
             case ConsoleOptions.Bench.Idle idle -> {
               assertThat(idle.each()).isEqualTo(Duration.ofSeconds(2));
               idle.result().accept(COST);

@@ -36,18 +36,20 @@ class DrillCommandTest extends ConsoleCommandTest {
   void instructOpensExerciseWithOrWithoutDrill() {
     assertThat(execute("instruct", "--seed", "8", "--theme", "dark", "--lang", "en"))
         .isEqualTo(OPENED);
-    assertThat(opened.getLast().led()).isTrue();
+    assertThat(opened.getLast().start()).isInstanceOf(ConsoleOptions.Exercise.class);
     assertThat(opened.getLast().drill()).isNull();
     assertThat(opened.getLast().cluster().seed()).isEqualTo(8);
     assertThat(opened.getLast().theme()).isEqualTo(ConsoleOptions.ThemeChoice.DARK);
 
     assertThat(execute("instruct", "the-storm", "--seed", "9")).isEqualTo(OPENED);
-    assertThat(opened.getLast().led()).isTrue();
+    assertThat(opened.getLast().start()).isInstanceOf(ConsoleOptions.Exercise.class);
     assertThat(opened.getLast().drill().drill().id()).isEqualTo("the-storm");
     assertThat(opened.getLast().drill().seed()).isEqualTo(9);
 
     assertThat(execute("drill", "the-storm")).isEqualTo(OPENED);
-    assertThat(opened.getLast().led()).as("for one person").isFalse();
+    assertThat(opened.getLast().start())
+        .as("for one person")
+        .isInstanceOf(ConsoleOptions.DrillChoice.class);
 
     assertThat(execute("instruct", "nope", "--lang", "en")).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString()).contains("no file or drill named nope");
@@ -74,7 +76,7 @@ class DrillCommandTest extends ConsoleCommandTest {
     assertThat(opened.getFirst().drill().drill().id()).isEqualTo("the-leader-dies");
     assertThat(execute("open")).isEqualTo(OPENED);
     assertThat(opened.getLast().drill()).isNull();
-    assertThat(opened.getLast().file()).isNull();
+    assertThat(opened.getLast().start()).isEqualTo(new ConsoleOptions.OwnCluster(true));
     Files.writeString(file, "{}");
     assertThat(execute("open", file.toString(), "--lang", "en")).isEqualTo(2);
     assertThat(err.toString()).contains("mine.drill.json:1:");

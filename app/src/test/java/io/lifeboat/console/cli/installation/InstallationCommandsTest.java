@@ -171,11 +171,11 @@ class InstallationCommandsTest {
   void smokeReportsEachStep() {
     ToIntFunction<ConsoleOptions> opener =
         options -> {
-          ConsoleOptions.Smoke smoke = options.smoke();
+          ConsoleOptions.Smoke smoke = (ConsoleOptions.Smoke) options.start();
           assertThat(smoke.limit()).isEqualTo(Duration.ofSeconds(7));
-          smoke.told().accept(new SmokeProgress(SmokeStep.FIRST_LEADER, true, 1234, "n3"));
+          smoke.progress().accept(new SmokeProgress(SmokeStep.FIRST_LEADER, true, 1234, "n3"));
           smoke
-              .told()
+              .progress()
               .accept(new SmokeProgress(SmokeStep.NEXT_LEADER, false, 7000, "not within 7 s"));
           return 3;
         };

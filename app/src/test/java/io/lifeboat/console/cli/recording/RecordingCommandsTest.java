@@ -186,11 +186,12 @@ class RecordingCommandsTest {
     Path file = write("a.lifeboat");
 
     assertThat(execute("open", "--theme", "dark", file.toString())).isEqualTo(7);
-    assertThat(opened.getFirst().file()).isEqualTo(file.toAbsolutePath());
+    assertThat(opened.getFirst().start())
+        .isEqualTo(new ConsoleOptions.Replay(file.toAbsolutePath()));
     assertThat(opened.getFirst().theme()).isEqualTo(ConsoleOptions.ThemeChoice.DARK);
 
     execute("open");
-    assertThat(opened.getLast().file()).isNull();
+    assertThat(opened.getLast().start()).isEqualTo(new ConsoleOptions.OwnCluster(true));
   }
 
   @Test
