@@ -31,7 +31,7 @@ public final class SmokeTestRunner implements ConsoleObserver {
 
   private static final Duration CLOSING_LIMIT = Duration.ofSeconds(20);
 
-  private final Consumer<SmokeProgress> told;
+  private final Consumer<SmokeProgress> progress;
   private final Duration limit;
   private final CountDownLatch done = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -44,29 +44,31 @@ public final class SmokeTestRunner implements ConsoleObserver {
   /**
    * Creates the smoke test without starting it.
    *
-   * @param told receives each step, on any thread
+   * @param progress receives each step, on any thread
    * @param limit the overall time limit
    */
-  public SmokeTestRunner(Consumer<SmokeProgress> told, Duration limit) {
-    this.told = told;
+  public SmokeTestRunner(Consumer<SmokeProgress> progress, Duration limit) {
+    this.progress = progress;
     this.limit = limit;
   }
 
   /**
    * Runs the smoke test without touching the user's settings.
    *
-   * @param told receives each step, on any thread
+   * @param progress receives each step, on any thread
    * @param limit the overall time limit, after which the console is stopped by force
    * @param consoles creates the console that keeps its preferences in this file
    * @return the exit code: that of the console if every step was reached
    */
   public static int runIsolated(
-      Consumer<SmokeProgress> told, Duration limit, Function<Path, ConsoleApplication> consoles) {
+      Consumer<SmokeProgress> progress,
+      Duration limit,
+      Function<Path, ConsoleApplication> consoles) {
     JavaLogging.install();
     try {
       Path settings = DataDirectory.createTemporary();
       try {
-        return new SmokeTestRunner(told, limit)
+        return new SmokeTestRunner(progress, limit)
             .run(consoles.apply(settings.resolve("preferences.json")));
       } finally {
         DataDirectory.removeTemporary(settings);
@@ -170,7 +172,7 @@ public final class SmokeTestRunner implements ConsoleObserver {
   private void reportStep(SmokeStep step, boolean reached, String detail) {
     long now = System.currentTimeMillis();
     long start = ManagementFactory.getRuntimeMXBean().getStartTime();
-    told.accept(new SmokeProgress(step, reached, now - start, detail));
+    progress.accept(new SmokeProgress(step, reached, now - start, detail));
   }
 
   /** Stops the console after a timeout, gracefully if possible. */

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.TargetRole;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * give the same nodes, so the preview and the command agree.
  */
 public final class RoleTargets {
+  private static final KeysByName<TargetRole> NAMES =
+      KeysByName.of(TargetRole.class, FactsMsg.class, "target-*");
+
   private RoleTargets() {}
 
   /**
@@ -37,15 +41,7 @@ public final class RoleTargets {
 
   /** The name of a role. */
   public static Text name(TargetRole role) {
-    return Text.of(
-        switch (role) {
-          case ONE -> FactsMsg.TARGET_ONE;
-          case MINORITY -> FactsMsg.TARGET_MINORITY;
-          case MAJORITY -> FactsMsg.TARGET_MAJORITY;
-          case LEADER -> FactsMsg.TARGET_LEADER;
-          case FOLLOWERS -> FactsMsg.TARGET_FOLLOWERS;
-          case ALL -> FactsMsg.TARGET_ALL;
-        });
+    return NAMES.text(role);
   }
 
   /**

@@ -5,42 +5,47 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.EnumNames;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of malfunctions, from which the trainee chooses a diagnosis. */
 public enum MalfunctionKind {
-  LEADER_KILLED(Family.NODE, DrillMsg.LEADER_KILLED, DrillMsg.SIGN_LEADER_KILLED, true),
-  NODE_KILLED(Family.NODE, DrillMsg.NODE_KILLED, DrillMsg.SIGN_NODE_KILLED, true),
-  NODE_STOPPED(Family.NODE, DrillMsg.NODE_STOPPED, DrillMsg.SIGN_NODE_STOPPED, true),
-  NODE_FROZEN(Family.NODE, DrillMsg.NODE_FROZEN, DrillMsg.SIGN_NODE_FROZEN, true),
-  NODE_ISOLATED(Family.NODE, DrillMsg.NODE_ISOLATED, DrillMsg.SIGN_NODE_ISOLATED, true),
-  PARTITION(Family.NETWORK, DrillMsg.PARTITION, DrillMsg.SIGN_PARTITION, true),
-  LINK_CUT(Family.NETWORK, DrillMsg.LINK_CUT, DrillMsg.SIGN_LINK_CUT, true),
-  LINK_LOSSY(Family.NETWORK, DrillMsg.LINK_LOSSY, DrillMsg.SIGN_LINK_LOSSY, true),
-  LINK_SLOW(Family.NETWORK, DrillMsg.LINK_SLOW, DrillMsg.SIGN_LINK_SLOW, true),
-  LINK_FLAPPING(Family.NETWORK, DrillMsg.LINK_FLAPPING, DrillMsg.SIGN_LINK_FLAPPING, true),
-  LEADER_FLAPPING(Family.ELECTION, DrillMsg.LEADER_FLAPPING, DrillMsg.SIGN_LEADER_FLAPPING, false),
-  SPLIT_VOTE(Family.ELECTION, DrillMsg.SPLIT_VOTE, DrillMsg.SIGN_SPLIT_VOTE, false),
-  SILENT_CHANGE(Family.DATA, DrillMsg.SILENT_CHANGE, DrillMsg.SIGN_SILENT_CHANGE, true),
-  SOFTWARE_BUG(Family.DATA, DrillMsg.SOFTWARE_BUG, DrillMsg.SIGN_SOFTWARE_BUG, true),
-  BAD_WRITE(Family.DATA, DrillMsg.BAD_WRITE, DrillMsg.SIGN_BAD_WRITE, false),
-  FILE_DAMAGE(Family.DISK, DrillMsg.FILE_DAMAGE, DrillMsg.SIGN_FILE_DAMAGE, true),
-  DISK_FULL(Family.DISK, DrillMsg.DISK_FULL, DrillMsg.SIGN_DISK_FULL, true),
-  DISK_WIPED(Family.DISK, DrillMsg.DISK_WIPED, DrillMsg.SIGN_DISK_WIPED, true),
-  DISK_SLOW(Family.DISK, DrillMsg.DISK_SLOW, DrillMsg.SIGN_DISK_SLOW, true),
-  QUOTA_EXCEEDED(Family.DISK, DrillMsg.QUOTA_EXCEEDED, DrillMsg.SIGN_QUOTA_EXCEEDED, false),
-  OVERLOAD(Family.CLIENTS, DrillMsg.OVERLOAD, DrillMsg.SIGN_OVERLOAD, false),
-  SLOW_CLIENT(Family.CLIENTS, DrillMsg.SLOW_CLIENT, DrillMsg.SIGN_SLOW_CLIENT, false),
-  CERTIFICATE_EXPIRY(
-      Family.IDENTITY, DrillMsg.CERTIFICATE_EXPIRY, DrillMsg.SIGN_CERTIFICATE_EXPIRY, false),
-  WRONG_CLOCK(Family.IDENTITY, DrillMsg.WRONG_CLOCK, DrillMsg.SIGN_WRONG_CLOCK, true),
-  KEY_REPLACED(Family.IDENTITY, DrillMsg.KEY_REPLACED, DrillMsg.SIGN_KEY_REPLACED, true),
-  CONNECTIONS_REFUSED(
-      Family.IDENTITY, DrillMsg.CONNECTIONS_REFUSED, DrillMsg.SIGN_CONNECTIONS_REFUSED, false);
+  LEADER_KILLED(Family.NODE, true),
+  NODE_KILLED(Family.NODE, true),
+  NODE_STOPPED(Family.NODE, true),
+  NODE_FROZEN(Family.NODE, true),
+  NODE_ISOLATED(Family.NODE, true),
+  PARTITION(Family.NETWORK, true),
+  LINK_CUT(Family.NETWORK, true),
+  LINK_LOSSY(Family.NETWORK, true),
+  LINK_SLOW(Family.NETWORK, true),
+  LINK_FLAPPING(Family.NETWORK, true),
+  LEADER_FLAPPING(Family.ELECTION, false),
+  SPLIT_VOTE(Family.ELECTION, false),
+  SILENT_CHANGE(Family.DATA, true),
+  SOFTWARE_BUG(Family.DATA, true),
+  BAD_WRITE(Family.DATA, false),
+  FILE_DAMAGE(Family.DISK, true),
+  DISK_FULL(Family.DISK, true),
+  DISK_WIPED(Family.DISK, true),
+  DISK_SLOW(Family.DISK, true),
+  QUOTA_EXCEEDED(Family.DISK, false),
+  OVERLOAD(Family.CLIENTS, false),
+  SLOW_CLIENT(Family.CLIENTS, false),
+  CERTIFICATE_EXPIRY(Family.IDENTITY, false),
+  WRONG_CLOCK(Family.IDENTITY, true),
+  KEY_REPLACED(Family.IDENTITY, true),
+  CONNECTIONS_REFUSED(Family.IDENTITY, false);
+
+  private static final KeysByName<MalfunctionKind> LABELS =
+      KeysByName.of(MalfunctionKind.class, DrillMsg.class, "*");
+  private static final KeysByName<MalfunctionKind> SIGNS =
+      KeysByName.of(MalfunctionKind.class, DrillMsg.class, "sign-*");
 
   /** The kinds of one family are easily mistaken for each other. */
   public enum Family {
@@ -54,14 +59,10 @@ public enum MalfunctionKind {
   }
 
   private final Family family;
-  private final DrillMsg label;
-  private final DrillMsg sign;
   private final boolean isNodeSpecific;
 
-  MalfunctionKind(Family family, DrillMsg label, DrillMsg sign, boolean isNodeSpecific) {
+  MalfunctionKind(Family family, boolean isNodeSpecific) {
     this.family = family;
-    this.label = label;
-    this.sign = sign;
     this.isNodeSpecific = isNodeSpecific;
   }
 
@@ -71,7 +72,7 @@ public enum MalfunctionKind {
 
   /** What the screen would show if these nodes had this malfunction, and where. */
   public Text sign(List<NodeId> nodes) {
-    return Text.of(sign, nodes);
+    return SIGNS.text(this, nodes);
   }
 
   /** Whether it lies between two nodes. */
@@ -98,11 +99,11 @@ public enum MalfunctionKind {
 
   /** The stable name, such as "leader-killed". */
   public String word() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return EnumNames.kebabCase(this);
   }
 
-  public DrillMsg label() {
-    return label;
+  public MessageKey label() {
+    return LABELS.key(this);
   }
 
   /** Whether it affects specific nodes, which the diagnosis must name. */
@@ -114,7 +115,7 @@ public enum MalfunctionKind {
   public static Text describe(String word, List<NodeId> nodes) {
     Text kind =
         ofWord(word)
-            .map(known -> Text.of(known.label))
+            .map(known -> LABELS.text(known))
             .orElseGet(() -> Text.of(DrillMsg.KIND_UNKNOWN, word));
     return nodes.isEmpty() ? kind : Text.of(DrillMsg.MALFUNCTION_AT, kind, nodes);
   }

@@ -55,8 +55,8 @@ public record Terminal(PrintWriter out, PrintWriter err) {
   /** Java treats a locale without an encoding as ASCII, but modern terminals use UTF-8. */
   public static Charset charset(String name) {
     try {
-      Charset told = Charset.forName(name);
-      return told.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : told;
+      Charset charset = Charset.forName(name);
+      return charset.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : charset;
     } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
       return StandardCharsets.UTF_8;
     }

@@ -1,45 +1,44 @@
 package io.lifeboat.console.cli.installation;
 
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.cli.common.CliMsg;
 
 /** The items that {@code doctor} reports, in order. JSON uses these names in lower case. */
 enum DoctorItem {
-  LIFEBOAT(CliMsg.DOCTOR_LIFEBOAT),
-  JDK(CliMsg.DOCTOR_JDK),
-  JAVAFX(CliMsg.DOCTOR_JAVAFX),
-  ATOMIX(CliMsg.DOCTOR_ATOMIX),
-  PACKAGED(CliMsg.DOCTOR_PACKAGED),
-  START_CACHE(CliMsg.DOCTOR_START_CACHE),
-  OPERATING_SYSTEM(CliMsg.DOCTOR_OPERATING_SYSTEM),
-  DISTRIBUTION(CliMsg.DOCTOR_DISTRIBUTION),
-  LOCALE(CliMsg.DOCTOR_LOCALE),
-  ENCODING(CliMsg.DOCTOR_ENCODING),
-  DISPLAY(CliMsg.DOCTOR_DISPLAY),
-  SESSION(CliMsg.DOCTOR_SESSION),
-  LIBRARIES_MISSING(CliMsg.DOCTOR_LIBRARIES_MISSING),
-  FONT_FAMILIES(CliMsg.DOCTOR_FONT_FAMILIES),
-  CHINESE_FONT(CliMsg.DOCTOR_CHINESE_FONT),
-  PROCESSORS(CliMsg.DOCTOR_PROCESSORS),
-  LOAD(CliMsg.DOCTOR_LOAD),
-  MEMORY(CliMsg.DOCTOR_MEMORY),
-  MEMORY_FREE(CliMsg.DOCTOR_MEMORY_FREE),
-  HEAP_LIMIT(CliMsg.DOCTOR_HEAP_LIMIT),
-  JVM_OPTIONS_SET(CliMsg.DOCTOR_JVM_OPTIONS_SET),
-  PORTS(CliMsg.DOCTOR_PORTS),
-  CONFIG(CliMsg.DOCTOR_CONFIG),
-  DATA(CliMsg.DOCTOR_DATA),
-  LOGS(CliMsg.DOCTOR_LOGS),
-  CACHE(CliMsg.DOCTOR_CACHE),
-  TEMPORARY(CliMsg.DOCTOR_TEMPORARY),
-  ERROR_CODES(CliMsg.DOCTOR_ERROR_CODES);
+  LIFEBOAT,
+  JDK,
+  JAVAFX,
+  ATOMIX,
+  PACKAGED,
+  START_CACHE,
+  OPERATING_SYSTEM,
+  DISTRIBUTION,
+  LOCALE,
+  ENCODING,
+  DISPLAY,
+  SESSION,
+  LIBRARIES_MISSING,
+  FONT_FAMILIES,
+  CHINESE_FONT,
+  PROCESSORS,
+  LOAD,
+  MEMORY,
+  MEMORY_FREE,
+  HEAP_LIMIT,
+  JVM_OPTIONS_SET,
+  PORTS,
+  CONFIG,
+  DATA,
+  LOGS,
+  CACHE,
+  TEMPORARY,
+  ERROR_CODES;
 
-  private final CliMsg label;
+  private static final KeysByName<DoctorItem> LABELS =
+      KeysByName.of(DoctorItem.class, CliMsg.class, "doctor-*");
 
-  DoctorItem(CliMsg label) {
-    this.label = label;
-  }
-
-  CliMsg label() {
-    return label;
+  MessageKey label() {
+    return LABELS.key(this);
   }
 }

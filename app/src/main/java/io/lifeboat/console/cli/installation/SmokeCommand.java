@@ -2,6 +2,8 @@ package io.lifeboat.console.cli.installation;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
+import io.lifeboat.console.application.diagnostics.smoke.SmokeStep;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -21,6 +23,8 @@ import picocli.CommandLine.Option;
 public final class SmokeCommand extends BaseCommand {
   private static final int DEFAULT_LIMIT_S = 120;
   private static final int MAX_LIMIT_S = 3_600;
+  private static final KeysByName<SmokeStep> STEPS =
+      KeysByName.of(SmokeStep.class, CliMsg.class, "smoke-*");
 
   @Option(names = "--limit", paramLabel = "SECONDS", description = "${cli.option-smoke-limit}")
   @Range(min = 1, max = MAX_LIMIT_S)
@@ -42,15 +46,7 @@ public final class SmokeCommand extends BaseCommand {
   }
 
   private void printProgress(SmokeProgress progress) {
-    CliMsg step =
-        switch (progress.step()) {
-          case FIRST_FRAME -> CliMsg.SMOKE_FIRST_FRAME;
-          case FIRST_LEADER -> CliMsg.SMOKE_FIRST_LEADER;
-          case LEADER_KILLED -> CliMsg.SMOKE_LEADER_KILLED;
-          case NEXT_LEADER -> CliMsg.SMOKE_NEXT_LEADER;
-          case CLOSED -> CliMsg.SMOKE_CLOSED;
-        };
-    String what = messages.get(step);
+    String what = messages.get(STEPS.key(progress.step()));
     if (progress.reached()) {
       terminal
           .out()

@@ -4,8 +4,8 @@ import io.lifeboat.cluster.checksum.ErrorKind;
 import io.lifeboat.cluster.checksum.LabReport;
 import io.lifeboat.cluster.checksum.TheoreticalMissRate;
 import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -17,6 +17,10 @@ final class LabTable {
   private static final String NONE = "–";
   private static final double PERCENT = 100;
   private static final double SMALL = 1e-4;
+  private static final KeysByName<ErrorKind> ERRORS =
+      KeysByName.of(ErrorKind.class, CliMsg.class, "error-*");
+  private static final KeysByName<TheoreticalMissRate.Basis> BASES =
+      KeysByName.of(TheoreticalMissRate.Basis.class, CliMsg.class, "ground-*");
 
   private final PrintWriter out;
   private final Messages messages;
@@ -29,7 +33,10 @@ final class LabTable {
   void print(LabReport report) {
     out.println(
         messages.get(
-            CliMsg.LAB_HEADLINE, describeError(report), report.inputBytes(), report.asked()));
+            CliMsg.LAB_HEADLINE,
+            ERRORS.text(report.error(), report.burstBits()),
+            report.inputBytes(),
+            report.asked()));
     if (report.counted() < report.asked()) {
       out.println(
           report.counted() == 0
@@ -65,7 +72,7 @@ final class LabTable {
         counted == 0 ? NONE : formatRate(row.measuredRate()),
         rate == null ? NONE : formatRate(rate),
         String.format(Locale.ROOT, "%.2f", row.gbPerSecond()),
-        messages.get(label(row.theory().ground()), row.theory().ground().source()));
+        messages.get(BASES.key(row.theory().ground()), row.theory().ground().source()));
   }
 
   /** Formats a rate as a percentage, or as a power of ten if it is too small. */
@@ -79,34 +86,5 @@ final class LabTable {
     int last = rows.getFirst().size() - 1;
     Columns.formatTable(rows, column -> column > 0 && column < last)
         .forEach(line -> out.println(line.strip()));
-  }
-
-  private static Text describeError(LabReport report) {
-    return report.error() == ErrorKind.BURST
-        ? Text.of(CliMsg.ERROR_BURST, report.burstBits())
-        : Text.of(label(report.error()));
-  }
-
-  private static CliMsg label(ErrorKind kind) {
-    return switch (kind) {
-      case ONE_BIT -> CliMsg.ERROR_ONE_BIT;
-      case TWO_BITS -> CliMsg.ERROR_TWO_BITS;
-      case BURST -> CliMsg.ERROR_BURST;
-      case SWAPPED_BYTES -> CliMsg.ERROR_SWAPPED_BYTES;
-      case SWAPPED_BLOCKS -> CliMsg.ERROR_SWAPPED_BLOCKS;
-      case ZEROED_PAGE -> CliMsg.ERROR_ZEROED_PAGE;
-      case MISDIRECTED_WRITE -> CliMsg.ERROR_MISDIRECTED_WRITE;
-    };
-  }
-
-  private static CliMsg label(TheoreticalMissRate.Basis ground) {
-    return switch (ground) {
-      case CONSTRUCTION -> CliMsg.GROUND_CONSTRUCTION;
-      case COUNTED -> CliMsg.GROUND_COUNTED;
-      case CYCLIC_CODE -> CliMsg.GROUND_CYCLIC_CODE;
-      case PRIME_MODULUS -> CliMsg.GROUND_PRIME_MODULUS;
-      case CHANCE -> CliMsg.GROUND_CHANCE;
-      case NOT_KNOWN -> CliMsg.GROUND_NOT_KNOWN;
-    };
   }
 }

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
 import java.io.PrintWriter;
@@ -20,6 +21,8 @@ public final class PolicyCheckTable {
   private static final int SHORT_HASH = 12;
   private static final int FIRST = 18;
   private static final int OTHERS = 11;
+  private static final KeysByName<PolicyFault.Kind> FAULTS =
+      KeysByName.of(PolicyFault.Kind.class, CliMsg.class, "policy-fault-*");
 
   private final PrintWriter out;
   private final Messages messages;
@@ -57,7 +60,7 @@ public final class PolicyCheckTable {
         messages.get(
             CliMsg.POLICY_FAULT,
             place,
-            messages.get(label(fault.kind())),
+            messages.get(FAULTS.key(fault.kind())),
             PlainLine.of(fault.message())));
     if (!fault.text().isEmpty()) {
       out.println("    " + PlainLine.of(fault.text()));
@@ -81,17 +84,5 @@ public final class PolicyCheckTable {
       line.append(' ').append(Columns.padRight(other, OTHERS));
     }
     out.println(line.toString().stripTrailing());
-  }
-
-  private static CliMsg label(PolicyFault.Kind kind) {
-    return switch (kind) {
-      case SYNTAX -> CliMsg.POLICY_FAULT_SYNTAX;
-      case REJECTED -> CliMsg.POLICY_FAULT_REJECTED;
-      case RUNTIME -> CliMsg.POLICY_FAULT_RUNTIME;
-      case TIME -> CliMsg.POLICY_FAULT_TIME;
-      case MEMORY -> CliMsg.POLICY_FAULT_MEMORY;
-      case BAD_VERDICT -> CliMsg.POLICY_FAULT_BAD_VERDICT;
-      case ENGINE -> CliMsg.POLICY_FAULT_ENGINE;
-    };
   }
 }

@@ -106,15 +106,15 @@ final class EventPrinter implements RunListener, AutoCloseable {
             || shouldPrint(record.fact())
             || isReadResult(record.fact(), after.state())
             || isFirstSnapshotChunk(record.fact(), after.state());
-    for (Narrator.NarratedEvent told : before.eventsOf(record, after)) {
-      if (worthALine || told.calledOut()) {
-        print(told.occurrence());
-        if (!told.calledOut()
+    for (Narrator.NarratedEvent event : before.eventsOf(record, after)) {
+      if (worthALine || event.calledOut()) {
+        print(event.occurrence());
+        if (!event.calledOut()
             && record.fact() instanceof Fact.CommandCompleted completed
             && completed.outcome() instanceof Outcome.Fail) {
           out.println(
               " ".repeat(TIME_WIDTH + 2)
-                  + PlainLine.of(messages.format(told.occurrence().explanation())));
+                  + PlainLine.of(messages.format(event.occurrence().explanation())));
         }
       }
     }
@@ -158,88 +158,31 @@ final class EventPrinter implements RunListener, AutoCloseable {
   }
 
   /** Omits events that another line already covers. */
-  static boolean shouldPrint(Fact fact) {
+  private static boolean shouldPrint(Fact fact) {
     return switch (fact) {
-      case Fact.ClusterStarting f -> true;
-      case Fact.ClusterStopped f -> true;
-      case Fact.FactsDropped f -> true;
-      case Fact.MachinePaused f -> true;
-      case Fact.NodeStarting f -> false;
-      case Fact.NodeStarted f -> true;
-      case Fact.NodeStartRefused f -> true;
-      case Fact.NodeStopped f -> true;
-      case Fact.NodeKilled f -> true;
-      case Fact.NodeFrozen f -> true;
-      case Fact.NodeUnfrozen f -> true;
-      case Fact.NodeAnswering f -> true;
-      case Fact.RoleChanged f -> false;
-      case Fact.TermAdvanced f -> false;
-      case Fact.LeaderElected f -> true;
-      case Fact.LeaderReady f -> true;
-      case Fact.SteppedDown f -> true;
-      case Fact.LogCompacted f -> true;
-      case Fact.NodeDied _,
-          Fact.ConnectionRefused _,
-          Fact.SlotsTakenOver _,
-          Fact.BallotOvertaken _ ->
-          true;
-      case Fact.MessageSent f -> false;
-      case Fact.MessageAnswered f -> false;
-      case Fact.MessageUnanswered f -> false;
-      case Fact.LinkCut f -> false;
-      case Fact.LinkHealed f -> false;
-      case Fact.CommandRequested f -> true;
+      case Fact.Level _,
+          Fact.NodeStarting _,
+          Fact.RoleChanged _,
+          Fact.TermAdvanced _,
+          Fact.MessageSent _,
+          Fact.MessageAnswered _,
+          Fact.MessageUnanswered _,
+          Fact.LinkCut _,
+          Fact.LinkHealed _,
+          Fact.LinkDisturbed _,
+          Fact.TreatmentsChanged _,
+          Fact.LogEntries _,
+          Fact.JournalRecords _,
+          Fact.OperationHistory _ ->
+          false;
       case Fact.CommandCompleted f -> !(f.outcome() instanceof Outcome.Ok);
       case Fact.FaultChanged f ->
           f.phase() == FaultPhase.VERIFIED
               || f.phase() == FaultPhase.COMPLETED
               || f.phase() == FaultPhase.FAILED;
-      case Fact.FaultsBlocked f -> true;
-      case Fact.FaultsRearmed f -> true;
-      case Fact.SwitchChanged f -> true;
-      case Fact.DegradeSwitchChanged f -> true;
-      case Fact.ServiceLevelChanged f -> true;
-      case Fact.TreatmentsChanged f -> false;
-      case Fact.HealthMeasured f -> false;
-      case Fact.BreakerChanged f -> true;
-      case Fact.GatewayFigures f -> false;
-      case Fact.PolicyActivated f -> true;
-      case Fact.PolicyFaulted f -> true;
-      case Fact.PolicyRecovered f -> true;
-      case Fact.ToleranceChanged f -> true;
-      case Fact.WorkloadChanged f -> true;
-      case Fact.FirstWriteAcknowledged f -> true;
-      case Fact.ServiceUnavailable f -> true;
-      case Fact.ServiceAvailable f -> true;
-      case Fact.LinkDisturbed f -> false;
-      case Fact.MessageActedOn f -> true;
-      case Fact.VoteRefused f -> true;
-      case Fact.RecordWithheld f -> true;
-      case Fact.DiskLatency f -> true;
-      case Fact.SpaceAlarm _,
-          Fact.StoreAlarm _,
-          Fact.KeysDeleted _,
-          Fact.HistoryRestarted _,
-          Fact.HistoryResumed _ ->
-          true;
-      case Fact.DiskSpace f -> true;
       case Fact.ConfigurationChanged f -> f.index() > 0;
-      case Fact.NodeRemoved f -> true;
-      case Fact.LogEntries f -> false;
-      case Fact.OperationsNotKnown f -> true;
-      case Fact.OperationHistory f -> false;
       case Fact.OperationsJudged f -> f.conflict() != null;
-      case Fact.DamageFound f -> true;
-      case Fact.NodeQuarantined f -> true;
-      case Fact.JournalRecords f -> false;
-      case Fact.ReplicasDiffer f -> true;
-      case Fact.KeysDiffer f -> true;
-      case Fact.RepairChanged _, Fact.RepairWaiting _, Fact.StateReceived _ -> true;
-      case Fact.BackupWritten f -> true;
-      case Fact.BackupChecked f -> true;
-      case Fact.BackupRestored f -> true;
-      case Fact.QuorumRecovered f -> true;
-      case Fact.Level f -> false;
+      default -> true;
     };
   }
 }

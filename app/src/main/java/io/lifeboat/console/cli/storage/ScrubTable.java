@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -13,6 +14,10 @@ import java.io.PrintWriter;
 final class ScrubTable {
   private static final double MB = 1e6;
   private static final double MS_PER_S = 1e3;
+  private static final KeysByName<ScanVerdict> VERDICTS =
+      KeysByName.of(ScanVerdict.class, CliMsg.class, "scrub-*");
+  private static final KeysByName<FindingKind> FINDINGS =
+      KeysByName.of(FindingKind.class, CliMsg.class, "finding-*");
 
   private final PrintWriter out;
   private final Messages messages;
@@ -23,7 +28,7 @@ final class ScrubTable {
   }
 
   void print(String node, ScanResult result) {
-    out.println(messages.get(CliMsg.SCRUB_NODE, node, Text.of(label(result.verdict()))));
+    out.println(messages.get(CliMsg.SCRUB_NODE, node, VERDICTS.text(result.verdict())));
     if (result.verdict() != ScanVerdict.NO_JOURNAL) {
       printFigures(result);
     }
@@ -58,7 +63,7 @@ final class ScrubTable {
   }
 
   private void printFinding(Finding finding) {
-    Text what = Text.of(label(finding.kind()));
+    Text what = FINDINGS.text(finding.kind());
     Long index = finding.index();
     printLine(
         CliMsg.FINDING_PLACE,
@@ -85,34 +90,5 @@ final class ScrubTable {
           default -> "    ";
         };
     out.println(indent + messages.get(key, arguments));
-  }
-
-  private static CliMsg label(ScanVerdict verdict) {
-    return switch (verdict) {
-      case SOUND -> CliMsg.SCRUB_SOUND;
-      case TORN_TAIL -> CliMsg.SCRUB_TORN;
-      case DAMAGED -> CliMsg.SCRUB_DAMAGED;
-      case NO_JOURNAL -> CliMsg.SCRUB_NO_JOURNAL;
-    };
-  }
-
-  private static CliMsg label(FindingKind kind) {
-    return switch (kind) {
-      case CORRUPT_RECORD -> CliMsg.FINDING_CORRUPT_RECORD;
-      case TORN_TAIL -> CliMsg.FINDING_TORN_TAIL;
-      case BAD_SEGMENT_HEADER -> CliMsg.FINDING_BAD_SEGMENT_HEADER;
-      case MISSING_SEGMENT -> CliMsg.FINDING_MISSING_SEGMENT;
-      case MISSING_PREFIX -> CliMsg.FINDING_MISSING_PREFIX;
-      case MISSING_TAIL -> CliMsg.FINDING_MISSING_TAIL;
-      case BAD_SNAPSHOT -> CliMsg.FINDING_BAD_SNAPSHOT;
-      case INCOMPLETE_SNAPSHOT -> CliMsg.FINDING_INCOMPLETE_SNAPSHOT;
-      case BAD_VOTE -> CliMsg.FINDING_BAD_VOTE;
-      case LOST_VOTE -> CliMsg.FINDING_LOST_VOTE;
-      case BAD_CONFIGURATION -> CliMsg.FINDING_BAD_CONFIGURATION;
-      case CHANGED_SINCE_SEALED -> CliMsg.FINDING_CHANGED_SINCE_SEALED;
-      case EMPTY_DISK -> CliMsg.FINDING_EMPTY_DISK;
-      case BAD_SEALS -> CliMsg.FINDING_BAD_SEALS;
-      case CHANGED_VALUE -> CliMsg.FINDING_CHANGED_VALUE;
-    };
   }
 }

@@ -82,8 +82,8 @@ final class VerdictGrid extends VBox {
           cell.setText(differs ? "≠ " + word : word);
           cell.pseudoClassStateChanged(DIFFERS, differs);
           cell.pseudoClassStateChanged(LESS, treatment != null && treatment != Treatment.FULL);
-          PolicyMsg kind = DegradationFormatter.heading(request.kind());
-          PolicyMsg priority = DegradationFormatter.heading(request.priority());
+          MessageKey kind = DegradationFormatter.heading(request.kind());
+          MessageKey priority = DegradationFormatter.heading(request.priority());
           cell.setAccessibleText(
               differs && beside != null
                   ? i18n.text(

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.tngtech.archunit.core.domain.JavaAnnotation;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -11,16 +12,14 @@ import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FileDamage;
-import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmMsg;
-import io.lifeboat.console.application.state.alarm.AlarmSubject;
 import io.lifeboat.console.application.state.narration.CommandKey;
 import io.lifeboat.console.ui.faults.FaultType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.lang.reflect.Field;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -55,11 +54,15 @@ class MessageKeysTest {
   /** The keys that annotations name for the help of commands, as {@code bundle.key}. */
   private static Set<String> helpTexts;
 
+  /** The keys that belong to the constants of enums, as {@code bundle.key}. */
+  private static Set<String> ofConstants;
+
   @BeforeAll
-  static void importMainClasses() throws URISyntaxException {
+  static void importMainClasses() throws URISyntaxException, IllegalAccessException {
     Path mainClasses =
         Path.of(MessageKey.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     classes = new ClassFileImporter().importPath(mainClasses);
+    ofConstants = keysOfConstants();
     helpTexts =
         classes.stream()
             .flatMap(
@@ -72,6 +75,30 @@ class MessageKeysTest {
             .flatMap(values -> HELP_TEXT.matcher(values).results())
             .map(found -> found.group(1))
             .collect(Collectors.toSet());
+  }
+
+  /** Reading a field fails if a constant of its enum has no key. */
+  private static Set<String> keysOfConstants() throws IllegalAccessException {
+    Set<String> keys = new HashSet<>();
+    for (JavaClass type : classes) {
+      for (JavaField field : type.getFields()) {
+        if (field.getRawType().isEquivalentTo(KeysByName.class)) {
+          Field table = field.reflect();
+          table.setAccessible(true);
+          ((KeysByName<?>) table.get(null))
+              .all()
+              .forEach(key -> keys.add(key.bundle() + "." + key.key()));
+        }
+      }
+    }
+    return keys;
+  }
+
+  @Test
+  void constantWithoutKeyIsRefused() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> KeysByName.of(Language.class, AlarmMsg.class, "priority-*"))
+        .withMessageContaining("PRIORITY_ENGLISH");
   }
 
   /** The keys that {@link CommandKey} can ask for. */
@@ -133,7 +160,7 @@ class MessageKeysTest {
           String key = field.getName().toLowerCase(Locale.ROOT).replace('_', '-');
           if (elsewhere
               || helpTexts.contains(bundle + "." + key)
-              || isAlarmText(type, field)
+              || ofConstants.contains(bundle + "." + key)
               || (bundle.equals("commands") && FOUND_BY_NAME.contains(key))) {
             used.add(field.getName());
           }
@@ -146,21 +173,6 @@ class MessageKeysTest {
     }
     List<String> problems = MessageKeyCheck.problems(bundle, constants, used, texts);
     assertThat(problems).as("bundle %s:\n%s", bundle, String.join("\n", problems)).isEmpty();
-  }
-
-  /** An alarm finds its texts by its own name. */
-  private static boolean isAlarmText(JavaClass type, JavaField field) {
-    return type.isEquivalentTo(AlarmMsg.class)
-        && Stream.of(AlarmKind.values())
-            .flatMap(
-                kind ->
-                    Stream.of(
-                        kind.title(new AlarmSubject.Link(NodeId.of(1), NodeId.of(2))),
-                        kind.condition(),
-                        kind.cause(),
-                        kind.consequence(),
-                        kind.guidance()))
-            .anyMatch(text -> text.key() == AlarmMsg.valueOf(field.getName()));
   }
 
   private static Properties load(String file) throws IOException {

@@ -5,6 +5,8 @@ import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.RingMoment;
 import io.lifeboat.cluster.scenario.ScenarioReport;
 import io.lifeboat.console.application.text.ComparisonMsg;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -13,35 +15,32 @@ import org.jspecify.annotations.Nullable;
 
 /** The figures of each run, in the order of the table. */
 public enum ComparisonMetric {
-  NODES(ComparisonMsg.FIGURE_NODES),
-  ACKNOWLEDGED(ComparisonMsg.FIGURE_ACKNOWLEDGED),
-  STALE(ComparisonMsg.FIGURE_STALE),
-  REFUSED(ComparisonMsg.FIGURE_REFUSED),
-  FAILED(ComparisonMsg.FIGURE_FAILED),
-  NOT_KNOWN(ComparisonMsg.FIGURE_NOT_KNOWN),
-  LOST(ComparisonMsg.FIGURE_LOST),
-  WRONG(ComparisonMsg.FIGURE_WRONG),
-  UNAVAILABLE(ComparisonMsg.FIGURE_UNAVAILABLE),
-  P99(ComparisonMsg.FIGURE_P99),
-  DETECTED(ComparisonMsg.FIGURE_DETECTED),
-  RECOVERED(ComparisonMsg.FIGURE_RECOVERED),
-  STARTUP(ComparisonMsg.FIGURE_STARTUP),
-  CONNECTIONS_REFUSED(ComparisonMsg.FIGURE_CONNECTIONS_REFUSED),
-  ELECTED(ComparisonMsg.FIGURE_ELECTED),
-  READY(ComparisonMsg.FIGURE_READY),
-  FIRST_WRITE(ComparisonMsg.FIGURE_FIRST_WRITE),
-  BEHIND(ComparisonMsg.FIGURE_BEHIND),
-  UNANSWERED_APPLIED(ComparisonMsg.FIGURE_UNANSWERED_APPLIED),
-  UNANSWERED_NOT_APPLIED(ComparisonMsg.FIGURE_UNANSWERED_NOT_APPLIED);
+  NODES,
+  ACKNOWLEDGED,
+  STALE,
+  REFUSED,
+  FAILED,
+  NOT_KNOWN,
+  LOST,
+  WRONG,
+  UNAVAILABLE,
+  P99,
+  DETECTED,
+  RECOVERED,
+  STARTUP,
+  CONNECTIONS_REFUSED,
+  ELECTED,
+  READY,
+  FIRST_WRITE,
+  BEHIND,
+  UNANSWERED_APPLIED,
+  UNANSWERED_NOT_APPLIED;
 
-  private final ComparisonMsg message;
+  private static final KeysByName<ComparisonMetric> MESSAGES =
+      KeysByName.of(ComparisonMetric.class, ComparisonMsg.class, "figure-*");
 
-  ComparisonMetric(ComparisonMsg message) {
-    this.message = message;
-  }
-
-  public ComparisonMsg message() {
-    return message;
+  public MessageKey message() {
+    return MESSAGES.key(this);
   }
 
   /** Whether it is shown only when algorithms are compared. */

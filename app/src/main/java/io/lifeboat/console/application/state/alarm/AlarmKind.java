@@ -1,8 +1,9 @@
 package io.lifeboat.console.application.state.alarm;
 
 import io.lifeboat.cluster.model.StoreAlarmKind;
+import io.lifeboat.console.application.text.EnumNames;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
-import java.util.Locale;
 
 /**
  * The catalogue of alarms. Each constant names its priority, the most helpful display, its delays
@@ -51,22 +52,24 @@ public enum AlarmKind {
   SCRUB_OVERDUE(AlarmPriority.LOW, AlarmDisplay.DETECTION, 0, 0, 0);
 
   private static final long MICROS_PER_MS = 1_000;
+  private static final KeysByName<AlarmKind> TITLES =
+      KeysByName.of(AlarmKind.class, AlarmMsg.class, "*");
+  private static final KeysByName<AlarmKind> CONDITIONS =
+      KeysByName.of(AlarmKind.class, AlarmMsg.class, "*-condition");
+  private static final KeysByName<AlarmKind> CAUSES =
+      KeysByName.of(AlarmKind.class, AlarmMsg.class, "*-cause");
+  private static final KeysByName<AlarmKind> CONSEQUENCES =
+      KeysByName.of(AlarmKind.class, AlarmMsg.class, "*-consequence");
+  private static final KeysByName<AlarmKind> GUIDANCE =
+      KeysByName.of(AlarmKind.class, AlarmMsg.class, "*-guidance");
 
   private final AlarmPriority priority;
   private final AlarmDisplay display;
   private final long onDelayMs;
   private final int onDelayElectionTimeouts;
   private final long offDelayMs;
-  private final AlarmMsg title;
-  private final AlarmMsg condition;
-  private final AlarmMsg cause;
-  private final AlarmMsg consequence;
-  private final AlarmMsg guidance;
 
-  /**
-   * The on-delay is {@code onDelayMs} plus this many election timeouts. The five texts are named
-   * after the constant: {@code no-leader}, {@code no-leader-condition}, and so on.
-   */
+  /** The on-delay is {@code onDelayMs} plus this many election timeouts. */
   AlarmKind(
       AlarmPriority priority,
       AlarmDisplay display,
@@ -78,11 +81,6 @@ public enum AlarmKind {
     this.onDelayMs = onDelayMs;
     this.onDelayElectionTimeouts = onDelayElectionTimeouts;
     this.offDelayMs = offDelayMs;
-    this.title = AlarmMsg.valueOf(name());
-    this.condition = AlarmMsg.valueOf(name() + "_CONDITION");
-    this.cause = AlarmMsg.valueOf(name() + "_CAUSE");
-    this.consequence = AlarmMsg.valueOf(name() + "_CONSEQUENCE");
-    this.guidance = AlarmMsg.valueOf(name() + "_GUIDANCE");
   }
 
   public static AlarmKind of(StoreAlarmKind kind) {
@@ -95,7 +93,7 @@ public enum AlarmKind {
 
   /** The stable name, such as "no-leader". */
   public String id() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return EnumNames.kebabCase(this);
   }
 
   public AlarmPriority priority() {
@@ -130,14 +128,14 @@ public enum AlarmKind {
     return switch (subject) {
       case AlarmSubject.Cluster _ when this == LINK_DEGRADED ->
           Text.of(AlarmMsg.LINK_DEGRADED_EVERYWHERE);
-      case AlarmSubject.Cluster _ -> Text.of(title);
+      case AlarmSubject.Cluster _ -> TITLES.text(this);
       case AlarmSubject.Node(var node) when this == LINK_DEGRADED ->
           Text.of(AlarmMsg.LINK_DEGRADED_ALL, node);
-      case AlarmSubject.Node(var node) -> Text.of(title, node);
-      case AlarmSubject.Disk(var node, var disk) -> Text.of(title, node, disk);
+      case AlarmSubject.Node(var node) -> TITLES.text(this, node);
+      case AlarmSubject.Disk(var node, var disk) -> TITLES.text(this, node, disk);
       case AlarmSubject.Group(var nodes) -> Text.of(AlarmMsg.LINK_DEGRADED_BETWEEN, nodes);
-      case AlarmSubject.Link(var a, var b) -> Text.of(title, a, b);
-      case AlarmSubject.Property(_, var label) -> Text.of(title, label);
+      case AlarmSubject.Link(var a, var b) -> TITLES.text(this, a, b);
+      case AlarmSubject.Property(_, var label) -> TITLES.text(this, label);
     };
   }
 
@@ -154,21 +152,21 @@ public enum AlarmKind {
 
   /** The condition for the alarm. */
   public Text condition() {
-    return Text.of(condition);
+    return CONDITIONS.text(this);
   }
 
   /** The usual cause. */
   public Text cause() {
-    return Text.of(cause);
+    return CAUSES.text(this);
   }
 
   /** What happens if the operator does not respond. */
   public Text consequence() {
-    return Text.of(consequence);
+    return CONSEQUENCES.text(this);
   }
 
   /** The recommended response. */
   public Text guidance() {
-    return Text.of(guidance);
+    return GUIDANCE.text(this);
   }
 }

@@ -1,22 +1,20 @@
 package io.lifeboat.console.application.state.alarm;
 
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 
 /** How soon an operator must respond. The natural order is by urgency, lowest first. */
 public enum AlarmPriority {
-  LOW(AlarmMsg.PRIORITY_LOW),
-  MEDIUM(AlarmMsg.PRIORITY_MEDIUM),
-  HIGH(AlarmMsg.PRIORITY_HIGH),
-  CRITICAL(AlarmMsg.PRIORITY_CRITICAL);
+  LOW,
+  MEDIUM,
+  HIGH,
+  CRITICAL;
 
-  private final AlarmMsg name;
-
-  AlarmPriority(AlarmMsg name) {
-    this.name = name;
-  }
+  private static final KeysByName<AlarmPriority> LABELS =
+      KeysByName.of(AlarmPriority.class, AlarmMsg.class, "priority-*");
 
   /** The name as used within a sentence. */
   public Text label() {
-    return Text.of(name);
+    return LABELS.text(this);
   }
 }

@@ -1,25 +1,23 @@
 package io.lifeboat.console.application.state.alarm;
 
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 
 /** The states of an alarm (ISA-18.2, figure "alarm state transition diagram"). */
 public enum AlarmState {
   /** Its condition does not hold, and no acknowledgement is needed. */
-  NORMAL(AlarmMsg.STATE_NORMAL),
+  NORMAL,
   /** Its condition holds, and no operator has acknowledged it yet. */
-  UNACKNOWLEDGED(AlarmMsg.STATE_UNACKNOWLEDGED),
+  UNACKNOWLEDGED,
   /** Its condition holds, and an operator has acknowledged it. */
-  ACKNOWLEDGED(AlarmMsg.STATE_ACKNOWLEDGED),
+  ACKNOWLEDGED,
   /** Its condition has ended, but no operator has acknowledged it: latched. */
-  RETURNED(AlarmMsg.STATE_RETURNED),
+  RETURNED,
   /** An operator has shelved it for a time. It is still monitored and returns automatically. */
-  SHELVED(AlarmMsg.STATE_SHELVED);
+  SHELVED;
 
-  private final AlarmMsg name;
-
-  AlarmState(AlarmMsg name) {
-    this.name = name;
-  }
+  private static final KeysByName<AlarmState> LABELS =
+      KeysByName.of(AlarmState.class, AlarmMsg.class, "state-*");
 
   /** Whether it needs an acknowledgement. */
   public boolean needsAcknowledgement() {
@@ -28,6 +26,6 @@ public enum AlarmState {
 
   /** The name as used within a sentence. */
   public Text label() {
-    return Text.of(name);
+    return LABELS.text(this);
   }
 }

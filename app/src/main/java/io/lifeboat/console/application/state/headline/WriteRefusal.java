@@ -13,28 +13,26 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.ExternalView;
 import io.lifeboat.console.application.text.HeadlineMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Optional;
 
 /** Why no write is accepted although a leader is ready. It is known without any load. */
 public enum WriteRefusal {
-  NO_CREDENTIALS(HeadlineMsg.REFUSED_NO_CREDENTIALS),
-  CORRUPT(HeadlineMsg.REFUSED_CORRUPT),
-  NO_SPACE(HeadlineMsg.REFUSED_NO_SPACE),
-  CLIENTS_CUT(HeadlineMsg.REFUSED_CLIENTS_CUT),
-  OPERATOR(HeadlineMsg.REFUSED_OPERATOR),
-  POLICY(HeadlineMsg.REFUSED_POLICY);
+  NO_CREDENTIALS,
+  CORRUPT,
+  NO_SPACE,
+  CLIENTS_CUT,
+  OPERATOR,
+  POLICY;
 
-  private final HeadlineMsg reason;
-
-  WriteRefusal(HeadlineMsg reason) {
-    this.reason = reason;
-  }
+  private static final KeysByName<WriteRefusal> REASONS =
+      KeysByName.of(WriteRefusal.class, HeadlineMsg.class, "refused-*");
 
   /** The reason as a part of a sentence. */
   public Text reason() {
-    return Text.of(reason);
+    return REASONS.text(this);
   }
 
   /** The word for the status band. Without credentials, reads are refused too. */

@@ -7,12 +7,16 @@ import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.DegradationView.Change;
 import io.lifeboat.console.application.state.DegradationView.TraceEntry;
 import io.lifeboat.console.application.text.DegradationMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Optional;
 
 /** Says why the handling of requests has changed. */
 public final class DecisionCause {
+  private static final KeysByName<HealthInput> INPUTS =
+      KeysByName.of(HealthInput.class, DegradationMsg.class, "health-*");
+
   private DecisionCause() {}
 
   /** One sentence. */
@@ -61,33 +65,14 @@ public final class DecisionCause {
             .map(
                 input -> {
                   Text now = describeValue(input, basis.after());
-                  return Text.of(
-                      name(input),
+                  return INPUTS.text(
+                      input,
                       before == null
                           ? now
                           : Text.of(
                               DegradationMsg.VALUE_CHANGE, describeValue(input, before), now));
                 })
             .toList();
-  }
-
-  private static DegradationMsg name(HealthInput input) {
-    return switch (input) {
-      case HAS_QUORUM -> DegradationMsg.HEALTH_QUORUM;
-      case LEADER_KNOWN -> DegradationMsg.HEALTH_LEADER;
-      case QUORUM_MARGIN -> DegradationMsg.HEALTH_MARGIN;
-      case COMMIT_LAG -> DegradationMsg.HEALTH_COMMIT_LAG;
-      case APPLY_LAG -> DegradationMsg.HEALTH_APPLY_LAG;
-      case QUEUE_DEPTH -> DegradationMsg.HEALTH_QUEUE;
-      case CHECKSUM_OK -> DegradationMsg.HEALTH_CHECKSUM;
-      case P99_MILLIS -> DegradationMsg.HEALTH_P99;
-      case ERROR_RATE -> DegradationMsg.HEALTH_ERROR_RATE;
-      case SAMPLES -> DegradationMsg.HEALTH_SAMPLES;
-      case STALE_MILLIS -> DegradationMsg.HEALTH_STALE;
-      case DISK_FREE_RATIO -> DegradationMsg.HEALTH_DISK;
-      case LEVEL -> DegradationMsg.HEALTH_LEVEL;
-      case LEVEL_AGE_MILLIS -> DegradationMsg.HEALTH_LEVEL_AGE;
-    };
   }
 
   private static Text describeValue(HealthInput input, Health health) {

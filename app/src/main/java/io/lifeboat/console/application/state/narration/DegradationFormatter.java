@@ -12,6 +12,8 @@ import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.DegradationView.Change;
 import io.lifeboat.console.application.text.DegradationMsg;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -25,77 +27,60 @@ public final class DegradationFormatter {
   private static final long MINUTE = 60 * SECOND;
   private static final long HOUR = 60 * MINUTE;
   private static final int HASH_SHOWN = 8;
+  private static final KeysByName<ServiceLevel> LEVELS =
+      KeysByName.of(ServiceLevel.class, DegradationMsg.class, "level-*");
+  private static final KeysByName<ServiceLevel> LEVEL_MEANINGS =
+      KeysByName.of(ServiceLevel.class, DegradationMsg.class, "*-means");
+  private static final KeysByName<ToleranceLevel> TOLERANCES =
+      KeysByName.of(ToleranceLevel.class, DegradationMsg.class, "tolerance-*");
+  private static final KeysByName<ToleranceLevel> PROTECTIONS =
+      KeysByName.of(ToleranceLevel.class, DegradationMsg.class, "*-arms");
+  private static final KeysByName<DegradeSwitch> SWITCHES =
+      KeysByName.of(DegradeSwitch.class, DegradationMsg.class, "switch-*");
+  private static final KeysByName<DegradeSwitch> SWITCHED_ON =
+      KeysByName.of(DegradeSwitch.class, DegradationMsg.class, "*-on");
+  private static final KeysByName<DegradeSwitch> SWITCHED_OFF =
+      KeysByName.of(DegradeSwitch.class, DegradationMsg.class, "*-off");
+  private static final KeysByName<Treatment> TREATMENTS =
+      KeysByName.of(Treatment.class, DegradationMsg.class, "treatment-*");
+  private static final KeysByName<TreatmentCause> CAUSES =
+      KeysByName.of(TreatmentCause.class, DegradationMsg.class, "cause-*");
+  private static final KeysByName<RequestKind> KINDS =
+      KeysByName.of(RequestKind.class, DegradationMsg.class, "kind-*");
+  private static final KeysByName<RequestPriority> PRIORITIES =
+      KeysByName.of(RequestPriority.class, DegradationMsg.class, "priority-*");
+  private static final KeysByName<RequestKind> ROW_HEADINGS =
+      KeysByName.of(RequestKind.class, PolicyMsg.class, "kind-*");
+  private static final KeysByName<RequestPriority> COLUMN_HEADINGS =
+      KeysByName.of(RequestPriority.class, PolicyMsg.class, "priority-*");
 
   private DegradationFormatter() {}
 
   public static Text of(ServiceLevel level) {
-    return Text.of(
-        switch (level) {
-          case NORMAL -> DegradationMsg.LEVEL_NORMAL;
-          case REDUCED -> DegradationMsg.LEVEL_REDUCED;
-          case READ_ONLY -> DegradationMsg.LEVEL_READ_ONLY;
-          case EMERGENCY -> DegradationMsg.LEVEL_EMERGENCY;
-          case MAINTENANCE -> DegradationMsg.LEVEL_MAINTENANCE;
-        });
+    return LEVELS.text(level);
   }
 
   /** One sentence about the requests that are served at this level. */
   public static Text explain(ServiceLevel level) {
-    return Text.of(
-        switch (level) {
-          case NORMAL -> DegradationMsg.NORMAL_MEANS;
-          case REDUCED -> DegradationMsg.REDUCED_MEANS;
-          case READ_ONLY -> DegradationMsg.READ_ONLY_MEANS;
-          case EMERGENCY -> DegradationMsg.EMERGENCY_MEANS;
-          case MAINTENANCE -> DegradationMsg.MAINTENANCE_MEANS;
-        });
+    return LEVEL_MEANINGS.text(level);
   }
 
   public static Text of(ToleranceLevel level) {
-    return Text.of(
-        switch (level) {
-          case NONE -> DegradationMsg.TOLERANCE_NONE;
-          case LOW -> DegradationMsg.TOLERANCE_LOW;
-          case MEDIUM -> DegradationMsg.TOLERANCE_MEDIUM;
-          case HIGH -> DegradationMsg.TOLERANCE_HIGH;
-        });
+    return TOLERANCES.text(level);
   }
 
   /** The protections of a tolerance level, in sentences. */
   public static Text explain(ToleranceLevel level) {
-    return Text.of(
-        switch (level) {
-          case NONE -> DegradationMsg.NONE_ARMS;
-          case LOW -> DegradationMsg.LOW_ARMS;
-          case MEDIUM -> DegradationMsg.MEDIUM_ARMS;
-          case HIGH -> DegradationMsg.HIGH_ARMS;
-        });
+    return PROTECTIONS.text(level);
   }
 
   public static Text of(DegradeSwitch name) {
-    return Text.of(
-        switch (name) {
-          case STALE_READS -> DegradationMsg.SWITCH_STALE_READS;
-          case SHED_BATCH -> DegradationMsg.SWITCH_SHED_BATCH;
-          case SHED_NORMAL -> DegradationMsg.SWITCH_SHED_NORMAL;
-          case READ_ONLY -> DegradationMsg.SWITCH_READ_ONLY;
-          case QUEUE_WRITES -> DegradationMsg.SWITCH_QUEUE_WRITES;
-          case PAUSE_SCANS -> DegradationMsg.SWITCH_PAUSE_SCANS;
-        });
+    return SWITCHES.text(name);
   }
 
   /** The current effect of a switch, in sentences. */
   public static Text explain(DegradeSwitch name, boolean on) {
-    return Text.of(
-        switch (name) {
-          case STALE_READS -> on ? DegradationMsg.STALE_READS_ON : DegradationMsg.STALE_READS_OFF;
-          case SHED_BATCH -> on ? DegradationMsg.SHED_BATCH_ON : DegradationMsg.SHED_BATCH_OFF;
-          case SHED_NORMAL -> on ? DegradationMsg.SHED_NORMAL_ON : DegradationMsg.SHED_NORMAL_OFF;
-          case READ_ONLY -> on ? DegradationMsg.READ_ONLY_ON : DegradationMsg.READ_ONLY_OFF;
-          case QUEUE_WRITES ->
-              on ? DegradationMsg.QUEUE_WRITES_ON : DegradationMsg.QUEUE_WRITES_OFF;
-          case PAUSE_SCANS -> on ? DegradationMsg.PAUSE_SCANS_ON : DegradationMsg.PAUSE_SCANS_OFF;
-        });
+    return (on ? SWITCHED_ON : SWITCHED_OFF).text(name);
   }
 
   /** "on" or "off". */
@@ -104,46 +89,20 @@ public final class DegradationFormatter {
   }
 
   public static Text of(Treatment treatment) {
-    return Text.of(
-        switch (treatment) {
-          case FULL -> DegradationMsg.TREATMENT_FULL;
-          case STALE_READ -> DegradationMsg.TREATMENT_STALE_READ;
-          case QUEUED -> DegradationMsg.TREATMENT_QUEUED;
-          case READ_ONLY -> DegradationMsg.TREATMENT_READ_ONLY;
-          case SHED -> DegradationMsg.TREATMENT_SHED;
-        });
+    return TREATMENTS.text(treatment);
   }
 
   public static Text of(TreatmentCause cause) {
-    return Text.of(
-        switch (cause) {
-          case POLICY -> DegradationMsg.CAUSE_POLICY;
-          case LEVEL -> DegradationMsg.CAUSE_LEVEL;
-          case SWITCH -> DegradationMsg.CAUSE_SWITCH;
-          case NO_QUORUM -> DegradationMsg.CAUSE_NO_QUORUM;
-          case ADMIN -> DegradationMsg.CAUSE_ADMIN;
-        });
+    return CAUSES.text(cause);
   }
 
   /** Requests of a kind, in the plural. */
   public static Text of(RequestKind kind) {
-    return Text.of(
-        switch (kind) {
-          case WRITE -> DegradationMsg.KIND_WRITE;
-          case LINEARIZABLE_READ -> DegradationMsg.KIND_LINEARIZABLE_READ;
-          case LOCAL_READ -> DegradationMsg.KIND_LOCAL_READ;
-          case SCAN -> DegradationMsg.KIND_SCAN;
-          case ADMIN -> DegradationMsg.KIND_ADMIN;
-        });
+    return KINDS.text(kind);
   }
 
   public static Text of(RequestPriority priority) {
-    return Text.of(
-        switch (priority) {
-          case CRITICAL -> DegradationMsg.PRIORITY_CRITICAL;
-          case NORMAL -> DegradationMsg.PRIORITY_NORMAL;
-          case BATCH -> DegradationMsg.PRIORITY_BATCH;
-        });
+    return PRIORITIES.text(priority);
   }
 
   /** "critical writes". */
@@ -245,22 +204,12 @@ public final class DegradationFormatter {
   }
 
   /** The heading of a row in a policy's table. */
-  public static PolicyMsg heading(RequestKind kind) {
-    return switch (kind) {
-      case WRITE -> PolicyMsg.KIND_WRITE;
-      case LINEARIZABLE_READ -> PolicyMsg.KIND_LINEARIZABLE_READ;
-      case LOCAL_READ -> PolicyMsg.KIND_LOCAL_READ;
-      case SCAN -> PolicyMsg.KIND_SCAN;
-      case ADMIN -> PolicyMsg.KIND_ADMIN;
-    };
+  public static MessageKey heading(RequestKind kind) {
+    return ROW_HEADINGS.key(kind);
   }
 
   /** The heading of a column in a policy's table. */
-  public static PolicyMsg heading(RequestPriority priority) {
-    return switch (priority) {
-      case CRITICAL -> PolicyMsg.PRIORITY_CRITICAL;
-      case NORMAL -> PolicyMsg.PRIORITY_NORMAL;
-      case BATCH -> PolicyMsg.PRIORITY_BATCH;
-    };
+  public static MessageKey heading(RequestPriority priority) {
+    return COLUMN_HEADINGS.key(priority);
   }
 }

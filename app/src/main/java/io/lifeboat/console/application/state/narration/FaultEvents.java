@@ -15,6 +15,7 @@ import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.util.Set;
@@ -26,6 +27,9 @@ final class FaultEvents {
 
   /** How many characters of a value are shown after a read. */
   private static final int MAX_VALUE_CHARS = 200;
+
+  private static final KeysByName<FaultPhase> TITLES =
+      KeysByName.of(FaultPhase.class, FactsMsg.class, "fault-*");
 
   private FaultEvents() {}
 
@@ -129,19 +133,8 @@ final class FaultEvents {
           case RUNNING, VERIFIED, FAILED -> Severity.ABNORMAL;
           case INJECTING, REVERTING, COMPLETED -> Severity.NORMAL;
         };
-    Text title = Text.of(title(f.phase()), f.id(), name(f, context.command(cause)));
+    Text title = TITLES.text(f.phase(), f.id(), name(f, context.command(cause)));
     return EventText.of(Category.FAULT, weight, title, explain(f), f.targets()).withCauses(grounds);
-  }
-
-  private static FactsMsg title(FaultPhase phase) {
-    return switch (phase) {
-      case INJECTING -> FactsMsg.FAULT_INJECTING;
-      case RUNNING -> FactsMsg.FAULT_RUNNING;
-      case VERIFIED -> FactsMsg.FAULT_VERIFIED;
-      case REVERTING -> FactsMsg.FAULT_REVERTING;
-      case COMPLETED -> FactsMsg.FAULT_COMPLETED;
-      case FAILED -> FactsMsg.FAULT_FAILED;
-    };
   }
 
   private static Text explain(Fact.FaultChanged f) {

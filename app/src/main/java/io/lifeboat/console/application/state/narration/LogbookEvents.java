@@ -19,6 +19,7 @@ import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmNames;
 import io.lifeboat.console.application.text.BilingualText;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.LogbookMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes notes and the events of drills. */
 public final class LogbookEvents {
+  private static final KeysByName<LogbookCommand.DrillEnd> DRILL_ENDS =
+      KeysByName.of(LogbookCommand.DrillEnd.class, LogbookMsg.class, "drill-*");
+
   private LogbookEvents() {}
 
   /** One sentence; null for entries that are reported elsewhere, such as responses to alarms. */
@@ -89,15 +93,7 @@ public final class LogbookEvents {
           Text.of(c.begins() ? LogbookMsg.HOLD_BEGINS : LogbookMsg.HOLD_ENDS);
       case LogbookCommand.Attend c ->
           Text.of(c.present() ? LogbookMsg.ATTEND_BEGINS : LogbookMsg.ATTEND_ENDS, c.name());
-      case EndDrill c ->
-          Text.of(
-              switch (c.reason()) {
-                case DONE -> LogbookMsg.DRILL_DONE;
-                case TIME_OVER -> LogbookMsg.DRILL_TIME_OVER;
-                case DATA_AT_RISK -> LogbookMsg.DRILL_DATA_AT_RISK;
-                case GIVEN_UP -> LogbookMsg.DRILL_GIVEN_UP;
-                case NO_FAULT -> LogbookMsg.DRILL_NO_FAULT;
-              });
+      case EndDrill c -> DRILL_ENDS.text(c.reason());
     };
   }
 

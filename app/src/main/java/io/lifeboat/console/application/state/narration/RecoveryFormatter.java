@@ -6,12 +6,18 @@ import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.console.application.text.DetectionMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import org.jspecify.annotations.Nullable;
 
 /** Names for damage, its detection and its repair. */
 public final class RecoveryFormatter {
+  private static final KeysByName<FilePart> PARTS =
+      KeysByName.of(FilePart.class, DetectionMsg.class, "part-*");
+  private static final KeysByName<FileDamage> DAMAGES =
+      KeysByName.of(FileDamage.class, DetectionMsg.class, "damage-*");
+
   private RecoveryFormatter() {}
 
   public static Text of(Fact.RepairWaiting wait) {
@@ -19,15 +25,7 @@ public final class RecoveryFormatter {
   }
 
   public static Text of(FilePart part) {
-    return Text.of(
-        switch (part) {
-          case JOURNAL -> DetectionMsg.PART_JOURNAL;
-          case SNAPSHOT -> DetectionMsg.PART_SNAPSHOT;
-          case VOTE -> DetectionMsg.PART_VOTE;
-          case CONFIGURATION -> DetectionMsg.PART_CONFIGURATION;
-          case STATE -> DetectionMsg.PART_STATE;
-          case SEALS -> DetectionMsg.PART_SEALS;
-        });
+    return PARTS.text(part);
   }
 
   /** A kind of damage, as part of a sentence. */
@@ -73,16 +71,7 @@ public final class RecoveryFormatter {
 
   /** A kind of injected file damage, as a noun. */
   public static Text of(FileDamage damage) {
-    return Text.of(
-        switch (damage) {
-          case FLIP_BITS -> DetectionMsg.DAMAGE_FLIP_BITS;
-          case TRUNCATE_TAIL -> DetectionMsg.DAMAGE_TRUNCATE_TAIL;
-          case ZERO_PAGE -> DetectionMsg.DAMAGE_ZERO_PAGE;
-          case MISDIRECT_RECORD -> DetectionMsg.DAMAGE_MISDIRECT_RECORD;
-          case CORRUPT_SNAPSHOT -> DetectionMsg.DAMAGE_CORRUPT_SNAPSHOT;
-          case CORRUPT_HEADER -> DetectionMsg.DAMAGE_CORRUPT_HEADER;
-          case CORRUPT_VOTE -> DetectionMsg.DAMAGE_CORRUPT_VOTE;
-        });
+    return DAMAGES.text(damage);
   }
 
   public static Text of(RepairKind repair) {

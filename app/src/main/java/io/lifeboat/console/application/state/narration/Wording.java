@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -21,6 +22,7 @@ import java.util.List;
 public final class Wording {
   private static final Comparator<NodeId> CLIENT_LAST =
       (a, b) -> Integer.compare(sortKey(a), sortKey(b));
+  private static final KeysByName<Role> ROLES = KeysByName.of(Role.class, FactsMsg.class, "role-*");
 
   private Wording() {}
 
@@ -76,15 +78,7 @@ public final class Wording {
   }
 
   public static Text of(Role role) {
-    return Text.of(
-        switch (role) {
-          case LEADER -> FactsMsg.ROLE_LEADER;
-          case CANDIDATE -> FactsMsg.ROLE_CANDIDATE;
-          case FOLLOWER -> FactsMsg.ROLE_FOLLOWER;
-          case PROMOTABLE -> FactsMsg.ROLE_PROMOTABLE;
-          case PASSIVE -> FactsMsg.ROLE_PASSIVE;
-          case INACTIVE -> FactsMsg.ROLE_INACTIVE;
-        });
+    return ROLES.text(role);
   }
 
   public static Text of(MessageKind kind) {

@@ -31,10 +31,11 @@ import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.state.alarm.DamageConditions;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
+import io.lifeboat.console.application.text.EnumNames;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -42,6 +43,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Extracts the data for alarms from the state, and adds alarm transitions to the event log. */
 final class AlarmDataExtractor {
+  private static final KeysByName<AlarmTransition.Reason> TITLES =
+      KeysByName.of(AlarmTransition.Reason.class, AlarmMsg.class, "alarm-*");
+
   private AlarmDataExtractor() {}
 
   static AlarmContext situation(ConsoleState state) {
@@ -101,7 +105,7 @@ final class AlarmDataExtractor {
         .map(
             judgement ->
                 new ViolatedProperty(
-                    judgement.property().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                    EnumNames.kebabCase(judgement.property()),
                     Text.of(SafetyReducer.name(judgement.property())),
                     judgement.evidence()))
         .toList();
@@ -198,7 +202,7 @@ final class AlarmDataExtractor {
         happened.atMicros(),
         Category.ALARM,
         severity(happened),
-        Text.of(title(happened.reason()), happened.title()),
+        TITLES.text(happened.reason(), happened.title()),
         explanation(happened),
         happened.alarm().subject().nodes(),
         null);
@@ -213,18 +217,6 @@ final class AlarmDataExtractor {
       case ACKNOWLEDGED, DISMISSED, SHELVED, UNSHELVED -> Severity.NORMAL;
       case SHELF_TIME_OVER ->
           happened.to() == AlarmState.NORMAL ? Severity.NORMAL : Severity.NOTICE;
-    };
-  }
-
-  private static AlarmMsg title(AlarmTransition.Reason reason) {
-    return switch (reason) {
-      case RAISED -> AlarmMsg.ALARM_RAISED;
-      case CLEARED -> AlarmMsg.ALARM_CLEARED;
-      case ACKNOWLEDGED -> AlarmMsg.ALARM_ACKNOWLEDGED;
-      case DISMISSED -> AlarmMsg.ALARM_DISMISSED;
-      case SHELVED -> AlarmMsg.ALARM_SHELVED;
-      case UNSHELVED -> AlarmMsg.ALARM_UNSHELVED;
-      case SHELF_TIME_OVER -> AlarmMsg.ALARM_SHELF_TIME_OVER;
     };
   }
 

@@ -11,10 +11,10 @@ import io.lifeboat.console.application.state.alarm.DegradationConditions;
 import io.lifeboat.console.application.state.alarm.DegradationConditions.OverrideExpiry;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.DegradationMsg;
+import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the data about degradation for alarms. */
@@ -64,7 +64,7 @@ final class DegradationAlarms {
             (name, turned) -> {
               Long until = turned.untilMicros();
               if (turned.isForced() && until != null) {
-                String id = name.name().toLowerCase(Locale.ROOT).replace('_', '-');
+                String id = EnumNames.kebabCase(name);
                 ends.add(new OverrideExpiry(id, DegradationFormatter.of(name), until));
               }
             });

@@ -49,7 +49,7 @@ final class FactInbox {
     if (queue.size() < levelsBound) {
       queue.add(record);
     } else if (record.fact() instanceof Fact.Level level) {
-      coalesced.merge(subject(level), record, FactInbox::merge);
+      coalesced.merge(new Subject(level.getClass(), subjectName(level)), record, FactInbox::merge);
     } else if (queue.size() < occurrencesBound) {
       queue.add(record);
     } else {
@@ -103,36 +103,37 @@ final class FactInbox {
     notifyAll();
   }
 
-  private static Subject subject(Fact.Level level) {
+  /** The node or host that a level is about; empty if it is about the whole cluster. */
+  private static String subjectName(Fact.Level level) {
     return switch (level) {
-      case Fact.NodeLevels f -> new Subject(Fact.NodeLevels.class, f.node().value());
-      case Fact.ReplicaDigest f -> new Subject(Fact.ReplicaDigest.class, f.node().value());
-      case Fact.LogShape f -> new Subject(Fact.LogShape.class, f.node().value());
+      case Fact.NodeLevels f -> f.node().value();
+      case Fact.ReplicaDigest f -> f.node().value();
+      case Fact.LogShape f -> f.node().value();
+      case Fact.LogBlock f -> f.node().value();
+      case Fact.LeaderHeard f -> f.node().value();
+      case Fact.ProcessFigures f -> f.node().value();
+      case Fact.StoreMeasured f -> f.node().value();
+      case Fact.ScrubProgress f -> f.node().value();
+      case Fact.NodeScrubbed f -> f.node().value();
+      case Fact.Slots f -> f.row().node().value();
+      case Fact.Replication f -> f.leader().value();
+      case Fact.HostClock f -> f.host();
       case Fact.NodesHosted _,
           Fact.Certificates _,
           Fact.MembersSetUp _,
           Fact.KeysObserved _,
           Fact.ValuesSampled _,
-          Fact.RequestAnswered _ ->
-          new Subject(level.getClass(), "");
-      case Fact.ProcessFigures f -> new Subject(Fact.ProcessFigures.class, f.node().value());
-      case Fact.StoreMeasured f -> new Subject(Fact.StoreMeasured.class, f.node().value());
-      case Fact.HostClock f -> new Subject(Fact.HostClock.class, f.host());
-      case Fact.Slots f -> new Subject(Fact.Slots.class, f.row().node().value());
-      case Fact.LogBlock f -> new Subject(Fact.LogBlock.class, f.node().value());
-      case Fact.Replication f -> new Subject(Fact.Replication.class, f.leader().value());
-      case Fact.LeaderHeard f -> new Subject(Fact.LeaderHeard.class, f.node().value());
-      case Fact.ScrubProgress f -> new Subject(Fact.ScrubProgress.class, f.node().value());
-      case Fact.NodeScrubbed f -> new Subject(Fact.NodeScrubbed.class, f.node().value());
-      case Fact.ReplicasAgree _ -> new Subject(Fact.ReplicasAgree.class, "");
-      case Fact.Suspicions _ -> new Subject(Fact.Suspicions.class, "");
-      case Fact.MessagesInFlight _ -> new Subject(Fact.MessagesInFlight.class, "");
-      case Fact.Traffic _ -> new Subject(Fact.Traffic.class, "");
-      case Fact.ClientTally _ -> new Subject(Fact.ClientTally.class, "");
-      case Fact.WritesCounted _ -> new Subject(Fact.WritesCounted.class, "");
-      case Fact.HealthMeasured _ -> new Subject(Fact.HealthMeasured.class, "");
-      case Fact.GatewayFigures _ -> new Subject(Fact.GatewayFigures.class, "");
-      case Fact.ClientOperations _ -> new Subject(Fact.ClientOperations.class, "");
+          Fact.RequestAnswered _,
+          Fact.ReplicasAgree _,
+          Fact.Suspicions _,
+          Fact.MessagesInFlight _,
+          Fact.Traffic _,
+          Fact.ClientTally _,
+          Fact.WritesCounted _,
+          Fact.HealthMeasured _,
+          Fact.GatewayFigures _,
+          Fact.ClientOperations _ ->
+          "";
     };
   }
 

@@ -9,6 +9,8 @@ import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.SafetyView.Property;
 import io.lifeboat.console.application.state.SafetyView.PropertyResult;
 import io.lifeboat.console.application.state.SafetyView.Verdict;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds the results of the safety checks to the state, with their texts. */
 final class SafetyReducer {
+  private static final KeysByName<Property> NAMES =
+      KeysByName.of(Property.class, SafetyMsg.class, "*");
+
   private SafetyReducer() {}
 
   /** The verdicts of this checker. Unchanged ones are shared with the previous state. */
@@ -68,16 +73,8 @@ final class SafetyReducer {
   }
 
   /** The translated name. */
-  static SafetyMsg name(Property property) {
-    return switch (property) {
-      case ELECTION_SAFETY -> SafetyMsg.ELECTION_SAFETY;
-      case LEADER_APPEND_ONLY -> SafetyMsg.LEADER_APPEND_ONLY;
-      case LOG_MATCHING -> SafetyMsg.LOG_MATCHING;
-      case ONE_DECREE_PER_SLOT -> SafetyMsg.ONE_DECREE_PER_SLOT;
-      case LEADER_COMPLETENESS -> SafetyMsg.LEADER_COMPLETENESS;
-      case STATE_MACHINE_SAFETY -> SafetyMsg.STATE_MACHINE_SAFETY;
-      case LINEARIZABILITY -> SafetyMsg.LINEARIZABILITY;
-    };
+  static MessageKey name(Property property) {
+    return NAMES.key(property);
   }
 
   private static PropertyResult judgement(SafetyFinding finding) {

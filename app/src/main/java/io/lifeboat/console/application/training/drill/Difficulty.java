@@ -1,23 +1,22 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
 
 /** The level of difficulty. */
 public enum Difficulty {
   /** One obvious malfunction. */
-  BASIC(DrillMsg.GRADE_BASIC),
+  BASIC,
   /** One hidden malfunction, or two at the same time. */
-  INTERMEDIATE(DrillMsg.GRADE_INTERMEDIATE),
+  INTERMEDIATE,
   /** Several malfunctions, some of which hide others. */
-  ADVANCED(DrillMsg.GRADE_ADVANCED);
+  ADVANCED;
 
-  private final DrillMsg label;
+  private static final KeysByName<Difficulty> LABELS =
+      KeysByName.of(Difficulty.class, DrillMsg.class, "grade-*");
 
-  Difficulty(DrillMsg label) {
-    this.label = label;
-  }
-
-  public DrillMsg label() {
-    return label;
+  public MessageKey label() {
+    return LABELS.key(this);
   }
 }

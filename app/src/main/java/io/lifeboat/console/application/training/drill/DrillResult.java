@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.console.application.text.BilingualText;
+import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Messages;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -82,7 +83,7 @@ public record DrillResult(
   record Line(String kind, String subject, int points, int of, String why) {
     static Line of(DrillScore.Line line, Messages messages) {
       return new Line(
-          line.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+          EnumNames.kebabCase(line.kind()),
           line.subject(),
           line.points(),
           line.of(),

@@ -14,11 +14,11 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
+import io.lifeboat.console.application.text.EnumNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -136,8 +136,7 @@ public final class RecordingToDrillConverter {
       case NemesisCommand.PartitionNodes c ->
           step.put("groups", List.of(names(c.groupA()), names(c.groupB())));
       // The damaged record's index need not exist next time.
-      case NemesisCommand.DamageFiles c ->
-          step.put("damage", c.damage().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+      case NemesisCommand.DamageFiles c -> step.put("damage", EnumNames.kebabCase(c.damage()));
       default ->
           kind.description()
               .parameters()

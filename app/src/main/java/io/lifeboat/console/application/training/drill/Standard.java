@@ -27,7 +27,12 @@ public sealed interface Standard {
   }
 
   /** A requirement that must be met within a time limit. */
-  sealed interface Timed extends Standard {}
+  sealed interface Timed extends Standard {
+    /** How long it must hold before it counts as met. */
+    default long heldMs() {
+      return 0;
+    }
+  }
 
   /** A condition that must hold throughout the drill. */
   sealed interface Standing extends Standard {}

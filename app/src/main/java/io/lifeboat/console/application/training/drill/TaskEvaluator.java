@@ -53,7 +53,7 @@ final class TaskEvaluator {
     Long since = asked instanceof Standard.ReplicasAgree ? null : now.heldSinceMicros();
     if (done == null && since != null) {
       long held = moment.at() - Math.max(since, assignedMicros(task));
-      done = held >= heldMs(asked) * MICROS_PER_MS ? since : null;
+      done = held >= asked.heldMs() * MICROS_PER_MS ? since : null;
     }
     if (done != null) {
       long met = Math.max(done, assignedMicros(task));
@@ -219,27 +219,6 @@ final class TaskEvaluator {
     }
     Long since = task.heldSinceMicros();
     return since == null ? (Long) moment.at() : since;
-  }
-
-  private static long heldMs(Standard.Timed asked) {
-    return switch (asked) {
-      case Standard.QueueShort(long held) -> held;
-      case Standard.Restore(long held) -> held;
-      case Standard.NodesRunning(long held) -> held;
-      case Standard.Margin(int _, long held) -> held;
-      case Standard.NothingBroken(long held) -> held;
-      case Standard.Members members -> members.heldMs();
-      case Standard.HasSpace(long held) -> held;
-      case Standard.KeyHas _,
-          Standard.KeyNames _,
-          Standard.Level _,
-          Standard.Acknowledge _,
-          Standard.Diagnose _,
-          Standard.Act _,
-          Standard.ReadValue _,
-          Standard.ReplicasAgree _ ->
-          0;
-    };
   }
 
   private static ExternalView external(ConsoleState now) {

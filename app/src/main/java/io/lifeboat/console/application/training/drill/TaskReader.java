@@ -12,6 +12,7 @@ import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.BilingualText;
+import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.training.drill.Drill.Limits;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -262,7 +263,7 @@ final class TaskReader {
     Set<E> found = EnumSet.noneOf(type);
     List<String> names = new ArrayList<>();
     for (E constant : type.getEnumConstants()) {
-      names.add(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+      names.add(EnumNames.kebabCase(constant));
     }
     for (String word : readNames(fields, field, names)) {
       found.add(Enum.valueOf(type, word.toUpperCase(Locale.ROOT).replace('-', '_')));

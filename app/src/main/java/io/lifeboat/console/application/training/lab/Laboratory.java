@@ -5,11 +5,12 @@ import io.lifeboat.cluster.checksum.ChecksumLab;
 import io.lifeboat.cluster.checksum.LabReport;
 import io.lifeboat.cluster.checksum.TheoreticalMissRate;
 import io.lifeboat.console.application.text.DetectionMsg;
+import io.lifeboat.console.application.text.EnumNames;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 public final class Laboratory {
   /** More trials would take minutes. */
   public static final long MOST_TRIALS = 1_000_000;
+
+  private static final KeysByName<TheoreticalMissRate.Basis> BASES =
+      KeysByName.of(TheoreticalMissRate.Basis.class, DetectionMsg.class, "lab-*");
 
   private final Executor executor;
 
@@ -85,13 +89,13 @@ public final class Laboratory {
             .map(
                 row ->
                     new ExperimentResult.Row(
-                        row.algorithm().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                        EnumNames.kebabCase(row.algorithm()),
                         name(row.algorithm()),
                         row.bits(),
                         row.missed(),
                         row.measuredRate(),
                         row.theory().rate(),
-                        describeBasis(row.theory().ground()),
+                        BASES.text(row.theory().ground()),
                         row.gbPerSecond()))
             .toList());
   }
@@ -104,17 +108,5 @@ public final class Laboratory {
       case ADLER_32, CRC_32, CRC_32C, XXH3_64, SHA_256 ->
           Text.of(DetectionMsg.LAB_NAME, algorithm.label());
     };
-  }
-
-  private static Text describeBasis(TheoreticalMissRate.Basis ground) {
-    return Text.of(
-        switch (ground) {
-          case CONSTRUCTION -> DetectionMsg.LAB_CONSTRUCTION;
-          case COUNTED -> DetectionMsg.LAB_COUNTED;
-          case CYCLIC_CODE -> DetectionMsg.LAB_CYCLIC_CODE;
-          case PRIME_MODULUS -> DetectionMsg.LAB_PRIME_MODULUS;
-          case CHANCE -> DetectionMsg.LAB_CHANCE;
-          case NOT_KNOWN -> DetectionMsg.LAB_NOT_KNOWN;
-        });
   }
 }
