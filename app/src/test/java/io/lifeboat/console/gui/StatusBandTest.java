@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
-import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.FaultKind;
-import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
@@ -16,7 +13,6 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.status.Healed;
-import java.util.List;
 import java.util.Optional;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,30 +35,6 @@ class StatusBandTest extends GuiTest {
                     BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA)));
     open(cluster, 1280, 640);
     awaitUp();
-  }
-
-  @Test
-  void secondHealAllRevertsFaultThatCameDuringTheFirst() throws Exception {
-    ScriptedCluster scripted = new ScriptedCluster(5, true);
-    open(scripted, 1440, 900);
-    awaitLeader(NodeId.of(1));
-    // The scripted cluster never ends this fault, so the first healing goes on.
-    scripted.tell(
-        new Fact.FaultChanged(
-            "stuck", FaultKind.FREEZE, List.of(NodeId.of(5)), FaultPhase.INJECTING, null, null));
-    await("the fault", () -> state().faults().size() == 1);
-    click("heal-all");
-    await("the first healing", () -> state().areFaultsLocked());
-    scripted.submit(new NemesisCommand.KillNode(NodeId.of(4), 0));
-    await("the second fault", () -> state().faults().size() == 2);
-
-    click("heal-all");
-
-    await(
-        "a second command",
-        () ->
-            scripted.asked().stream().filter(NemesisCommand.HealAll.class::isInstance).count()
-                == 2);
   }
 
   @Test

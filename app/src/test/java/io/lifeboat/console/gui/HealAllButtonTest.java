@@ -1,0 +1,36 @@
+package io.lifeboat.console.gui;
+
+
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class HealAllButtonTest extends GuiTest {
+  @Test
+  void secondHealAllRevertsFaultThatCameDuringTheFirst() throws Exception {
+    ScriptedCluster scripted = new ScriptedCluster(5, true);
+    open(scripted, 1440, 900);
+    awaitLeader(NodeId.of(1));
+    // The scripted cluster never ends this fault, so the first healing goes on.
+    scripted.tell(
+        new Fact.FaultChanged(
+            "stuck", FaultKind.FREEZE, List.of(NodeId.of(5)), FaultPhase.INJECTING, null, null));
+    await("the fault", () -> state().faults().size() == 1);
+    click("heal-all");
+    await("the first healing", () -> state().areFaultsLocked());
+    scripted.submit(new NemesisCommand.KillNode(NodeId.of(4), 0));
+    await("the second fault", () -> state().faults().size() == 2);
+
+    click("heal-all");
+
+    await(
+        "a second command",
+        () ->
+            scripted.asked().stream().filter(NemesisCommand.HealAll.class::isInstance).count()
+                == 2);
+  }
+}
