@@ -258,7 +258,7 @@ public final class ConsoleApplication {
   private OpenSession show(Session next, Stage stage, Preferences kept) {
     session = next;
     StageDialogs dialogs = new StageDialogs();
-    Preferences preferences = withRunOverrides(kept);
+    Preferences preferences = kept.withOverrides(language, theme);
     CompositionRoot console =
         new CompositionRoot(
             next.visibleCluster(),
@@ -528,17 +528,6 @@ public final class ConsoleApplication {
               meanwhile.accept(was.session());
             },
             () -> then.accept(was));
-  }
-
-  private Preferences withRunOverrides(Preferences chosen) {
-    Preferences preferences = chosen;
-    if (language != null) {
-      preferences = preferences.withLanguage(language);
-    }
-    if (theme != null) {
-      preferences = preferences.withTheme(theme);
-    }
-    return preferences;
   }
 
   private void save(Preferences preferences) {

@@ -53,9 +53,8 @@ public final class RecordingApplication {
    * @return the exit code
    */
   public int run() {
-    Preferences preferences = settings.load(Locale.getDefault()).preferences();
-    Preferences inLanguage = language == null ? preferences : preferences.withLanguage(language);
-    Preferences chosen = theme == null ? inLanguage : inLanguage.withTheme(theme);
+    Preferences chosen =
+        settings.load(Locale.getDefault()).preferences().withOverrides(language, theme);
     try {
       ToolkitLifecycle.startup(() -> open(chosen));
       ended.await();

@@ -3,12 +3,9 @@ package io.lifeboat.console.application.policy;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.text.KeywordMatcher;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.lifeboat.console.application.files.BuiltInFile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /** The built-in policies, each in both script languages with the same behaviour. */
@@ -17,19 +14,13 @@ public final class BuiltInPolicies {
   public static final List<String> NAMES =
       List.of("conservative", "availability-first", "cost-first");
 
-  private static final String FOLDER = "/io/lifeboat/assets/policies/";
-
   private BuiltInPolicies() {}
 
   /** One of the {@link #NAMES} in a language. */
   public static PolicySource source(String name, PolicyLanguage language) {
-    String file = name + language.suffix();
-    try (InputStream in = BuiltInPolicies.class.getResourceAsStream(FOLDER + file)) {
-      byte[] text = Objects.requireNonNull(in, file).readAllBytes();
-      return PolicySource.of(name, language, new String(text, StandardCharsets.UTF_8));
-    } catch (IOException e) {
-      throw new UncheckedIOException(file, e);
-    }
+    byte[] text =
+        BuiltInFile.read("policies", name + language.suffix(), (_, in) -> in.readAllBytes());
+    return PolicySource.of(name, language, new String(text, StandardCharsets.UTF_8));
   }
 
   /**
@@ -37,10 +28,10 @@ public final class BuiltInPolicies {
    */
   public static Optional<PolicySource> find(String asked) {
     String typed = asked.strip();
-    Optional<PolicyLanguage> told = PolicyLanguage.ofFile(typed);
+    Optional<PolicyLanguage> language = PolicyLanguage.ofFile(typed);
     String name =
-        typed.substring(0, typed.length() - told.map(each -> each.suffix().length()).orElse(0));
+        typed.substring(0, typed.length() - language.map(each -> each.suffix().length()).orElse(0));
     return KeywordMatcher.find(name, NAMES)
-        .map(known -> source(known, told.orElse(PolicyLanguage.LUA)));
+        .map(known -> source(known, language.orElse(PolicyLanguage.LUA)));
   }
 }

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.policy;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.cluster.text.TextFile;
+import io.lifeboat.console.application.files.AtomicFile;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
@@ -74,7 +75,7 @@ final class DraftStore {
       if (unsaved == null) {
         Files.deleteIfExists(file);
       } else {
-        PolicyFiles.replace(file, JsonMappers.INDENTED.writeValueAsString(unsaved) + "\n");
+        AtomicFile.write(file, JsonMappers.INDENTED.writeValueAsString(unsaved) + "\n");
       }
     } catch (IOException e) {
       log.warn("What is not saved cannot be kept: {}", file, e);

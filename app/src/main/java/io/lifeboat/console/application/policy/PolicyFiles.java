@@ -4,21 +4,17 @@ import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.cluster.text.TextTooLongException;
+import io.lifeboat.console.application.files.AtomicFile;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads and writes policy files. Other files are refused. */
 public final class PolicyFiles {
-  private static final Logger log = LoggerFactory.getLogger(PolicyFiles.class);
   private static final int MAX_NAME = 40;
 
   /** In UTF-16 the same text needs twice as many bytes, and a few more for the byte order mark. */
@@ -119,36 +115,11 @@ public final class PolicyFiles {
       throw tooLargeError(fileName);
     }
     try {
-      replace(file, draft.text());
+      AtomicFile.write(file, draft.text());
     } catch (IOException e) {
       throw new RefusedException(Text.of(PolicyMsg.FILE_NOT_WRITTEN, fileName, reason(e)), e);
     }
     return new Draft(policyName(fileName, draft.language()), draft.language(), draft.text());
-  }
-
-  /** Other programs see the old or the new file, never an incomplete one. */
-  public static void replace(Path file, String text) throws IOException {
-    Path directory = file.toAbsolutePath().getParent();
-    if (directory == null) {
-      throw new IOException("no directory: " + file);
-    }
-    Files.createDirectories(directory);
-    Path written = Files.createTempFile(directory, "policy", ".tmp");
-    try {
-      Files.writeString(written, text);
-      move(written, file);
-    } finally {
-      Files.deleteIfExists(written);
-    }
-  }
-
-  private static void move(Path from, Path to) throws IOException {
-    try {
-      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    } catch (AtomicMoveNotSupportedException e) {
-      log.debug("No atomic move here: {}", to, e);
-      Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
-    }
   }
 
   private static String policyName(String fileName, ScriptLanguage language) {

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.cluster.text.TextTooLongException;
+import io.lifeboat.console.application.files.AtomicFile;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
@@ -104,7 +105,7 @@ public final class PolicyHistoryStore {
         log.warn("Versions that cannot be read are now {}", RejectedFile.moveAside(kept.get()));
       }
       unread = false;
-      PolicyFiles.replace(kept.get(), PolicyHistoryJson.write(history));
+      AtomicFile.write(kept.get(), PolicyHistoryJson.write(history));
     }
   }
 }

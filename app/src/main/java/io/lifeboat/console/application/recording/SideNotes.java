@@ -8,14 +8,13 @@ import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.cluster.text.TextTooLongException;
+import io.lifeboat.console.application.files.AtomicFile;
 import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -97,11 +96,7 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
     }
     Path next = file.resolveSibling(file.getFileName() + ".part");
     Files.writeString(next, MAPPER.writeValueAsString(this) + "\n");
-    try {
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    } catch (AtomicMoveNotSupportedException e) {
-      Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
-    }
+    AtomicFile.move(next, file);
   }
 
   /** Whether there are no notes, or all of them can be read. */

@@ -1,13 +1,9 @@
 package io.lifeboat.console.application.scenario;
 
-import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioParser;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.lifeboat.console.application.files.BuiltInFile;
 import java.util.List;
-import java.util.Objects;
 
 /** The built-in scenarios. */
 public final class BuiltInScenarios {
@@ -64,17 +60,10 @@ public final class BuiltInScenarios {
   /** The extension of their file names. */
   public static final String SUFFIX = ".json";
 
-  private static final String FOLDER = "/io/lifeboat/assets/scenarios/";
-
   private BuiltInScenarios() {}
 
   /** Loads a built-in scenario. */
-  public static Scenario load(String name) throws BadScenarioException {
-    String file = name + SUFFIX;
-    try (InputStream in = BuiltInScenarios.class.getResourceAsStream(FOLDER + file)) {
-      return ScenarioParser.read(file, Objects.requireNonNull(in, file));
-    } catch (IOException e) {
-      throw new UncheckedIOException(file, e);
-    }
+  public static Scenario load(String name) {
+    return BuiltInFile.read("scenarios", name + SUFFIX, ScenarioParser::read);
   }
 }

@@ -59,6 +59,12 @@ public record Preferences(
         language, next, textScale, reduceMotion, window, dividers, decks, tourSeen);
   }
 
+  /** Applies the choices for one run. Null keeps the saved choice. */
+  public Preferences withOverrides(@Nullable Language runLanguage, @Nullable ThemeChoice runTheme) {
+    return withLanguage(runLanguage == null ? language : runLanguage)
+        .withTheme(runTheme == null ? theme : runTheme);
+  }
+
   /** Changes the text size to the nearest allowed one. */
   public Preferences withTextScale(double next) {
     double allowed = Math.clamp(next, LEAST_TEXT_SCALE, MOST_TEXT_SCALE);

@@ -6,15 +6,14 @@ import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.cluster.text.TextFile;
+import io.lifeboat.console.application.files.AtomicFile;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -89,31 +88,11 @@ public final class PreferencesStore {
 
   /** Replaces the whole file, so that other programs see either the old or the new version. */
   public void save(Preferences preferences) throws IOException {
-    Path directory = file.toAbsolutePath().getParent();
-    if (directory == null) {
-      throw new IOException("no directory to keep settings in: " + file);
-    }
     if (unread && Files.exists(file)) {
       // The user may still be able to make the file readable.
       log.warn("Settings that cannot be read are now {}", RejectedFile.moveAside(file));
     }
     unread = false;
-    Files.createDirectories(directory);
-    Path written = Files.createTempFile(directory, "preferences", ".tmp");
-    try {
-      Files.writeString(written, PreferencesJson.write(preferences));
-      replaceWith(written);
-    } finally {
-      Files.deleteIfExists(written);
-    }
-  }
-
-  private void replaceWith(Path written) throws IOException {
-    try {
-      Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
-    } catch (AtomicMoveNotSupportedException e) {
-      log.debug("No atomic move here: {}", file, e);
-      Files.move(written, file, StandardCopyOption.REPLACE_EXISTING);
-    }
+    AtomicFile.write(file, PreferencesJson.write(preferences));
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli.common;
 
+import io.lifeboat.console.application.files.AtomicFile;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.text.Messages;
 import java.io.FileOutputStream;
@@ -7,10 +8,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -137,7 +136,7 @@ public final class ReportFile {
     Path next = file.resolveSibling(file.getFileName() + ".part");
     try {
       write(next, json);
-      move(next, file);
+      AtomicFile.move(next, file);
     } finally {
       Files.deleteIfExists(next);
     }
@@ -147,14 +146,6 @@ public final class ReportFile {
   private static void write(Path file, String json) throws IOException {
     try (OutputStream out = new FileOutputStream(file.toFile())) {
       out.write(json.getBytes(StandardCharsets.UTF_8));
-    }
-  }
-
-  private static void move(Path from, Path to) throws IOException {
-    try {
-      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    } catch (AtomicMoveNotSupportedException e) {
-      Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 }

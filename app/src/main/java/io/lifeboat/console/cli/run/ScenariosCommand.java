@@ -1,6 +1,5 @@
 package io.lifeboat.console.cli.run;
 
-import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.scenario.BuiltInScenarios;
@@ -21,7 +20,7 @@ public final class ScenariosCommand extends BaseCommand {
   }
 
   @Override
-  protected int run() throws BadScenarioException {
+  protected int run() {
     for (String name : BuiltInScenarios.NAMES) {
       Scenario scenario = BuiltInScenarios.load(name);
       String line =

@@ -175,7 +175,7 @@ public final class ComparisonController {
     List<ComparedRun> runs = new ArrayList<>();
     int all = order.clusters().size();
     try {
-      Scenario scenario = ScenarioSummary.loadBuiltIn(order.scenario());
+      Scenario scenario = BuiltInScenarios.load(order.scenario());
       for (ComparedCluster cluster : order.clusters()) {
         if (!cluster.isAlgorithm() || cluster == ComparedCluster.RAFT) {
           continue;

@@ -3,8 +3,8 @@ package io.lifeboat.console.application.scenario.comparison;
 import io.lifeboat.cluster.scenario.BadReportException;
 import io.lifeboat.cluster.scenario.ComparisonReader;
 import io.lifeboat.cluster.scenario.ComparisonReport;
+import io.lifeboat.console.application.files.AtomicFile;
 import io.lifeboat.console.application.files.OutputKind;
-import io.lifeboat.console.application.policy.PolicyFiles;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
@@ -60,7 +60,7 @@ final class ReportFiles {
       if (!OutputKind.JSON_REPORT.canOverwrite(file)) {
         throw new RefusedException(Text.of(ComparisonMsg.FILE_EXISTS, name(file)));
       }
-      PolicyFiles.replace(file, report.toJson());
+      AtomicFile.write(file, report.toJson());
       return file;
     } catch (IOException e) {
       throw new RefusedException(Text.of(ComparisonMsg.FILE_NOT_WRITTEN, name(file), reason(e)), e);

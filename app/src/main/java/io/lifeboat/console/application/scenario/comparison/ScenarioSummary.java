@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.scenario.comparison;
 
-import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import java.util.Map;
@@ -19,16 +18,8 @@ public record ScenarioSummary(String name, Map<String, String> sentences, long d
 
   /** Describes the built-in scenario with this name. */
   static ScenarioSummary of(String name) {
-    Scenario scenario = loadBuiltIn(name);
+    Scenario scenario = BuiltInScenarios.load(name);
     return new ScenarioSummary(name, scenario.description(), scenario.durationMs());
-  }
-
-  static Scenario loadBuiltIn(String name) {
-    try {
-      return BuiltInScenarios.load(name);
-    } catch (BadScenarioException e) {
-      throw new IllegalStateException("a scenario that comes with Lifeboat", e);
-    }
   }
 
   /** The description in this language, or else in English; empty when there is none. */

@@ -1,12 +1,8 @@
 package io.lifeboat.console.application.training.demo;
 
-import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.JsonText;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.lifeboat.console.application.files.BuiltInFile;
 import java.util.List;
-import java.util.Objects;
 
 /** The demonstrations that come with Lifeboat. */
 public final class BuiltInDemos {
@@ -19,8 +15,6 @@ public final class BuiltInDemos {
           "doing-less-on-purpose",
           "paxos");
 
-  private static final String FOLDER = "/io/lifeboat/assets/demos/";
-
   private BuiltInDemos() {}
 
   public static List<Demo> all() {
@@ -28,14 +22,9 @@ public final class BuiltInDemos {
   }
 
   public static Demo load(String name) {
-    String file = name + ".json";
-    try (InputStream in = BuiltInDemos.class.getResourceAsStream(FOLDER + file)) {
-      return DemoParser.parse(
-          file, JsonText.read(file, Objects.requireNonNull(in, file), DemoParser.MAX_KIB));
-    } catch (IOException e) {
-      throw new UncheckedIOException(file, e);
-    } catch (BadScenarioException e) {
-      throw new IllegalStateException(file, e);
-    }
+    return BuiltInFile.read(
+        "demos",
+        name + ".json",
+        (file, in) -> DemoParser.parse(file, JsonText.read(file, in, DemoParser.MAX_KIB)));
   }
 }

@@ -1,11 +1,7 @@
 package io.lifeboat.console.application.training.drill;
 
-import io.lifeboat.cluster.scenario.BadScenarioException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.lifeboat.console.application.files.BuiltInFile;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The built-in drills. */
@@ -50,19 +46,10 @@ public final class BuiltInDrills {
   /** The extension of their file names. */
   public static final String SUFFIX = ".json";
 
-  private static final String FOLDER = "/io/lifeboat/assets/drills/";
-
   private BuiltInDrills() {}
 
   /** Loads a built-in drill. */
   public static Drill load(String name) {
-    String file = name + SUFFIX;
-    try (InputStream in = BuiltInDrills.class.getResourceAsStream(FOLDER + file)) {
-      return DrillParser.read(file, Objects.requireNonNull(in, file));
-    } catch (IOException e) {
-      throw new UncheckedIOException(file, e);
-    } catch (BadScenarioException e) {
-      throw new IllegalStateException(file, e);
-    }
+    return BuiltInFile.read("drills", name + SUFFIX, DrillParser::read);
   }
 }

@@ -1,14 +1,9 @@
 package io.lifeboat.console.application.training.incident;
 
-import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.files.BuiltInFile;
 import io.lifeboat.console.application.training.drill.BuiltInDrills;
-import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillParser;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Objects;
 
 /** The built-in incidents. */
 public final class BuiltInIncidents {
@@ -26,20 +21,13 @@ public final class BuiltInIncidents {
           "endless-snapshots",
           "majority-on-one-host");
 
-  private static final String FOLDER = "/io/lifeboat/assets/incidents/";
-
   private BuiltInIncidents() {}
 
   public static Incident load(String name) {
-    String file = name + BuiltInDrills.SUFFIX;
-    try (InputStream in = BuiltInIncidents.class.getResourceAsStream(FOLDER + file)) {
-      Drill drill = DrillParser.read(file, Objects.requireNonNull(in, file));
-      return IncidentParser.parse(file, drill).orElseThrow();
-    } catch (IOException e) {
-      throw new UncheckedIOException(file, e);
-    } catch (BadScenarioException e) {
-      throw new IllegalStateException(file, e);
-    }
+    return BuiltInFile.read(
+        "incidents",
+        name + BuiltInDrills.SUFFIX,
+        (file, in) -> IncidentParser.parse(file, DrillParser.read(file, in)).orElseThrow());
   }
 
   /** All of them, read once. */

@@ -1,0 +1,30 @@
+package io.lifeboat.console.application.files;
+
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+
+/** Reads the files that come with Lifeboat. An error in one is an error of the program. */
+public final class BuiltInFile {
+  private BuiltInFile() {}
+
+  /** Reads one format. The name of the file is for its error messages. */
+  @FunctionalInterface
+  public interface Parser<T> {
+    T read(String file, InputStream in) throws IOException, BadScenarioException;
+  }
+
+  /** Reads a file in a folder of the module {@code assets}, such as "drills". */
+  public static <T> T read(String folder, String file, Parser<T> parser) {
+    String resource = "/io/lifeboat/assets/" + folder + "/" + file;
+    try (InputStream in = BuiltInFile.class.getResourceAsStream(resource)) {
+      return parser.read(file, Objects.requireNonNull(in, file));
+    } catch (IOException e) {
+      throw new UncheckedIOException(file, e);
+    } catch (BadScenarioException e) {
+      throw new IllegalStateException(file, e);
+    }
+  }
+}
