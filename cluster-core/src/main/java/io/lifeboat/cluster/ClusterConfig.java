@@ -55,17 +55,29 @@ public record ClusterConfig(
   public static final int DEFAULT_HEARTBEAT_MS = 100;
   public static final int DEFAULT_SEGMENT_KB = 256;
 
+  // The values that users may choose, in options and in files.
+  public static final int MAX_SIZE = 9;
+  public static final int MIN_ELECTION_TIMEOUT_MS = 100;
+  public static final int MAX_ELECTION_TIMEOUT_MS = 60_000;
+  public static final int MIN_HEARTBEAT_MS = 10;
+  public static final int MIN_SEGMENT_KB = 64;
+  public static final int MAX_SEGMENT_KB = 65_536;
+
+  /** Gives the heartbeat interval when only the election timeout is chosen. */
+  public static final int HEARTBEATS_PER_TIMEOUT = 5;
+
   public ClusterConfig {
     strategies = Set.copyOf(strategies);
-    require(size >= 1 && size <= 9, "nodes must be from 1 to 9, not " + size);
+    require(size >= 1 && size <= MAX_SIZE, "nodes must be from 1 to 9, not " + size);
     require(
-        electionTimeoutMs >= 100 && electionTimeoutMs <= 60_000,
+        electionTimeoutMs >= MIN_ELECTION_TIMEOUT_MS
+            && electionTimeoutMs <= MAX_ELECTION_TIMEOUT_MS,
         "electionTimeoutMs must be from 100 to 60000, not " + electionTimeoutMs);
     require(
-        heartbeatMs >= 10 && heartbeatMs * 2 <= electionTimeoutMs,
+        heartbeatMs >= MIN_HEARTBEAT_MS && heartbeatMs * 2 <= electionTimeoutMs,
         "heartbeatMs must be from 10 to half the election timeout, not " + heartbeatMs);
     require(
-        segmentKb >= 64 && segmentKb <= 65_536,
+        segmentKb >= MIN_SEGMENT_KB && segmentKb <= MAX_SEGMENT_KB,
         "segmentKb must be from 64 to 65536, not " + segmentKb);
   }
 

@@ -40,16 +40,9 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {"0:${cli.exit-ended}", "3:${cli.exit-not-started}"},
     footer = "${cli.lifeboat-footer}")
 final class ConsoleCommands extends BaseCommand {
-  private static final int MIN_ELECTION_TIMEOUT_MS = 100;
-  private static final int MAX_ELECTION_TIMEOUT_MS = 60_000;
-  private static final int MIN_HEARTBEAT_MS = 10;
-  private static final int TIMEOUT_BY_HEARTBEAT = 5;
-  private static final int MAX_NODES = 9;
-  private static final int MIN_SEGMENT_KB = 64;
-  private static final int MAX_SEGMENT_KB = 65_536;
 
   @Option(names = "--nodes", paramLabel = "N", description = "${cli.option-nodes}")
-  @Range(min = 1, max = MAX_NODES)
+  @Range(min = 1, max = ClusterConfig.MAX_SIZE)
   private @Nullable Integer nodes;
 
   @Mixin private final EngineOptions engine = new EngineOptions();
@@ -66,7 +59,7 @@ final class ConsoleCommands extends BaseCommand {
       names = "--election-timeout",
       paramLabel = "MS",
       description = "${cli.option-election-timeout}")
-  @Range(min = MIN_ELECTION_TIMEOUT_MS, max = MAX_ELECTION_TIMEOUT_MS)
+  @Range(min = ClusterConfig.MIN_ELECTION_TIMEOUT_MS, max = ClusterConfig.MAX_ELECTION_TIMEOUT_MS)
   private int electionTimeoutMs = ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS;
 
   @Option(names = "--heartbeat", paramLabel = "MS", description = "${cli.option-heartbeat}")
@@ -79,7 +72,7 @@ final class ConsoleCommands extends BaseCommand {
   private boolean flushOnCommit;
 
   @Option(names = "--segment-kb", paramLabel = "KIB", description = "${cli.option-segment-kb}")
-  @Range(min = MIN_SEGMENT_KB, max = MAX_SEGMENT_KB)
+  @Range(min = ClusterConfig.MIN_SEGMENT_KB, max = ClusterConfig.MAX_SEGMENT_KB)
   private int segmentKb = ClusterConfig.DEFAULT_SEGMENT_KB;
 
   @Option(names = "--tolerance", paramLabel = "LEVEL", description = "${cli.option-tolerance}")
@@ -131,9 +124,9 @@ final class ConsoleCommands extends BaseCommand {
   ClusterConfig cluster() throws UserErrorException, BadScenarioException {
     int heartbeat =
         heartbeatMs == null
-            ? electionTimeoutMs / TIMEOUT_BY_HEARTBEAT
+            ? electionTimeoutMs / ClusterConfig.HEARTBEATS_PER_TIMEOUT
             : OptionValues.inRange(
-                "--heartbeat", heartbeatMs, MIN_HEARTBEAT_MS, electionTimeoutMs / 2);
+                "--heartbeat", heartbeatMs, ClusterConfig.MIN_HEARTBEAT_MS, electionTimeoutMs / 2);
     EngineKind asked = engine.asked();
     Hosting hosts = hosting.orElse(Hosting.THREADS);
     DataOption stored = DataOption.of(data, hosts);

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.hunt;
 
+import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.scenario.EventKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * guess does no harm: the cluster refuses the step, and every outcome is expected.
  */
 final class PlanDraft {
-  private static final int MOST_NODES = 9;
   private static final int EVENT_LIMIT_TIMEOUTS = 10;
 
   final Dice dice;
@@ -197,7 +197,7 @@ final class PlanDraft {
   }
 
   boolean canAdd() {
-    return lastNumber < MOST_NODES;
+    return lastNumber < ClusterConfig.MAX_SIZE;
   }
 
   /** The name of a new member. */

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.scenario;
 
 import com.google.common.collect.Sets;
+import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.StepKinds.Context;
@@ -12,7 +13,6 @@ import java.util.stream.IntStream;
 
 /** Steps that change the members, and with them the names that later steps may use. */
 final class MemberSteps {
-  private static final int MAX_NODES = 9;
   private static final String NODE = "node";
   private static final String WITH = "with";
 
@@ -65,13 +65,13 @@ final class MemberSteps {
   private static NodeId parseNewNode(Fields step, String field, Context context)
       throws BadScenarioException {
     List<String> free =
-        IntStream.rangeClosed(1, MAX_NODES)
+        IntStream.rangeClosed(1, ClusterConfig.MAX_SIZE)
             .mapToObj(NodeId::of)
             .filter(node -> node.number() > context.nodes || context.removed.contains(node.value()))
             .map(NodeId::value)
             .toList();
     if (free.isEmpty()) {
-      throw step.problem(step.place(), FileError.NO_FREE_NAME.of(MAX_NODES));
+      throw step.problem(step.place(), FileError.NO_FREE_NAME.of(ClusterConfig.MAX_SIZE));
     }
     String name = step.word(field, free);
     context.removed.remove(name);

@@ -109,13 +109,9 @@ public final class ScenarioParser {
   private Scenario parseScenario(Located document) throws BadScenarioException {
     Fields fields = new Fields(file, document, FileError.A_SCENARIO.of(), FIELDS);
     String name = fields.name("name");
-    int nodes = (int) fields.wholeNumber("nodes", 1, 9, ClusterConfig.DEFAULT_SIZE);
-    int electionTimeoutMs =
-        (int)
-            fields.wholeNumber(
-                "electionTimeoutMs", 100, 60_000, ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS);
-    int heartbeatMs =
-        (int) fields.wholeNumber("heartbeatMs", 10, electionTimeoutMs / 2, electionTimeoutMs / 5);
+    int nodes = nodes(fields);
+    int electionTimeoutMs = electionTimeoutMs(fields);
+    int heartbeatMs = heartbeatMs(fields, electionTimeoutMs);
     WorkloadSettings workload = workload(file, fields);
     long durationMs = fields.wholeNumber("durationMs", MIN_DURATION_MS, MAX_DURATION_MS);
     return new Scenario(
@@ -125,7 +121,7 @@ public final class ScenarioParser {
         electionTimeoutMs,
         heartbeatMs,
         fields.yesOrNo("flushOnCommit", false),
-        (int) fields.wholeNumber("segmentKb", 64, 65_536, ClusterConfig.DEFAULT_SEGMENT_KB),
+        segmentKb(fields),
         workload,
         parseTolerance(fields),
         fields.has("policy") ? fields.policy("policy") : null,
@@ -154,6 +150,35 @@ public final class ScenarioParser {
   /** The algorithm of a scenario, a drill or a demonstration; Raft when the file names none. */
   public static Algorithm algorithm(Fields fields) throws BadScenarioException {
     return fields.has("algorithm") ? fields.constant("algorithm", Algorithm.class) : Algorithm.RAFT;
+  }
+
+  public static int nodes(Fields fields) throws BadScenarioException {
+    return (int) fields.wholeNumber("nodes", 1, ClusterConfig.MAX_SIZE, ClusterConfig.DEFAULT_SIZE);
+  }
+
+  public static int electionTimeoutMs(Fields fields) throws BadScenarioException {
+    return (int)
+        fields.wholeNumber(
+            "electionTimeoutMs",
+            ClusterConfig.MIN_ELECTION_TIMEOUT_MS,
+            ClusterConfig.MAX_ELECTION_TIMEOUT_MS,
+            ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS);
+  }
+
+  public static int heartbeatMs(Fields fields, int electionTimeoutMs) throws BadScenarioException {
+    int usualMs = electionTimeoutMs / ClusterConfig.HEARTBEATS_PER_TIMEOUT;
+    return (int)
+        fields.wholeNumber(
+            "heartbeatMs", ClusterConfig.MIN_HEARTBEAT_MS, electionTimeoutMs / 2, usualMs);
+  }
+
+  public static int segmentKb(Fields fields) throws BadScenarioException {
+    return (int)
+        fields.wholeNumber(
+            "segmentKb",
+            ClusterConfig.MIN_SEGMENT_KB,
+            ClusterConfig.MAX_SEGMENT_KB,
+            ClusterConfig.DEFAULT_SEGMENT_KB);
   }
 
   /** The engine of a scenario or a drill; the usual one of its algorithm when it names none. */

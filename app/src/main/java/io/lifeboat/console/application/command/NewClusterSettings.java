@@ -11,7 +11,6 @@ import java.util.Optional;
 /** The user's settings for a new cluster. All other settings stay as they are. */
 public record NewClusterSettings(
     EngineKind engine, int nodes, boolean processes, int electionTimeoutMs) {
-  private static final int HEARTBEATS_PER_TIMEOUT = 5;
 
   /** The configuration of the new cluster, with a temporary directory. */
   public ClusterConfig applyTo(ClusterConfig before) {
@@ -19,7 +18,7 @@ public record NewClusterSettings(
     int heartbeatMs =
         electionTimeoutMs == before.electionTimeoutMs()
             ? before.heartbeatMs()
-            : electionTimeoutMs / HEARTBEATS_PER_TIMEOUT;
+            : electionTimeoutMs / ClusterConfig.HEARTBEATS_PER_TIMEOUT;
     return (NotOffered.offers(engine, before.tolerance())
             ? before
             : before.withTolerance(ToleranceLevel.MEDIUM))

@@ -48,7 +48,6 @@ public final class HuntCommand extends BaseCommand {
   private static final int DEFAULT_MINUTES = 10;
   private static final int MOST_MINUTES = 10_080;
   private static final int MOST_RUNS = 1_000_000;
-  private static final int MOST_NODES = 9;
   private static final DateTimeFormatter FOLDER_NAME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss", Locale.ROOT);
 
@@ -66,7 +65,7 @@ public final class HuntCommand extends BaseCommand {
   @Mixin private final EngineOptions engine = new EngineOptions();
 
   @Option(names = "--nodes", paramLabel = "N", description = "${hunt.option-nodes}")
-  @Range(min = 1, max = MOST_NODES)
+  @Range(min = 1, max = ClusterConfig.MAX_SIZE)
   private @Nullable Integer nodes;
 
   @Option(names = "--processes", arity = "0", description = "${surroundings.option-processes}")

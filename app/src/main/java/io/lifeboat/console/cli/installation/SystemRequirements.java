@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli.installation;
 
+import io.lifeboat.cluster.ClusterConfig;
 import java.awt.Font;
 import java.awt.GraphicsEnvironment;
 import java.io.IOException;
@@ -30,7 +31,6 @@ final class SystemRequirements {
   private static final List<String> LIBRARIES =
       List.of("libpangoft2-1.0.so.0", "libgtk-3.so.0", "libXtst.so.6");
 
-  private static final int MOST_NODES = 9;
   private static final char HAN = '\u4e2d';
 
   private SystemRequirements() {}
@@ -75,7 +75,7 @@ final class SystemRequirements {
   static MachineReport.Ports ports() {
     List<ServerSocket> held = new ArrayList<>();
     try {
-      for (int i = 0; i < MOST_NODES; i++) {
+      for (int i = 0; i < ClusterConfig.MAX_SIZE; i++) {
         held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
       }
     } catch (IOException e) {
@@ -88,6 +88,6 @@ final class SystemRequirements {
         log.debug("A port cannot be let go of", e);
       }
     }
-    return new MachineReport.Ports(held.size(), MOST_NODES);
+    return new MachineReport.Ports(held.size(), ClusterConfig.MAX_SIZE);
   }
 }

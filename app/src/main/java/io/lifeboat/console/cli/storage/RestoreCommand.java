@@ -49,7 +49,6 @@ import picocli.CommandLine.Parameters;
     footer = "${cli.restore-footer}")
 public final class RestoreCommand extends BaseCommand {
   private static final String DATA = "--data";
-  private static final int MAX_NODES = 9;
   private static final long START_LIMIT_S = 60;
   private static final long RESTORE_LIMIT_S = 3_600;
 
@@ -62,7 +61,7 @@ public final class RestoreCommand extends BaseCommand {
   private @Nullable String data;
 
   @Option(names = "--nodes", paramLabel = "N", description = "${cli.option-nodes}")
-  @Range(min = 1, max = MAX_NODES)
+  @Range(min = 1, max = ClusterConfig.MAX_SIZE)
   private int nodes = ClusterConfig.DEFAULT_SIZE;
 
   public RestoreCommand(CommandContext context) {

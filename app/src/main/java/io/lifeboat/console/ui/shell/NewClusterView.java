@@ -29,7 +29,6 @@ import javafx.scene.layout.VBox;
 
 /** The form for a new cluster, shown as an overlay. */
 final class NewClusterView extends StackPane {
-  private static final int MOST_NODES = 9;
   private static final List<Integer> TIMEOUTS_MS =
       List.of(250, ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS, 1_000, 2_000, 5_000);
 
@@ -48,8 +47,8 @@ final class NewClusterView extends StackPane {
     setId("new-cluster");
     getStyleClass().add("overlay");
     nodes.setId("new-cluster-nodes");
-    IntStream.rangeClosed(1, MOST_NODES).forEach(nodes.getItems()::add);
-    nodes.setValue(Math.clamp(now.nodes(), 1, MOST_NODES));
+    IntStream.rangeClosed(1, ClusterConfig.MAX_SIZE).forEach(nodes.getItems()::add);
+    nodes.setValue(Math.clamp(now.nodes(), 1, ClusterConfig.MAX_SIZE));
     Label count = label(UiMsg.NEW_CLUSTER_NODES, "panel-heading");
     count.setLabelFor(nodes);
     Label wait = label(UiMsg.NEW_CLUSTER_TIMEOUT, "panel-heading");

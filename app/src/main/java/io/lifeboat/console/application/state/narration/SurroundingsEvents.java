@@ -5,6 +5,8 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.SurroundingsView;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
@@ -12,20 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes refused connections and other machines. */
 final class SurroundingsEvents {
+  private static final KeysByName<RefusalReason> REFUSALS =
+      KeysByName.of(RefusalReason.class, SurroundingsMsg.class, "*");
+
   private SurroundingsEvents() {}
 
   static EventText describeRefusal(Fact.ConnectionRefused f) {
     NodeId peer = f.peer();
-    SurroundingsMsg reason =
-        switch (f.reason()) {
-          case UNKNOWN_KEY -> SurroundingsMsg.UNKNOWN_KEY;
-          case WRONG_OWNER -> SurroundingsMsg.WRONG_OWNER;
-          case EXPIRED -> SurroundingsMsg.EXPIRED;
-          case NOT_YET_VALID -> SurroundingsMsg.NOT_YET_VALID;
-          case NO_NEW_CONNECTIONS -> SurroundingsMsg.NO_NEW_CONNECTIONS;
-          case NOT_TLS -> SurroundingsMsg.NOT_TLS;
-          case HANDSHAKE_FAILED -> SurroundingsMsg.HANDSHAKE_FAILED;
-        };
+    MessageKey reason = REFUSALS.key(f.reason());
     return EventText.of(
         ClusterEvent.Category.LINK,
         ClusterEvent.Severity.ABNORMAL,

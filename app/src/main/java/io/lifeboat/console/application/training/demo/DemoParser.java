@@ -32,7 +32,6 @@ public final class DemoParser {
       List.of("say", "show", "do", "until", "atMostMs", "restMs", "again");
   private static final Pattern UNKNOWN_PLACEHOLDER =
       Pattern.compile("\\{(?!(leader|lost|damaged|term)\\})\\p{Alpha}+\\}");
-  private static final int MAX_NODES = 9;
   private static final int MAX_PARTS = 100;
   private static final int MAX_STEPS = 10;
   private static final int MAX_TITLE_CHARS = 80;
@@ -45,7 +44,8 @@ public final class DemoParser {
   public static Demo parse(String file, String text) throws BadScenarioException {
     Fields fields =
         new Fields(file, Located.parse(file, text), FileError.A_DEMONSTRATION.of(), FIELDS);
-    int nodes = (int) fields.wholeNumber("nodes", 1, MAX_NODES, ClusterConfig.DEFAULT_SIZE);
+    int nodes =
+        (int) fields.wholeNumber("nodes", 1, ClusterConfig.MAX_SIZE, ClusterConfig.DEFAULT_SIZE);
     Algorithm algorithm = ScenarioParser.algorithm(fields);
     List<Part> parts = new ArrayList<>();
     for (Located part :

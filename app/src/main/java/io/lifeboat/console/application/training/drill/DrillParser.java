@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.training.drill;
 
-import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.BadScenarioException;
@@ -151,17 +150,14 @@ public final class DrillParser {
 
   private InitialCluster parseInitialCluster(Fields fields) throws BadScenarioException {
     Fields cluster = fields.object("cluster", FileError.DRILL_CLUSTER.of(), CLUSTER);
-    int election =
-        (int)
-            cluster.wholeNumber(
-                "electionTimeoutMs", 100, 60_000, ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS);
+    int electionTimeoutMs = ScenarioParser.electionTimeoutMs(cluster);
     WorkloadSettings workload = ScenarioParser.workload(file, cluster);
     return new InitialCluster(
-        (int) cluster.wholeNumber("nodes", 1, 9, ClusterConfig.DEFAULT_SIZE),
-        election,
-        (int) cluster.wholeNumber("heartbeatMs", 10, election / 2, election / 5),
+        ScenarioParser.nodes(cluster),
+        electionTimeoutMs,
+        ScenarioParser.heartbeatMs(cluster, electionTimeoutMs),
         cluster.yesOrNo("flushOnCommit", false),
-        (int) cluster.wholeNumber("segmentKb", 64, 65_536, ClusterConfig.DEFAULT_SEGMENT_KB),
+        ScenarioParser.segmentKb(cluster),
         workload,
         cluster.has("tolerance")
             ? cluster.constant("tolerance", ToleranceLevel.class)
