@@ -128,7 +128,7 @@ final class ManualChecker {
   }
 
   private boolean isCommand(String arguments) {
-    List<String> words = List.of(arguments.split(" +"));
+    List<String> words = List.of(arguments.split(" +", -1));
     List<String> options = OPTION.matcher(arguments).results().map(MatchResult::group).toList();
     if (LAUNCHER_COMMANDS.contains(words.getFirst())) {
       String script = read(root.resolve("lifeboat"));
