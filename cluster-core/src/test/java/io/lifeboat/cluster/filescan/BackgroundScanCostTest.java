@@ -79,7 +79,7 @@ class BackgroundScanCostTest {
       rows.add("");
       rows.add("on / off: %.3f".formatted(ratio));
       Files.write(Path.of("target", "scrubbing-cost.md"), rows);
-      assertThat(ratio).isGreaterThan(0.5);
+      assertThat(ratio).isGreaterThan(0.9);
       assertThat(compared.get()).as("comparisons were really made").isPositive();
     }
   }
