@@ -56,7 +56,7 @@ public record ClusterConfig(
   public static final int DEFAULT_SEGMENT_KB = 256;
 
   // The values that users may choose, in options and in files.
-  public static final int MAX_SIZE = 9;
+  public static final int MAX_SIZE = NodeId.MAX_NUMBER;
   public static final int MIN_ELECTION_TIMEOUT_MS = 100;
   public static final int MAX_ELECTION_TIMEOUT_MS = 60_000;
   public static final int MIN_HEARTBEAT_MS = 10;

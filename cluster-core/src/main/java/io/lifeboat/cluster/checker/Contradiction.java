@@ -18,15 +18,8 @@ public sealed interface Contradiction {
       implements Contradiction {
     @Override
     public String describe() {
-      return "Term "
-          + term
-          + " had two leaders: "
-          + one
-          + formatFactReference(sequences, 0)
-          + " and "
-          + other
-          + formatFactReference(sequences, 1)
-          + ".";
+      return "Term %s had two leaders: %s (fact %s) and %s (fact %s)."
+          .formatted(term, one, sequences.get(0), other, sequences.get(1));
     }
   }
 
@@ -36,17 +29,9 @@ public sealed interface Contradiction {
       implements Contradiction {
     @Override
     public String describe() {
-      return "The log of "
-          + leader
-          + " ended at index "
-          + lastIndex
-          + formatFactReference(sequences, 0)
-          + " and then at "
-          + nowLastIndex
-          + formatFactReference(sequences, 1)
-          + " while it led term "
-          + term
-          + ".";
+      return ("The log of %s ended at index %s (fact %s)"
+              + " and then at %s (fact %s) while it led term %s.")
+          .formatted(leader, lastIndex, sequences.get(0), nowLastIndex, sequences.get(1), term);
     }
   }
 
@@ -56,19 +41,9 @@ public sealed interface Contradiction {
       implements Contradiction {
     @Override
     public String describe() {
-      return "The entry at index "
-          + index
-          + " in the log of "
-          + leader
-          + " was of term "
-          + was
-          + formatFactReference(sequences, 0)
-          + " and then of term "
-          + now
-          + formatFactReference(sequences, 1)
-          + " while it led term "
-          + term
-          + ".";
+      return ("The entry at index %s in the log of %s was of term %s (fact %s)"
+              + " and then of term %s (fact %s) while it led term %s.")
+          .formatted(index, leader, was, sequences.get(0), now, sequences.get(1), term);
     }
   }
 
@@ -91,23 +66,18 @@ public sealed interface Contradiction {
       implements Contradiction {
     @Override
     public String describe() {
-      return "The logs of "
-          + one
-          + formatFactReference(sequences, 0)
-          + " and "
-          + other
-          + formatFactReference(sequences, 1)
-          + " both have an entry of term "
-          + sharedTerm
-          + " at index "
-          + sharedIndex
-          + ", but at index "
-          + index
-          + " terms "
-          + termOfOne
-          + " and "
-          + termOfOther
-          + ".";
+      return ("The logs of %s (fact %s) and %s (fact %s) both have an entry of term %s at index %s,"
+              + " but at index %s terms %s and %s.")
+          .formatted(
+              one,
+              sequences.get(0),
+              other,
+              sequences.get(1),
+              sharedTerm,
+              sharedIndex,
+              index,
+              termOfOne,
+              termOfOther);
     }
   }
 
@@ -117,17 +87,9 @@ public sealed interface Contradiction {
       implements Contradiction {
     @Override
     public String describe() {
-      return "The committed entries from index "
-          + fromIndex
-          + " to "
-          + toIndex
-          + " differ in the journals of "
-          + one
-          + formatFactReference(sequences, 0)
-          + " and "
-          + other
-          + formatFactReference(sequences, 1)
-          + ".";
+      return ("The committed entries from index %s to %s differ"
+              + " in the journals of %s (fact %s) and %s (fact %s).")
+          .formatted(fromIndex, toIndex, one, sequences.get(0), other, sequences.get(1));
     }
   }
 
@@ -148,20 +110,18 @@ public sealed interface Contradiction {
       implements Contradiction {
     @Override
     public String describe() {
-      return "The entry at index "
-          + index
-          + " was committed in term "
-          + term
-          + " by "
-          + committedBy
-          + formatFactReference(sequences, 0)
-          + ", but "
-          + leader
-          + ", the leader of term "
-          + leaderTerm
-          + (found == null ? ", does not have it" : ", has one of term " + found + " there")
-          + formatFactReference(sequences, 1)
-          + ".";
+      String instead = found == null ? "does not have it" : "has one of term " + found + " there";
+      return ("The entry at index %s was committed in term %s by %s (fact %s),"
+              + " but %s, the leader of term %s, %s (fact %s).")
+          .formatted(
+              index,
+              term,
+              committedBy,
+              sequences.get(0),
+              leader,
+              leaderTerm,
+              instead,
+              sequences.get(1));
     }
   }
 
@@ -176,23 +136,9 @@ public sealed interface Contradiction {
       implements Contradiction {
     @Override
     public String describe() {
-      return "After index "
-          + index
-          + " the digests differ: "
-          + one
-          + " has "
-          + digestOfOne
-          + formatFactReference(sequences, 0)
-          + ", "
-          + other
-          + " has "
-          + digestOfOther
-          + formatFactReference(sequences, 1)
-          + ".";
+      return "After index %s the digests differ: %s has %s (fact %s), %s has %s (fact %s)."
+          .formatted(
+              index, one, digestOfOne, sequences.get(0), other, digestOfOther, sequences.get(1));
     }
-  }
-
-  private static String formatFactReference(List<Long> sequences, int place) {
-    return " (fact " + sequences.get(place) + ")";
   }
 }

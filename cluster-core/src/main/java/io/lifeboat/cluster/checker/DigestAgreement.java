@@ -129,13 +129,8 @@ public final class DigestAgreement {
         Verdict.HOLDS,
         members.size() <= 1
             ? "There is one replica, at " + unit + " " + index + "."
-            : running.size()
-                + " replicas have the same digest at "
-                + unit
-                + " "
-                + index
-                + describeAbsentNodes()
-                + ".");
+            : "%s replicas have the same digest at %s %s%s."
+                .formatted(running.size(), unit, index, describeAbsentNodes()));
   }
 
   /** The last index that every running replica reported, or null when there is none. */
@@ -196,19 +191,8 @@ public final class DigestAgreement {
 
   private record Difference(Fact.ReplicaDigest one, Fact.ReplicaDigest other) {
     String describe(String unit) {
-      return "At "
-          + unit
-          + " "
-          + one.index()
-          + " the digests differ: "
-          + one.node()
-          + " has "
-          + one.digest()
-          + ", "
-          + other.node()
-          + " has "
-          + other.digest()
-          + ".";
+      return "At %s %s the digests differ: %s has %s, %s has %s."
+          .formatted(unit, one.index(), one.node(), one.digest(), other.node(), other.digest());
     }
   }
 }

@@ -90,18 +90,11 @@ public record SafetyFinding(
       case ELECTION_SAFETY ->
           compared == 1
               ? "One term had a leader: " + to + "."
-              : compared
-                  + " terms had a leader, from "
-                  + from
-                  + " to "
-                  + to
-                  + ", each of them one.";
+              : "%s terms had a leader, from %s to %s, each of them one."
+                  .formatted(compared, from, to);
       case LEADER_APPEND_ONLY ->
-          "In "
-              + compared
-              + " looks at the log of a leader, in "
-              + formatTerms()
-              + ", it had all that it had before.";
+          "In %s looks at the log of a leader, in %s, it had all that it had before."
+              .formatted(compared, formatTerms());
       case LOG_MATCHING ->
           compared
               + " comparisons of logs with a common entry, up to index "

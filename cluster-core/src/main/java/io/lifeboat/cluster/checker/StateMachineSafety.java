@@ -108,8 +108,8 @@ final class StateMachineSafety {
   private StateMachineSafety onDigest(Fact.ReplicaDigest f, FactRecord record) {
     DigestReport first = digests.get(f.index());
     if (first == null) {
-      DigestReport told = new DigestReport(f.node(), f.digest(), record.sequence());
-      return with(digests.with(f.index(), told), blocks, terms, finding);
+      DigestReport report = new DigestReport(f.node(), f.digest(), record.sequence());
+      return with(digests.with(f.index(), report), blocks, terms, finding);
     }
     if (!first.digest.equals(f.digest())) {
       if (!seesFaults) {

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.keyvalue.HashedState;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.KeyDifference;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -31,7 +32,7 @@ public record KeyDifferences(List<KeyDifference> differences, long compared) {
       compared += keys.size();
       keys.forEach(key -> compare(key, here.state(), there.state(), found));
     }
-    found.sort(java.util.Comparator.comparing(KeyDifference::key));
+    found.sort(Comparator.comparing(KeyDifference::key));
     return new KeyDifferences(found, compared);
   }
 

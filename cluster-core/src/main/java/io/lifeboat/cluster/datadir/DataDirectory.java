@@ -195,8 +195,7 @@ public final class DataDirectory implements AutoCloseable {
 
   private void loadFolders() throws IOException {
     Properties properties = loadProperties(root);
-    for (int number = 1; number <= 9; number++) {
-      NodeId node = NodeId.of(number);
+    for (NodeId node : NodeId.ALL) {
       String name = properties.getProperty(FOLDER + node, node.value()).strip();
       if (!isFolderName(node, name)) {
         throw StoredCluster.invalidValue(root, FOLDER + node, name);
@@ -269,11 +268,11 @@ public final class DataDirectory implements AutoCloseable {
   public Map<NodeId, Long> copiedIndices() throws IOException {
     Properties properties = loadProperties(root);
     Map<NodeId, Long> indices = new HashMap<>();
-    for (int number = 1; number <= 9; number++) {
-      String key = COPIED + NodeId.of(number);
+    for (NodeId node : NodeId.ALL) {
+      String key = COPIED + node;
       String index = properties.getProperty(key, "").strip();
       if (index.matches("[0-9]{1,18}")) {
-        indices.put(NodeId.of(number), Long.parseLong(index));
+        indices.put(node, Long.parseLong(index));
       } else if (!index.isEmpty()) {
         throw StoredCluster.invalidValue(root, key, index);
       }
@@ -355,15 +354,9 @@ public final class DataDirectory implements AutoCloseable {
       String noted = properties.getProperty(StoredCluster.NODES, "?").strip();
       if (!noted.equals(Integer.toString(nodes))) {
         throw new DataDirectoryException(
-            "the data directory "
-                + root
-                + " belongs to a cluster of "
-                + noted
-                + " nodes, not "
-                + nodes
-                + "; start it with --nodes "
-                + noted
-                + " or choose another directory");
+            ("the data directory %s belongs to a cluster of %s nodes, not %s;"
+                    + " start it with --nodes %s or choose another directory")
+                .formatted(root, noted, nodes, noted));
       }
       return;
     }

@@ -81,8 +81,7 @@ public record PendingRecovery(String folder, NodeId survivor, long lastIndex, lo
   /** Moves the files of all other nodes into the folder. */
   public void moveOtherNodes(DataDirectory data) throws IOException {
     Path target = Files.createDirectories(data.root().resolve(folder));
-    for (int number = 1; number <= 9; number++) {
-      NodeId node = NodeId.of(number);
+    for (NodeId node : NodeId.ALL) {
       if (!node.equals(survivor) && Files.exists(data.of(node))) {
         try (var _ = FileLease.acquireForRemoval(data.of(node))) {
           Files.move(data.of(node), target.resolve(node.value()), StandardCopyOption.ATOMIC_MOVE);

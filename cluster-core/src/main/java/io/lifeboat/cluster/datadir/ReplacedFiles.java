@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.datadir;
 
+import com.google.common.io.MoreFiles;
 import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +54,7 @@ public final class ReplacedFiles {
         (from, to) -> {
           try {
             Files.createDirectory(to);
-            for (Path file : list(from)) {
+            for (Path file : MoreFiles.listFiles(from)) {
               Files.copy(file, to.resolve(file.getFileName()));
             }
           } catch (IOException e) {
@@ -70,12 +71,12 @@ public final class ReplacedFiles {
   private static void keep(DataDirectory data, NodeId node, Transfer transfer) {
     Path source = data.of(node);
     try {
-      if (!Files.isDirectory(source) || list(source).isEmpty()) {
+      if (!Files.isDirectory(source) || MoreFiles.listFiles(source).isEmpty()) {
         return;
       }
       Path folder = Files.createDirectories(data.root().resolve(FOLDER));
       List<Path> earlier =
-          list(folder).stream()
+          MoreFiles.listFiles(folder).stream()
               .filter(each -> NAME.matcher(each.getFileName().toString()).matches())
               .sorted(Comparator.comparingLong(ReplacedFiles::numberOf).reversed())
               .toList();
@@ -103,12 +104,6 @@ public final class ReplacedFiles {
   private static long sizeOf(Path folder) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
       return files.mapToLong(file -> file.toFile().length()).sum();
-    }
-  }
-
-  private static List<Path> list(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.toList();
     }
   }
 }

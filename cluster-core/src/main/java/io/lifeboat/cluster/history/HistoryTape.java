@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.history;
 
+import com.google.common.base.Utf8;
+import com.google.common.primitives.Bytes;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.Phrase;
@@ -8,7 +10,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -34,7 +35,7 @@ public final class HistoryTape implements Closeable {
     byte[] first = read(0, MAX_HEADER_BYTES);
     int start = TextFile.bomLength(first);
     int end = indexOfBreak(first, start);
-    if (end >= 0 && !isUtf8(first, start, end)) {
+    if (end >= 0 && !Utf8.isWellFormed(first, start, end - start)) {
       throw damaged(1, 1, FileError.LINE_NOT_UTF_8.of());
     }
     String line = end < 0 ? "" : new String(first, start, end - start, StandardCharsets.UTF_8);
@@ -107,7 +108,7 @@ public final class HistoryTape implements Closeable {
     int wanted = most;
     while (true) {
       byte[] bytes = read(from, wanted);
-      int end = lastLineBreak(bytes);
+      int end = Bytes.lastIndexOf(bytes, (byte) '\n');
       if (end >= 0) {
         return end + 1 == bytes.length ? bytes : Arrays.copyOf(bytes, end + 1);
       }
@@ -190,18 +191,9 @@ public final class HistoryTape implements Closeable {
       }
       return new HistoryLine.OfFact(FactJson.fromBytes(bytes, from, to - from));
     } catch (MalformedFactException e) {
-      throw isUtf8(bytes, from, to)
+      throw Utf8.isWellFormed(bytes, from, to - from)
           ? damaged(line, e)
           : damaged(line, 1, FileError.LINE_NOT_UTF_8.of());
-    }
-  }
-
-  private static boolean isUtf8(byte[] bytes, int from, int to) {
-    try {
-      StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, from, to - from));
-      return true;
-    } catch (CharacterCodingException e) {
-      return false;
     }
   }
 
@@ -239,15 +231,6 @@ public final class HistoryTape implements Closeable {
   /** The position of the next line break, or -1. */
   public static int indexOfBreak(byte[] bytes, int from) {
     for (int i = from; i < bytes.length; i++) {
-      if (bytes[i] == '\n') {
-        return i;
-      }
-    }
-    return -1;
-  }
-
-  private static int lastLineBreak(byte[] bytes) {
-    for (int i = bytes.length - 1; i >= 0; i--) {
       if (bytes[i] == '\n') {
         return i;
       }

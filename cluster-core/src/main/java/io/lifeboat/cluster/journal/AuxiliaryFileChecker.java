@@ -229,15 +229,8 @@ final class AuxiliaryFileChecker {
     }
 
     String describe() {
-      return "version "
-          + version
-          + ", index "
-          + index
-          + ", "
-          + length
-          + " bytes of "
-          + fileBytes
-          + (complete ? ", complete" : ", not complete");
+      return "version %s, index %s, %s bytes of %s, %s"
+          .formatted(version, index, length, fileBytes, complete ? "complete" : "not complete");
     }
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +97,7 @@ public final class FileCorruptor {
         target.file(),
         over,
         target.offset(),
-        bytes.length <= room ? bytes : java.util.Arrays.copyOf(bytes, (int) room));
+        bytes.length <= room ? bytes : Arrays.copyOf(bytes, (int) room));
   }
 
   /** Flips a bit in the newest complete snapshot. */

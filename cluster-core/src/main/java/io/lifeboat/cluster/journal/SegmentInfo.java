@@ -115,15 +115,8 @@ record SegmentInfo(
     if (header == null) {
       return bytes + " bytes";
     }
-    return "version "
-        + header.version()
-        + ", id "
-        + header.id()
-        + ", first index "
-        + header.index()
-        + ", "
-        + header.maxBytes()
-        + " bytes"
+    return "version %s, id %s, first index %s, %s bytes"
+            .formatted(header.version(), header.id(), header.index(), header.maxBytes())
         + (header.restIsZero() ? "" : ", not zero behind it");
   }
 

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.journal;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -232,7 +233,7 @@ final class SegmentScanner {
   }
 
   static String hex(int checksum) {
-    return String.format(java.util.Locale.ROOT, "%08x", checksum);
+    return HexFormat.of().toHexDigits(checksum);
   }
 
   List<DamagedRegion> damagedRegions() {

@@ -66,67 +66,19 @@ public record Failover(
   }
 
   public Failover withDetected(double ms) {
-    return new Failover(
-        number,
-        cause,
-        lost,
-        lostTerm,
-        leader,
-        term,
-        startedAtMicros,
-        ms,
-        electedMs,
-        firstCommitMs,
-        firstClientSuccessMs,
-        gap);
+    return with(leader, term, ms, electedMs, firstCommitMs, firstClientSuccessMs, gap);
   }
 
   public Failover withElected(NodeId winner, long winnersTerm, double ms) {
-    return new Failover(
-        number,
-        cause,
-        lost,
-        lostTerm,
-        winner,
-        winnersTerm,
-        startedAtMicros,
-        detectedMs,
-        ms,
-        firstCommitMs,
-        firstClientSuccessMs,
-        gap);
+    return with(winner, winnersTerm, detectedMs, ms, firstCommitMs, firstClientSuccessMs, gap);
   }
 
   public Failover withFirstCommit(double ms) {
-    return new Failover(
-        number,
-        cause,
-        lost,
-        lostTerm,
-        leader,
-        term,
-        startedAtMicros,
-        detectedMs,
-        electedMs,
-        ms,
-        firstClientSuccessMs,
-        gap);
+    return with(leader, term, detectedMs, electedMs, ms, firstClientSuccessMs, gap);
   }
 
   public Failover withFirstClientSuccess(double ms) {
-    return new Failover(
-        number,
-        cause,
-        lost,
-        lostTerm,
-        leader,
-        term,
-        startedAtMicros,
-        detectedMs,
-        electedMs,
-        firstCommitMs,
-        ms,
-        gap);
+    return with(leader, term, detectedMs, electedMs, firstCommitMs, ms, gap);
   }
 
   /** Counts more operations that ended without an answer. An unknown gap stays unknown. */
@@ -137,6 +89,18 @@ public record Failover(
   }
 
   public Failover withGap(@Nullable Gap next) {
+    return with(leader, term, detectedMs, electedMs, firstCommitMs, firstClientSuccessMs, next);
+  }
+
+  /** Returns a copy of the same loss with another state of the recovery. */
+  private Failover with(
+      @Nullable NodeId leader,
+      long term,
+      @Nullable Double detectedMs,
+      @Nullable Double electedMs,
+      @Nullable Double firstCommitMs,
+      @Nullable Double firstClientSuccessMs,
+      @Nullable Gap gap) {
     return new Failover(
         number,
         cause,
@@ -149,6 +113,6 @@ public record Failover(
         electedMs,
         firstCommitMs,
         firstClientSuccessMs,
-        next);
+        gap);
   }
 }

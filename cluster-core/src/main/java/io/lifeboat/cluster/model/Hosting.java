@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /** Where the nodes run, and the list of hosts if they run on other machines. */
 public record Hosting(Placement placement, List<Host> hosts) {
@@ -39,9 +38,7 @@ public record Hosting(Placement placement, List<Host> hosts) {
   /** The name of the host of every possible node. */
   public Map<NodeId, String> names() {
     Map<NodeId, String> names = new TreeMap<>();
-    IntStream.rangeClosed(1, 9)
-        .mapToObj(NodeId::of)
-        .forEach(node -> of(node).ifPresent(host -> names.put(node, host.name())));
+    NodeId.ALL.forEach(node -> of(node).ifPresent(host -> names.put(node, host.name())));
     return names;
   }
 

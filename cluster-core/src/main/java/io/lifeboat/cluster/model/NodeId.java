@@ -2,6 +2,7 @@ package io.lifeboat.cluster.model;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +15,12 @@ public record NodeId(@JsonValue String value) implements Comparable<NodeId> {
   /** The built-in client. It has links like a node, but no vote and no log. */
   public static final NodeId CLIENT = new NodeId("client");
 
-  private static final NodeId[] NODES =
-      IntStream.rangeClosed(1, 9)
-          .mapToObj(number -> new NodeId("n" + number))
-          .toArray(NodeId[]::new);
+  /** The highest number of a node. */
+  public static final int MAX_NUMBER = 9;
+
+  /** All nodes that there can be, in the order of their numbers. */
+  public static final List<NodeId> ALL =
+      IntStream.rangeClosed(1, MAX_NUMBER).mapToObj(number -> new NodeId("n" + number)).toList();
 
   @JsonCreator
   public NodeId {
@@ -34,7 +37,7 @@ public record NodeId(@JsonValue String value) implements Comparable<NodeId> {
 
   /** The node with this number, 1 to 9. */
   public static NodeId of(int number) {
-    return number >= 1 && number <= NODES.length ? NODES[number - 1] : new NodeId("n" + number);
+    return number >= 1 && number <= MAX_NUMBER ? ALL.get(number - 1) : new NodeId("n" + number);
   }
 
   /** The node or client with this {@link #number}. */

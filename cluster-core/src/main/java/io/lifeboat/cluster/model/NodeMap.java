@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -124,7 +125,7 @@ public final class NodeMap<V> extends AbstractMap<NodeId, V> {
   }
 
   @Override
-  public java.util.Set<Entry<NodeId, V>> entrySet() {
+  public Set<Entry<NodeId, V>> entrySet() {
     return new AbstractSet<>() {
       @Override
       public int size() {

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -230,7 +231,7 @@ public final class LinkFaults {
       CommandId id,
       FaultKind kind,
       List<NodeId> targets,
-      java.util.function.Function<String, LinkFaultRule> rule,
+      Function<String, LinkFaultRule> rule,
       long durationMs) {
     ActiveFault fault =
         faults.register(

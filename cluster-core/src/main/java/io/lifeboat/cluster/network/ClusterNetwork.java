@@ -20,6 +20,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -300,7 +301,7 @@ public final class ClusterNetwork {
   }
 
   private Optional<InFlightMessage> findInQueues(
-      java.util.function.Function<LinkQueue, Optional<InFlightMessage>> look) {
+      Function<LinkQueue, Optional<InFlightMessage>> look) {
     for (LinkQueue lane : lanes.values()) {
       Optional<InFlightMessage> found = look.apply(lane);
       if (found.isPresent()) {

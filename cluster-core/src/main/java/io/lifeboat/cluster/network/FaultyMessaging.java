@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The network of one process of a node. Everything that the engine sends and receives goes through
@@ -113,7 +114,7 @@ public final class FaultyMessaging implements MessagingService {
 
   /** The timeout to use. The engine passes null for its default, which would be five seconds. */
   @SuppressWarnings("ReferenceEquality")
-  private long timeoutMs(@org.jspecify.annotations.Nullable Duration timeout) {
+  private long timeoutMs(@Nullable Duration timeout) {
     return timeout == null ? network.requestTimeoutMs() : timeout.toMillis();
   }
 
@@ -184,10 +185,7 @@ public final class FaultyMessaging implements MessagingService {
   }
 
   private CompletableFuture<byte[]> handleResponse(
-      Call call,
-      boolean plain,
-      byte @org.jspecify.annotations.Nullable [] answer,
-      @org.jspecify.annotations.Nullable Throwable error) {
+      Call call, boolean plain, byte @Nullable [] answer, @Nullable Throwable error) {
     if (ended) {
       return refusedFuture();
     }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.recovery;
 
+import com.google.common.io.MoreFiles;
 import io.lifeboat.cluster.datadir.DurableFile;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.BackupInfo;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /**
  * Writes backups. All files are written to a temporary folder and flushed to disk, and the folder
@@ -151,9 +151,8 @@ public final class BackupWriter {
 
   /** Deletes incomplete backups of an earlier process. */
   private void clearUnfinished() throws IOException {
-    try (Stream<Path> folders = Files.list(backups)) {
-      for (Path folder :
-          folders.filter(f -> f.getFileName().toString().startsWith(UNFINISHED)).toList()) {
+    for (Path folder : MoreFiles.listFiles(backups)) {
+      if (folder.getFileName().toString().startsWith(UNFINISHED)) {
         delete(folder);
       }
     }
@@ -161,10 +160,8 @@ public final class BackupWriter {
 
   /** A backup has no subfolders. */
   private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.toList()) {
-        Files.deleteIfExists(file);
-      }
+    for (Path file : MoreFiles.listFiles(folder)) {
+      Files.deleteIfExists(file);
     }
     Files.deleteIfExists(folder);
   }

@@ -26,6 +26,7 @@ import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -195,7 +196,7 @@ public final class EmbeddedCluster implements AuditedCluster {
     ClusterConductor running = conductor;
     return running != null
         ? running.report()
-        : new ClusterReport(java.util.List.of(), Set.of(), Set.of(), false, config.workload());
+        : new ClusterReport(List.of(), Set.of(), Set.of(), false, config.workload());
   }
 
   @Override

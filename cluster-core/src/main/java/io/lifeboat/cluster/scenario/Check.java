@@ -135,13 +135,8 @@ public sealed interface Check {
         return new CheckResult(
             NAME,
             Verdict.BROKEN,
-            "Of "
-                + audit.acknowledged()
-                + " acknowledged writes "
-                + audit.lost()
-                + " are lost; "
-                + audit.doubled()
-                + " writes took effect more than once."
+            "Of %s acknowledged writes %s are lost; %s writes took effect more than once."
+                    .formatted(audit.acknowledged(), audit.lost(), audit.doubled())
                 + details);
       }
       if (audit.unreadable() > 0) {
@@ -156,11 +151,8 @@ public sealed interface Check {
       return new CheckResult(
           NAME,
           Verdict.HOLDS,
-          "All "
-              + audit.acknowledged()
-              + " acknowledged writes are accounted for; of "
-              + audit.notKnown()
-              + " more the outcome is not known."
+          "All %s acknowledged writes are accounted for; of %s more the outcome is not known."
+                  .formatted(audit.acknowledged(), audit.notKnown())
               + (audit.restoredOver() == 0
                   ? ""
                   : " " + audit.restoredOver() + " of them were replaced by the restored backup."));
@@ -213,11 +205,7 @@ public sealed interface Check {
       }
       OperationCounter.Totals totals = run.operations();
       String seen =
-          "Unavailable for "
-              + unavailableMs
-              + " ms; "
-              + ms
-              + " ms were allowed."
+          "Unavailable for %s ms; %s ms were allowed.".formatted(unavailableMs, ms)
               + (totals.onlyRefusedMs() == 0
                   ? ""
                   : " For about "

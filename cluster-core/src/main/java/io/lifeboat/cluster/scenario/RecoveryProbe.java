@@ -138,12 +138,8 @@ final class RecoveryProbe implements AutoCloseable {
           case NO_LEADER -> "there was no leader.";
           case NO_WRITE -> "no write was acknowledged: " + lastAnswer + ".";
           case MEMBER_BEHIND, RECOVERED ->
-              leader
-                  + " had committed index "
-                  + writtenIndex
-                  + ", but "
-                  + String.join(", ", behind)
-                  + ".";
+              "%s had committed index %s, but %s."
+                  .formatted(leader, writtenIndex, String.join(", ", behind));
         };
     String explanation = state.queryRecovery(picture -> picture.explanation(stage)).orElse(null);
     String evidence =

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.checker.OperationCounter;
 import io.lifeboat.cluster.checker.SafetyChecker;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.Fact.OperationsJudged;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ public record RunEvidence(
     OperationCounter.Totals operations,
     LeaderlessService leaderless,
     long factsMissing,
-    Fact.@Nullable OperationsJudged clientHistory,
+    @Nullable OperationsJudged clientHistory,
     String clientHistoryMissing,
     long threadsLateMs,
     List<RecoveryResult> recoveries,
@@ -55,7 +56,7 @@ public record RunEvidence(
       OperationCounter.Totals operations,
       LeaderlessService leaderless,
       long factsMissing,
-      Fact.@Nullable OperationsJudged clientHistory,
+      @Nullable OperationsJudged clientHistory,
       String clientHistoryMissing,
       long threadsLateMs) {
     this(
@@ -86,7 +87,7 @@ public record RunEvidence(
       OperationCounter.Totals operations,
       LeaderlessService leaderless,
       long factsMissing,
-      Fact.@Nullable OperationsJudged clientHistory,
+      @Nullable OperationsJudged clientHistory,
       String clientHistoryMissing) {
     this(
         safety,

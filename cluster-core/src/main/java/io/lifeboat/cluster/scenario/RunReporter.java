@@ -155,12 +155,7 @@ final class RunReporter {
         odd.stream()
             .map(
                 step ->
-                    "Step "
-                        + step.step()
-                        + " ("
-                        + step.word()
-                        + "): "
-                        + step.outcome()
+                    "Step %s (%s): %s".formatted(step.step(), step.word(), step.outcome())
                         + (step.detail().isEmpty() ? "" : ", " + step.detail())
                         + ".")
             .collect(Collectors.joining(" "));

@@ -137,23 +137,7 @@ public record Scenario(
 
   /** Returns a copy for another kind of cluster. */
   public Scenario on(EngineKind other, Hosting where) {
-    return new Scenario(
-        name,
-        description,
-        nodes,
-        electionTimeoutMs,
-        heartbeatMs,
-        flushOnCommit,
-        segmentKb,
-        workload,
-        tolerance,
-        policy,
-        durationMs,
-        settleMs,
-        steps,
-        checks,
-        other,
-        where);
+    return with(nodes, tolerance, policy, other, where);
   }
 
   /** The checks, with the algorithm's own safety properties substituted for those that it lacks. */
@@ -163,11 +147,15 @@ public record Scenario(
 
   /** The check {@code recovers}, whether it is expected to hold or not; empty without one. */
   Optional<Check.Recovers> recoveryCheck() {
+    return checksOf(Check.Recovers.class).findFirst();
+  }
+
+  /** The checks of a type, whether they are expected to hold or not. */
+  private <T extends Check> Stream<T> checksOf(Class<T> type) {
     return checks.stream()
         .map(check -> check instanceof Check.ExpectedBroken(Check inner) ? inner : check)
-        .filter(Check.Recovers.class::isInstance)
-        .map(Check.Recovers.class::cast)
-        .findFirst();
+        .filter(type::isInstance)
+        .map(type::cast);
   }
 
   /** Returns a copy with a cluster of this tolerance level and its number of nodes. */
@@ -177,27 +165,20 @@ public record Scenario(
 
   /** Returns a copy with a cluster of this tolerance level and size. */
   public Scenario at(ToleranceLevel level, int size) {
-    return new Scenario(
-        name,
-        description,
-        size,
-        electionTimeoutMs,
-        heartbeatMs,
-        flushOnCommit,
-        segmentKb,
-        workload,
-        level,
-        policy,
-        durationMs,
-        settleMs,
-        steps,
-        checks,
-        engine,
-        hosting);
+    return with(size, level, policy, engine, hosting);
   }
 
   /** Returns a copy with another policy, such as the path of a file next to the scenario. */
   public Scenario withPolicy(@Nullable String other) {
+    return with(nodes, tolerance, other, engine, hosting);
+  }
+
+  private Scenario with(
+      int nodes,
+      ToleranceLevel tolerance,
+      @Nullable String policy,
+      EngineKind engine,
+      Hosting hosting) {
     return new Scenario(
         name,
         description,
@@ -208,7 +189,7 @@ public record Scenario(
         segmentKb,
         workload,
         tolerance,
-        other,
+        policy,
         durationMs,
         settleMs,
         steps,
@@ -243,11 +224,6 @@ public record Scenario(
 
   /** The alarms that its checks name. */
   public List<String> checkedAlarms() {
-    return checks.stream()
-        .map(check -> check instanceof Check.ExpectedBroken(Check inner) ? inner : check)
-        .flatMap(
-            check ->
-                check instanceof Check.AlarmRaised raised ? raised.alarms().stream() : Stream.of())
-        .toList();
+    return checksOf(Check.AlarmRaised.class).flatMap(raised -> raised.alarms().stream()).toList();
   }
 }

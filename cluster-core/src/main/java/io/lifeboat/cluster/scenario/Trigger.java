@@ -14,12 +14,7 @@ public record Trigger(EventKind event, @Nullable NodeId node, long withinMs) {
 
   /** Why a step that waited in vain was left out. */
   String skipReason() {
-    return "no event \""
-        + event.externalName()
-        + "\""
-        + (node == null ? "" : " of " + node)
-        + " within "
-        + withinMs
-        + " ms";
+    return "no event \"%s\"%s within %s ms"
+        .formatted(event.externalName(), node == null ? "" : " of " + node, withinMs);
   }
 }

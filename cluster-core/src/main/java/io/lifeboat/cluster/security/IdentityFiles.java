@@ -17,7 +17,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Keeps identities as PEM files that only their owner can read. */
@@ -96,7 +95,7 @@ public record IdentityFiles(Path folder) {
   /** Renews the stored identities of all nodes and the client, and returns their owners. */
   public List<NodeId> renewAll(Instant now) throws IOException {
     List<NodeId> owners =
-        Stream.concat(IntStream.rangeClosed(1, 9).mapToObj(NodeId::of), Stream.of(NodeId.CLIENT))
+        Stream.concat(NodeId.ALL.stream(), Stream.of(NodeId.CLIENT))
             .filter(node -> Files.exists(folder.resolve(node + ".pem")))
             .toList();
     for (NodeId owner : owners) {

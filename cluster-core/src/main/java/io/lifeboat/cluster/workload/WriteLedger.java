@@ -392,12 +392,8 @@ public final class WriteLedger {
       if (missing > 0) {
         lost += missing;
         details.add(
-            each.getKey()
-                + ": "
-                + account.acknowledged
-                + " writes acknowledged, "
-                + tookEffect
-                + " took effect");
+            "%s: %s writes acknowledged, %s took effect"
+                .formatted(each.getKey(), account.acknowledged, tookEffect));
       }
       String wrongValue =
           missing <= 0 && replaced == 0 && extra <= 0 ? account.describeMismatch(entry) : null;
@@ -408,14 +404,8 @@ public final class WriteLedger {
       if (extra > 0) {
         doubled += extra;
         details.add(
-            each.getKey()
-                + ": "
-                + account.acknowledged
-                + " writes acknowledged and "
-                + account.notKnown
-                + " not known, "
-                + tookEffect
-                + " took effect");
+            "%s: %s writes acknowledged and %s not known, %s took effect"
+                .formatted(each.getKey(), account.acknowledged, account.notKnown, tookEffect));
       }
     }
     if (lostInRecoveries > 0) {

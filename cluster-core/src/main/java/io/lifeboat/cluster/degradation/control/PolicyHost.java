@@ -65,7 +65,7 @@ public final class PolicyHost implements AutoCloseable {
   private long goodMillis;
   private @Nullable PolicyFault fault;
   private long faultMillis;
-  private @Nullable PolicyConsequence told;
+  private @Nullable PolicyConsequence reportedConsequence;
 
   /** A table, or the reason why there is none. */
   private record Evaluation(Policy by, @Nullable Answer table, @Nullable PolicyFault fault) {}
@@ -159,7 +159,7 @@ public final class PolicyHost implements AutoCloseable {
     policy = next;
     lastGood = null;
     fault = null;
-    told = null;
+    reportedConsequence = null;
     // The silence of the previous policy does not count against this one.
     askedMillis = runningMillis;
     if (before != null) {
@@ -290,10 +290,10 @@ public final class PolicyHost implements AutoCloseable {
     PolicyConsequence consequence =
         fault == null ? null : fresh ? PolicyConsequence.LAST_GOOD : PolicyConsequence.BUILT_IN;
     boolean tooSoon = consequence == null && now - faultMillis < GOOD_FOR_MS;
-    if (consequence == told || tooSoon) {
+    if (consequence == reportedConsequence || tooSoon) {
       return null;
     }
-    told = consequence;
+    reportedConsequence = consequence;
     return new StateChange(by.source().name(), fault, consequence);
   }
 

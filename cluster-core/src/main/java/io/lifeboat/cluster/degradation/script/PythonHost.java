@@ -174,12 +174,12 @@ final class PythonHost implements AutoCloseable {
     throw new PolicyFaultException(fault(source, answer));
   }
 
-  private static PolicyFault fault(PolicySource source, Value told) {
-    PolicyFault.Kind kind = PolicyFault.Kind.valueOf(told.getArrayElement(1).asString());
-    String words = told.getArrayElement(2).asString();
+  private static PolicyFault fault(PolicySource source, Value value) {
+    PolicyFault.Kind kind = PolicyFault.Kind.valueOf(value.getArrayElement(1).asString());
+    String words = value.getArrayElement(2).asString();
     return PolicyFault.of(
         source,
-        told.getArrayElement(0).asInt(),
+        value.getArrayElement(0).asInt(),
         kind,
         kind == PolicyFault.Kind.BAD_VERDICT ? VerdictParser.invalidVerdictMessage(words) : words);
   }

@@ -178,9 +178,9 @@ final class EtcdCluster implements ExternalCluster {
       if (!awaitsResumption.get()) {
         return;
       }
-      HistoryListener told = Objects.requireNonNull(listener);
+      HistoryListener historyListener = Objects.requireNonNull(listener);
       Map<String, Versioned> found = new HashMap<>();
-      for (String key : told.keys()) {
+      for (String key : historyListener.keys()) {
         KeyValueCall get = KeyValueCall.of(new Operation.Get(key), true);
         try {
           Optional.ofNullable(
@@ -192,14 +192,14 @@ final class EtcdCluster implements ExternalCluster {
         }
       }
       awaitsResumption.set(false);
-      told.onResumed(leader.node, found);
+      historyListener.onResumed(leader.node, found);
     }
   }
 
   private void reportSettings() {
     synchronized (flags) {
       List<MemberSettings> nodes =
-          EtcdPorts.NODES.stream()
+          NodeId.ALL.stream()
               .map(
                   node ->
                       new MemberSettings(
@@ -316,8 +316,7 @@ final class EtcdCluster implements ExternalCluster {
     requireNoFilesOfOldId(node);
     MemberFlags.Start start = flags.takeStart(node.node());
     reportSettings();
-    List<NodeId> others =
-        EtcdPorts.NODES.stream().filter(other -> find(other).isPresent()).toList();
+    List<NodeId> others = NodeId.ALL.stream().filter(other -> find(other).isPresent()).toList();
     Optional<HistoryOrigin> origin = history.admit(node.node(), node.directory(), start, others);
     if (origin.isPresent()) {
       list.restart();

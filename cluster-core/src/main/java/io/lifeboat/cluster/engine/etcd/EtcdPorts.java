@@ -12,12 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 final class EtcdPorts implements AutoCloseable {
   static final String HOST = "127.0.0.1";
-  static final List<NodeId> NODES = IntStream.rangeClosed(1, 9).mapToObj(NodeId::of).toList();
 
   private static final Logger LOG = LoggerFactory.getLogger(EtcdPorts.class);
   private static final String FILE = "etcd-ports";
@@ -43,7 +40,7 @@ final class EtcdPorts implements AutoCloseable {
   private EtcdPorts(int base) throws IOException {
     this.base = base;
     try {
-      for (NodeId node : NODES) {
+      for (NodeId node : NodeId.ALL) {
         proxies.put(node, listen(proxyPort(node)));
         requireFree(node);
       }
@@ -124,7 +121,7 @@ final class EtcdPorts implements AutoCloseable {
   }
 
   Optional<NodeId> nodeWithPeerUrl(String url) {
-    return NODES.stream().filter(node -> peerUrl(node).equals(url)).findFirst();
+    return NodeId.ALL.stream().filter(node -> peerUrl(node).equals(url)).findFirst();
   }
 
   Map<NodeId, ServerSocket> proxySockets() {

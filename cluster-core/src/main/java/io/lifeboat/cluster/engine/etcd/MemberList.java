@@ -68,8 +68,8 @@ final class MemberList {
       long id = EtcdApi.number(each.path(each.has("ID") ? "ID" : "id"));
       Stream.of(
               ports.nodeWithPeerUrl(peerUrl(each)).stream(),
-              EtcdPorts.NODES.stream().filter(node -> node.value().equals(name)),
-              EtcdPorts.NODES.reversed().stream())
+              NodeId.ALL.stream().filter(node -> node.value().equals(name)),
+              NodeId.ALL.reversed().stream())
           .flatMap(nodes -> nodes)
           .filter(node -> !found.containsKey(node))
           .findFirst()

@@ -149,7 +149,7 @@ final class PeerProxy implements AutoCloseable {
   private Optional<NodeId> findCallerOnFaultyLink(Request request) throws IOException {
     NodeId to = request.callee;
     List<NodeId> suspects =
-        EtcdPorts.NODES.stream()
+        NodeId.ALL.stream()
             .filter(
                 from ->
                     !network.isFaultFree(from, to)

@@ -1,5 +1,8 @@
 package io.lifeboat.cluster.engine.paxos;
 
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,22 @@ final class Bytes {
   /** Takes ownership of the array. */
   static Bytes of(byte[] content) {
     return content.length == 0 ? NONE : new Bytes(content);
+  }
+
+  /** Reads what {@link #writeTo} has written. */
+  static Bytes readFrom(DataInputStream in) throws IOException {
+    int size = in.readInt();
+    byte[] content = in.readNBytes(size);
+    if (content.length != size) {
+      throw new IOException("it ends too early");
+    }
+    return of(content);
+  }
+
+  /** Writes the size and the content. */
+  void writeTo(DataOutputStream out) throws IOException {
+    out.writeInt(content.length);
+    out.write(content);
   }
 
   /** Callers must not modify the array. It is not copied because this is a hot path. */

@@ -89,7 +89,7 @@ final class PaxosCodec {
       case PaxosMessage.State(long slot, Bytes content) -> {
         out.writeByte(12);
         out.writeLong(slot);
-        write(out, content);
+        content.writeTo(out);
       }
       case PaxosMessage.RejoinRequest(long incarnation, int round) -> {
         out.writeByte(13);
@@ -138,7 +138,7 @@ final class PaxosCodec {
       case 9 -> new PaxosMessage.Following(readBallot(in), in.readLong());
       case 10 -> new PaxosMessage.Fetch(in.readLong());
       case 11 -> new PaxosMessage.Decided(in.readLong(), readDecrees(in));
-      case 12 -> new PaxosMessage.State(in.readLong(), readBytes(in));
+      case 12 -> new PaxosMessage.State(in.readLong(), Bytes.readFrom(in));
       case 13 -> new PaxosMessage.RejoinRequest(in.readLong(), in.readInt());
       case 14 ->
           new PaxosMessage.RejoinResponse(
@@ -200,7 +200,7 @@ final class PaxosCodec {
       case DiskRecord.Checkpoint(long slot, Bytes state) -> {
         out.writeByte(5);
         out.writeLong(slot);
-        write(out, state);
+        state.writeTo(out);
       }
       case DiskRecord.Wiped(long incarnation, List<NodeId> stopped) -> {
         out.writeByte(6);
@@ -228,7 +228,7 @@ final class PaxosCodec {
       case 2 -> new DiskRecord.Voted(in.readLong(), readBallot(in), readDecreeFields(in));
       case 3 -> new DiskRecord.Learned(in.readLong(), readDecreeFields(in));
       case 4 -> new DiskRecord.DecidedUpTo(in.readLong());
-      case 5 -> new DiskRecord.Checkpoint(in.readLong(), readBytes(in));
+      case 5 -> new DiskRecord.Checkpoint(in.readLong(), Bytes.readFrom(in));
       case 6 -> new DiskRecord.Wiped(in.readLong(), readNodes(in));
       case 7 -> new DiskRecord.Rejoined(in.readLong());
       default -> throw new IOException("no record " + kind);
@@ -265,7 +265,7 @@ final class PaxosCodec {
     if (!decree.isNoOp()) {
       out.writeLong(decree.number());
       out.writeUTF(decree.operation());
-      write(out, decree.argument());
+      decree.argument().writeTo(out);
     }
   }
 
@@ -273,21 +273,7 @@ final class PaxosCodec {
     long client = in.readLong();
     return client == 0
         ? Decree.NOTHING
-        : new Decree(client, in.readLong(), in.readUTF(), readBytes(in));
-  }
-
-  private static void write(DataOutputStream out, Bytes content) throws IOException {
-    out.writeInt(content.size());
-    out.write(content.array());
-  }
-
-  private static Bytes readBytes(DataInputStream in) throws IOException {
-    int size = in.readInt();
-    byte[] content = in.readNBytes(size);
-    if (content.length != size) {
-      throw new IOException("it ends too early");
-    }
-    return Bytes.of(content);
+        : new Decree(client, in.readLong(), in.readUTF(), Bytes.readFrom(in));
   }
 
   // Streams

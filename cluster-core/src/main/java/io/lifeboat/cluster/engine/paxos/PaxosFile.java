@@ -124,7 +124,7 @@ final class PaxosFile {
       writtenWithHeader = bytes.getLong(3 * Long.BYTES);
     }
     long node = bytes.getLong(Long.BYTES);
-    owner = node >= 1 && node <= 9 ? NodeId.of((int) node) : null;
+    owner = node >= 1 && node <= NodeId.MAX_NUMBER ? NodeId.of((int) node) : null;
   }
 
   private boolean endsWithChecksum(int offset, int length) {

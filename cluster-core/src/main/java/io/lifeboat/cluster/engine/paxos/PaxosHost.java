@@ -209,7 +209,13 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   private void enqueue(Runnable message) {
     if (!inbox.offer(message)) {
       LOG.debug("{} has too much to do and drops a message", self);
-    } else if (isWorkPlanned.compareAndSet(false, true)) {
+    } else {
+      planDrain();
+    }
+  }
+
+  private void planDrain() {
+    if (isWorkPlanned.compareAndSet(false, true)) {
       run(
           () -> {
             isWorkPlanned.set(false);
@@ -227,12 +233,8 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
       message.run();
     }
     executeStep();
-    if (!inbox.isEmpty() && isWorkPlanned.compareAndSet(false, true)) {
-      run(
-          () -> {
-            isWorkPlanned.set(false);
-            drainInbox();
-          });
+    if (!inbox.isEmpty()) {
+      planDrain();
     }
   }
 

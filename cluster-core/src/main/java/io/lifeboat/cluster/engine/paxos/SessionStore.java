@@ -5,7 +5,6 @@ import io.lifeboat.cluster.keyvalue.KeyValueCodec;
 import io.lifeboat.cluster.keyvalue.KeyValueStateMachine;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -80,19 +79,17 @@ final class SessionStore {
    * @throws ChangedInMemoryException if the state is corrupted, so that the damage is not copied
    */
   Bytes state() {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (DataOutputStream out = new DataOutputStream(bytes)) {
-      out.writeInt(sessions.size());
-      for (Map.Entry<Long, LastCommand> each : sessions.entrySet()) {
-        out.writeLong(each.getKey());
-        out.writeLong(each.getValue().number());
-        write(out, each.getValue().answer());
-      }
-      write(out, Bytes.of(machine.snapshot()));
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory cannot fail", e);
+    return Bytes.of(KeyValueCodec.write(this::writeState));
+  }
+
+  private void writeState(DataOutputStream out) throws IOException {
+    out.writeInt(sessions.size());
+    for (Map.Entry<Long, LastCommand> each : sessions.entrySet()) {
+      out.writeLong(each.getKey());
+      out.writeLong(each.getValue().number());
+      each.getValue().answer().writeTo(out);
     }
-    return Bytes.of(bytes.toByteArray());
+    Bytes.of(machine.snapshot()).writeTo(out);
   }
 
   void restore(Bytes state) {
@@ -100,25 +97,11 @@ final class SessionStore {
       sessions.clear();
       int count = in.readInt();
       for (int i = 0; i < count; i++) {
-        sessions.put(in.readLong(), new LastCommand(in.readLong(), read(in)));
+        sessions.put(in.readLong(), new LastCommand(in.readLong(), Bytes.readFrom(in)));
       }
-      machine.restore(read(in).array());
+      machine.restore(Bytes.readFrom(in).array());
     } catch (IOException e) {
       throw new UncheckedIOException("a checkpoint cannot be read", e);
     }
-  }
-
-  private static void write(DataOutputStream out, Bytes bytes) throws IOException {
-    out.writeInt(bytes.size());
-    out.write(bytes.array());
-  }
-
-  private static Bytes read(DataInputStream in) throws IOException {
-    int size = in.readInt();
-    byte[] content = in.readNBytes(size);
-    if (content.length != size) {
-      throw new IOException("a checkpoint ends too early");
-    }
-    return Bytes.of(content);
   }
 }

@@ -31,6 +31,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Connects {@link SessionPool} to a cluster without the engine's sessions. Clients thus find
@@ -91,7 +92,7 @@ final class CommandPortAdapter implements RaftClientProtocol {
 
   private static <T extends OperationResponse> CompletableFuture<T> respond(
       CompletableFuture<byte[]> answer,
-      java.util.function.Supplier<? extends OperationResponse.Builder<?, T>> response) {
+      Supplier<? extends OperationResponse.Builder<?, T>> response) {
     return answer.handle(
         (result, error) -> {
           OperationResponse.Builder<?, T> builder = response.get();

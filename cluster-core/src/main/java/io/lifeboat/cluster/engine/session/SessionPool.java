@@ -4,6 +4,7 @@ import io.atomix.cluster.messaging.MessagingException;
 import io.atomix.protocols.raft.protocol.KeepAliveRequest;
 import io.atomix.protocols.raft.protocol.RaftClientProtocol;
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.LocalReads;
 import io.lifeboat.cluster.engine.Operation;
@@ -23,6 +24,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -313,7 +315,7 @@ public final class SessionPool implements EngineClient {
     try {
       thread.execute(task);
       return true;
-    } catch (java.util.concurrent.RejectedExecutionException ended) {
+    } catch (RejectedExecutionException ended) {
       return false;
     }
   }
@@ -381,8 +383,7 @@ public final class SessionPool implements EngineClient {
   }
 
   static boolean isRefusal(@Nullable Throwable error) {
-    Throwable cause =
-        error instanceof java.util.concurrent.CompletionException ? error.getCause() : error;
+    Throwable cause = error == null ? null : Futures.unwrap(error);
     return cause instanceof RefusedException || cause instanceof MessagingException.NoRemoteHandler;
   }
 }
