@@ -50,16 +50,16 @@ final class LatestOnlyExecutor<Q, A> {
     busy = true;
     away.execute(
         () -> {
-          Runnable told = this::startNext;
+          Runnable completion = this::startNext;
           try {
             A found = answer.apply(question);
-            told =
+            completion =
                 () -> {
                   startNext();
                   then.accept(question, found);
                 };
           } finally {
-            home.execute(told);
+            home.execute(completion);
           }
         });
   }

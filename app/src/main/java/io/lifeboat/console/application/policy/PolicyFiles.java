@@ -86,12 +86,12 @@ public final class PolicyFiles {
   /** The file for a text that the user wants to save, with the extension of its language. */
   public static Path targetFile(Path chosen, ScriptLanguage language) throws RefusedException {
     String fileName = String.valueOf(chosen.getFileName());
-    Optional<ScriptLanguage> told = ScriptLanguage.ofFile(fileName);
-    if (told.isPresent() && told.get() != language) {
+    Optional<ScriptLanguage> languageOfName = ScriptLanguage.ofFile(fileName);
+    if (languageOfName.isPresent() && languageOfName.get() != language) {
       throw new RefusedException(
           Text.of(PolicyMsg.FILE_OTHER_ENDING, fileName, language.label(), language.suffix()));
     }
-    if (told.isPresent()) {
+    if (languageOfName.isPresent()) {
       return chosen;
     }
     Path target = chosen.resolveSibling(fileName + language.suffix());

@@ -14,7 +14,7 @@ public final class ProgressLine {
   private final PrintWriter out;
   private final boolean shown;
   private final long began = System.nanoTime();
-  private long told = began;
+  private long printedNanos = began;
   private int width;
 
   public ProgressLine(PrintWriter out) {
@@ -34,10 +34,10 @@ public final class ProgressLine {
    */
   public void update(String line, boolean isOver) {
     long now = System.nanoTime();
-    if (!shown || (!isOver && now - told < PAUSE_NS)) {
+    if (!shown || (!isOver && now - printedNanos < PAUSE_NS)) {
       return;
     }
-    told = now;
+    printedNanos = now;
     String plain = PlainLine.of(line);
     out.print('\r' + Columns.padRight(isOver ? "" : plain, width) + (isOver ? "\r" : ""));
     out.flush();

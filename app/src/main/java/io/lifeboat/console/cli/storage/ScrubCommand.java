@@ -77,9 +77,9 @@ public final class ScrubCommand extends BaseCommand {
     boolean inUse =
         DataDirectory.isInUse(directory)
             || (isNode && parent != null && DataDirectory.isInUse(parent));
-    PrintWriter told = json ? terminal.err() : terminal.out();
+    PrintWriter writer = json ? terminal.err() : terminal.out();
     if (inUse) {
-      told.println(messages.get(CliMsg.SCRUB_IN_USE, asked));
+      writer.println(messages.get(CliMsg.SCRUB_IN_USE, asked));
     }
     List<Node> nodes = new ArrayList<>();
     ScanOptions options =
@@ -95,13 +95,13 @@ public final class ScrubCommand extends BaseCommand {
       throw new UserErrorException(CliMsg.MISTAKE_NO_JOURNAL, asked);
     }
     if (!json) {
-      ScrubTable table = new ScrubTable(told, messages.forEngine(engine));
+      ScrubTable table = new ScrubTable(writer, messages.forEngine(engine));
       nodes.forEach(node -> table.print(node.node(), node.result()));
     }
     long sound =
         nodes.stream().filter(node -> node.result().verdict() == ScanVerdict.SOUND).count();
     if (nodes.size() > 1) {
-      told.println(messages.get(CliMsg.SCRUB_TOTAL, sound, nodes.size()));
+      writer.println(messages.get(CliMsg.SCRUB_TOTAL, sound, nodes.size()));
     }
     return new Report(asked, inUse, sound == nodes.size(), nodes);
   }

@@ -30,7 +30,7 @@ final class Landmarks {
   private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
   private int elected;
   private volatile long firstReady = -1;
-  private long told;
+  private long reportedCount;
 
   /** The times of all events, in order. */
   LongColumn eventTimes() {
@@ -52,11 +52,11 @@ final class Landmarks {
       onFact(read.fact(), atMicros);
     }
     long now = all.droppedCount() + all.size();
-    int news = (int) Math.min(now - told, all.size());
+    int news = (int) Math.min(now - reportedCount, all.size());
     for (int i = all.size() - news; i < all.size(); i++) {
       onEvent(all.get(i), atMicros);
     }
-    told = now;
+    reportedCount = now;
   }
 
   private void onEvent(ClusterEvent occurrence, long latest) {

@@ -280,11 +280,11 @@ public final class ComparisonController {
     Thread thread =
         threads.newThread(
             () -> {
-              Note[] told = new Note[1];
+              Note[] taskNote = new Note[1];
               try {
-                told[0] = task.run();
+                taskNote[0] = task.run();
               } finally {
-                home.execute(() -> onTaskFinished(told[0]));
+                home.execute(() -> onTaskFinished(taskNote[0]));
               }
             });
     work = new RunningTask(thread);
@@ -292,10 +292,10 @@ public final class ComparisonController {
     thread.start();
   }
 
-  private void onTaskFinished(@Nullable Note told) {
+  private void onTaskFinished(@Nullable Note taskNote) {
     work = null;
     progress = null;
-    note = told;
+    note = taskNote;
     onChange.run();
   }
 

@@ -324,11 +324,11 @@ public final class InstructorController {
             log.error("LB-012: it came to nothing", e);
             said = Text.of(InstructorMsg.NOTE_NOTHING, e.toString());
           }
-          Text told = said;
+          Text noteText = said;
           home.execute(
               () -> {
                 busy = false;
-                note = told;
+                note = noteText;
                 then.run();
               });
           reload();
