@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.action;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
@@ -55,7 +57,6 @@ import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -122,7 +123,7 @@ public final class Actions {
   public List<ActionItem> dataFaults(NodeId node) {
     List<ActionItem> all = new ArrayList<>();
     for (FileDamage damage : FileDamage.values()) {
-      all.add(item(id(damage), new DamageFiles(node, damage, 0, 1, false)));
+      all.add(item(kebabCase(damage), new DamageFiles(node, damage, 0, 1, false)));
     }
     all.add(fault(CommandKind.WIPE_DISK, node));
     all.add(item("change-state", ChangeState.ofPrice(node, false)));
@@ -164,7 +165,7 @@ public final class Actions {
     all.add(item("renew-certificates", new OperatorCommand.RenewCertificates()));
     for (SwitchName name : SwitchName.values()) {
       boolean on = latest.get().switchesOn().contains(name);
-      all.add(item(id(name), new SetSwitch(name, !on)));
+      all.add(item(kebabCase(name), new SetSwitch(name, !on)));
     }
     return List.copyOf(all);
   }
@@ -176,21 +177,20 @@ public final class Actions {
     for (DegradeSwitch name : DegradeSwitch.values()) {
       for (SwitchPosition to :
           List.of(SwitchPosition.FORCED_ON, SwitchPosition.FORCED_OFF, SwitchPosition.AUTO)) {
-        all.add(item(id(name) + "-" + id(to), new ForceSwitch(name, to, by, "", null, false)));
+        all.add(
+            item(
+                kebabCase(name) + "-" + kebabCase(to),
+                new ForceSwitch(name, to, by, "", null, false)));
       }
     }
     all.add(item("level-auto", new ChooseLevel(null, by, "", null, false)));
     for (ServiceLevel level : ServiceLevel.values()) {
-      all.add(item("level-" + id(level), new ChooseLevel(level, by, "", null, false)));
+      all.add(item("level-" + kebabCase(level), new ChooseLevel(level, by, "", null, false)));
     }
     for (ToleranceLevel level : ToleranceLevel.values()) {
-      all.add(item("tolerance-" + id(level), new SetTolerance(level)));
+      all.add(item("tolerance-" + kebabCase(level), new SetTolerance(level)));
     }
     return List.copyOf(all);
-  }
-
-  private static String id(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   public ActionItem item(String id, Command command) {

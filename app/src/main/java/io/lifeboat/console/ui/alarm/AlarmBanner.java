@@ -82,8 +82,7 @@ public final class AlarmBanner extends HBox {
     since.setTooltip(when);
     flood.setId("banner-flood");
     more = Buttons.of("banner-more", operator::openList, "flat", "small");
-    whatToDo.setId("banner-what-to-do");
-    whatToDo.textProperty().bind(i18n.bind(AlarmBoardMsg.WHAT_TO_DO));
+    Buttons.withText(whatToDo, "banner-what-to-do", i18n.bind(AlarmBoardMsg.WHAT_TO_DO));
     whatToDo.setOnAction(e -> showAdvice(whatToDo.isSelected()));
     priority.setMinWidth(USE_PREF_SIZE);
     since.setMinWidth(USE_PREF_SIZE);

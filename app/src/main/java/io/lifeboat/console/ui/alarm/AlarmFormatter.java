@@ -4,10 +4,8 @@ import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmTransition.Reason;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import org.jspecify.annotations.Nullable;
 
 /** Texts shared by the alarm banner and the alarm list. */
 final class AlarmFormatter {
@@ -29,14 +27,6 @@ final class AlarmFormatter {
     }
     return Text.of(
         AlarmBoardMsg.SPAN_HOURS, minutes / MINUTES_PER_HOUR, minutes % MINUTES_PER_HOUR);
-  }
-
-  /** "+4.08 s" after the last fault, or the time of the run. */
-  static String formatTime(
-      long atMicros, @Nullable Long originMicros, boolean absolute, I18n i18n) {
-    return absolute || originMicros == null
-        ? Clock.formatAbsolute(atMicros)
-        : Clock.formatRelative(atMicros, originMicros, i18n);
   }
 
   /** "raised 3 times, chattering", or nothing. */

@@ -1,9 +1,12 @@
 package io.lifeboat.console.ui.alarm;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.ui.alarm.AlarmRow.Filter;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
@@ -15,7 +18,6 @@ import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import javafx.collections.FXCollections;
@@ -42,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * consequence and guidance. The list stays live while the display is frozen.
  */
 public final class AlarmListView extends BorderPane {
+  private static final KeysByName<Filter> EMPTY_TEXTS =
+      KeysByName.of(Filter.class, AlarmBoardMsg.class, "empty-*");
+
   private final Display display;
   private final AlarmOperator operator;
   private final I18n i18n;
@@ -138,7 +143,7 @@ public final class AlarmListView extends BorderPane {
     HBox toggles = Boxes.row("category-toggles");
     for (Filter each : Filter.values()) {
       ToggleButton button = new ToggleButton();
-      button.setId("alarms-" + each.name().toLowerCase(Locale.ROOT));
+      button.setId("alarms-" + kebabCase(each));
       button.getStyleClass().addAll("small", "category");
       button.setToggleGroup(choice);
       button.setUserData(each);
@@ -233,13 +238,7 @@ public final class AlarmListView extends BorderPane {
             : alarms.active().isEmpty()
                 ? ""
                 : i18n.text(AlarmBoardMsg.WAITING, alarms.unacknowledgedCount()));
-    empty.setText(
-        i18n.text(
-            switch (selectedFilter()) {
-              case ACTIVE -> AlarmBoardMsg.EMPTY_ACTIVE;
-              case SHELVED -> AlarmBoardMsg.EMPTY_SHELVED;
-              case HISTORY -> AlarmBoardMsg.EMPTY_HISTORY;
-            }));
+    empty.setText(i18n.text(EMPTY_TEXTS.key(selectedFilter())));
   }
 
   private void showDetail() {
@@ -262,7 +261,6 @@ public final class AlarmListView extends BorderPane {
   }
 
   private String time(long atMicros) {
-    return AlarmFormatter.formatTime(
-        atMicros, originMicros, display.absoluteTimeProperty().get(), i18n);
+    return Clock.format(atMicros, display.absoluteTimeProperty().get() ? null : originMicros, i18n);
   }
 }

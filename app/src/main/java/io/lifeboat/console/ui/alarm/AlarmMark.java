@@ -2,11 +2,13 @@ package io.lifeboat.console.ui.alarm;
 
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.alarm.AlarmState;
+import io.lifeboat.console.application.text.EnumNames;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.Stream;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
@@ -17,8 +19,10 @@ import javafx.scene.layout.StackPane;
  * unacknowledged and dashed once cleared.
  */
 final class AlarmMark extends StackPane {
+  private static final KeysByName<AlarmPriority> LETTERS =
+      KeysByName.of(AlarmPriority.class, AlarmBoardMsg.class, "letter-*");
   private static final List<String> PRIORITIES =
-      List.of(AlarmPriority.values()).stream().map(AlarmMark::styleClass).toList();
+      Stream.of(AlarmPriority.values()).map(EnumNames::kebabCase).toList();
 
   private final Region shape = new Region();
   private final Label letter = Labels.plain("alarm-letter");
@@ -34,10 +38,10 @@ final class AlarmMark extends StackPane {
   }
 
   void show(AlarmPriority priority, AlarmState state, I18n i18n) {
-    letter.setText(i18n.text(letter(priority)));
+    letter.setText(i18n.text(LETTERS.key(priority)));
     getStyleClass().removeAll(PRIORITIES);
     getStyleClass().removeAll("waiting", "gone");
-    getStyleClass().add(styleClass(priority));
+    getStyleClass().add(EnumNames.kebabCase(priority));
     if (state.needsAcknowledgement()) {
       getStyleClass().add("waiting");
     }
@@ -45,18 +49,5 @@ final class AlarmMark extends StackPane {
       getStyleClass().add("gone");
     }
     setAccessibleText(i18n.text(AlarmBoardMsg.PRIORITY_WORD, priority.label()));
-  }
-
-  private static String styleClass(AlarmPriority priority) {
-    return priority.name().toLowerCase(Locale.ROOT);
-  }
-
-  private static AlarmBoardMsg letter(AlarmPriority priority) {
-    return switch (priority) {
-      case CRITICAL -> AlarmBoardMsg.LETTER_CRITICAL;
-      case HIGH -> AlarmBoardMsg.LETTER_HIGH;
-      case MEDIUM -> AlarmBoardMsg.LETTER_MEDIUM;
-      case LOW -> AlarmBoardMsg.LETTER_LOW;
-    };
   }
 }

@@ -7,11 +7,11 @@ import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.Converters;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.scene.control.ListView;
 import javafx.scene.control.cell.TextFieldListCell;
-import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 
 /** The classes that were opened on this machine, newest first. Hidden while there are none. */
@@ -36,18 +36,7 @@ final class PastClassList extends Card {
                 list.setCellFactory(
                     TextFieldListCell.forListView(
                         Converters.of(past -> i18n.text(ClassFormatter.summary(past))))));
-    list.setOnMouseClicked(
-        e -> {
-          if (e.getClickCount() == 2) {
-            view();
-          }
-        });
-    list.setOnKeyPressed(
-        e -> {
-          if (e.getCode() == KeyCode.ENTER) {
-            view();
-          }
-        });
+    Inputs.setOnOpen(list, this::view);
     getChildren().addAll(list, new HBox(view));
   }
 

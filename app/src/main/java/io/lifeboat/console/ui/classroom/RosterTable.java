@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.classroom;
 
 import io.lifeboat.console.application.classroom.ClassRow;
 import io.lifeboat.console.application.text.ClassMsg;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.HashMap;
@@ -17,7 +18,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.SelectionMode;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
-import javafx.scene.input.KeyCode;
 
 /** A row for each trainee. Several rows can be selected. */
 final class RosterTable extends TableView<RosterTable.Line> {
@@ -63,19 +63,7 @@ final class RosterTable extends TableView<RosterTable.Line> {
     getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
     setPlaceholder(empty);
     accessibleTextProperty().bind(i18n.bind(ClassMsg.PAGE));
-    Runnable openFirst = () -> selectedRows().stream().findFirst().ifPresent(open);
-    setOnMouseClicked(
-        e -> {
-          if (e.getClickCount() == 2) {
-            openFirst.run();
-          }
-        });
-    setOnKeyPressed(
-        e -> {
-          if (e.getCode() == KeyCode.ENTER) {
-            openFirst.run();
-          }
-        });
+    Inputs.setOnOpen(this, () -> selectedRows().stream().findFirst().ifPresent(open));
   }
 
   void setEmptyText(String text) {

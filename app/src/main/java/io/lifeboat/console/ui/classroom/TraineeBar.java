@@ -6,6 +6,7 @@ import io.lifeboat.console.application.classroom.Roster;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
@@ -26,8 +27,7 @@ final class TraineeBar extends ClassToolbar {
     super(teaching, i18n);
     watch = new ActionButton("class-watch", () -> teaching.watch(selected.getFirst()));
     message.setId("class-message");
-    message.promptTextProperty().bind(i18n.bind(ClassMsg.MESSAGE));
-    message.accessibleTextProperty().bind(i18n.bind(ClassMsg.MESSAGE));
+    Inputs.setPrompt(message, i18n.bind(ClassMsg.MESSAGE));
     message.setTextFormatter(
         new TextFormatter<String>(
             change ->

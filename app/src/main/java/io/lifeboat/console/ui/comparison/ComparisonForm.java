@@ -6,6 +6,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonRequest;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
@@ -100,9 +101,11 @@ final class ComparisonForm extends VBox {
     FlowPane pane = new FlowPane(12, 3, label);
     for (ComparedCluster cluster : ComparedCluster.values()) {
       if (those.test(cluster)) {
-        CheckBox box = new CheckBox();
-        box.setId("compare-with-" + cluster.name().toLowerCase(Locale.ROOT));
-        box.textProperty().bind(i18n.bind(cluster.title()));
+        CheckBox box =
+            Buttons.withText(
+                new CheckBox(),
+                "compare-with-" + cluster.name().toLowerCase(Locale.ROOT),
+                i18n.bind(cluster.title()));
         box.setMnemonicParsing(false);
         box.setSelected(model.isChosen(cluster));
         box.selectedProperty()

@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.comparison;
 
+import static io.lifeboat.console.ui.theme.Pixels.snap;
+
 import io.lifeboat.console.application.scenario.comparison.ComparisonMetric;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Mark;
@@ -317,10 +319,6 @@ final class ServiceChart extends Region {
 
     private double y(double perSecond) {
       return bottom - 1 - plot.y(perSecond) * (bottom - top - 2);
-    }
-
-    private static double snap(double v) {
-      return Math.floor(v) + 0.5;
     }
   }
 }

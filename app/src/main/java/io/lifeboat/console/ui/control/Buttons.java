@@ -5,6 +5,7 @@ import io.lifeboat.console.ui.i18n.UiMsg;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
 import javafx.scene.layout.Region;
 import javafx.util.Duration;
@@ -29,6 +30,13 @@ public final class Buttons {
     button.setMnemonicParsing(false);
     button.getStyleClass().addAll(styles);
     button.setOnAction(e -> action.run());
+    return button;
+  }
+
+  /** Gives a toggle, a check box, a link or a menu button its id and its name. */
+  public static <T extends Labeled> T withText(T button, String id, ObservableValue<String> name) {
+    button.setId(id);
+    button.textProperty().bind(name);
     return button;
   }
 

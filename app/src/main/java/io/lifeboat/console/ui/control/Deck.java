@@ -87,10 +87,8 @@ public class Deck extends BorderPane implements Foldable {
 
   /** A button that selects this content. Its id is "show-" followed by that of the content. */
   public final ToggleButton button(Entry entry) {
-    ToggleButton button = new ToggleButton();
-    button.setId("show-" + entry.id);
+    ToggleButton button = Buttons.withText(new ToggleButton(), "show-" + entry.id, entry.name);
     button.setMnemonicParsing(false);
-    button.textProperty().bind(entry.name);
     Runnable mark = () -> button.setSelected(entry.id.equals(selected()));
     button.setOnAction(
         e -> {

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.control;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.TimelineMsg;
@@ -10,19 +11,14 @@ import io.lifeboat.console.ui.i18n.UiMsg;
 
 /** Describes faults and their phases. */
 public final class FaultFormatter {
+  private static final KeysByName<FaultPhase> PHASES =
+      KeysByName.of(FaultPhase.class, UiMsg.class, "phase-*");
+
   private FaultFormatter() {}
 
   /** The name of a phase. */
   public static Text phase(FaultPhase phase) {
-    return Text.of(
-        switch (phase) {
-          case INJECTING -> UiMsg.PHASE_INJECTING;
-          case RUNNING -> UiMsg.PHASE_RUNNING;
-          case VERIFIED -> UiMsg.PHASE_VERIFIED;
-          case REVERTING -> UiMsg.PHASE_REVERTING;
-          case COMPLETED -> UiMsg.PHASE_COMPLETED;
-          case FAILED -> UiMsg.PHASE_FAILED;
-        });
+    return PHASES.text(phase);
   }
 
   /** "Fault f3, kill of n1: Verified. So far 12 s." */

@@ -60,9 +60,8 @@ public class Sheet extends BorderPane implements Foldable {
   protected final ToggleButton addDetail(
       String id, ObservableValue<String> name, Node view, Consumer<ConsoleState> paint) {
     ToggleButton opener = new ToggleButton("", new FontIcon(MaterialDesignC.CHEVRON_RIGHT));
-    opener.setId("open-" + id);
+    Buttons.withText(opener, "open-" + id, name);
     opener.getStyleClass().add("sheet-opener");
-    opener.textProperty().bind(name);
     opener.setToggleGroup(open);
     opener
         .selectedProperty()

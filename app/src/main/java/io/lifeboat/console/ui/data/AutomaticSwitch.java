@@ -9,6 +9,7 @@ import io.lifeboat.console.application.state.narration.SwitchFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Switch;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -28,8 +29,7 @@ final class AutomaticSwitch extends VBox {
     this.name = name;
     this.i18n = i18n;
     String id = kebabCase(name);
-    toggle.setId("switch-" + id);
-    toggle.textProperty().bind(i18n.bind(Wording.of(name).capitalised().key()));
+    Buttons.withText(toggle, "switch-" + id, i18n.bind(Wording.of(name).capitalised().key()));
     toggle.setOnToggled(on -> actions.submit(new SetSwitch(name, on)));
     words.setId("words-" + id);
     getChildren().addAll(toggle, words);

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.JournalRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.training.lab.ExperimentResult;
 import io.lifeboat.console.application.training.lab.ExperimentSettings;
 import io.lifeboat.console.application.training.lab.LabError;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
@@ -36,6 +36,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies one kind of damage many times, and counts the errors that each algorithm misses. */
 final class LabTrials extends VBox {
+  private static final KeysByName<Source> SOURCES =
+      KeysByName.of(Source.class, DetectionPanelMsg.class, "source-*");
+  private static final KeysByName<LabError> ERRORS =
+      KeysByName.of(LabError.class, DetectionPanelMsg.class, "error-*");
   private static final int RANDOM_BYTES = 256;
   private static final int MOST_BITS = 4_096;
 
@@ -109,28 +113,8 @@ final class LabTrials extends VBox {
     return new LabelledField(i18n.bind(name), field);
   }
 
-  private static DetectionPanelMsg name(Source source) {
-    return switch (source) {
-      case TEXT -> DetectionPanelMsg.SOURCE_TEXT;
-      case RANDOM -> DetectionPanelMsg.SOURCE_RANDOM;
-      case RECORD -> DetectionPanelMsg.SOURCE_RECORD;
-    };
-  }
-
-  private static DetectionPanelMsg name(LabError error) {
-    return switch (error) {
-      case ONE_BIT -> DetectionPanelMsg.ERROR_ONE_BIT;
-      case TWO_BITS -> DetectionPanelMsg.ERROR_TWO_BITS;
-      case BURST -> DetectionPanelMsg.ERROR_BURST;
-      case SWAPPED_BYTES -> DetectionPanelMsg.ERROR_SWAPPED_BYTES;
-      case SWAPPED_BLOCKS -> DetectionPanelMsg.ERROR_SWAPPED_BLOCKS;
-      case ZEROED_PAGE -> DetectionPanelMsg.ERROR_ZEROED_PAGE;
-      case MISDIRECTED_WRITE -> DetectionPanelMsg.ERROR_MISDIRECTED;
-    };
-  }
-
-  private <T> StringConverter<T> createConverter(Function<T, DetectionPanelMsg> name) {
-    return Converters.of(value -> i18n.text(name.apply(value)));
+  private <T extends Enum<T>> StringConverter<T> createConverter(KeysByName<T> names) {
+    return Converters.of(value -> i18n.text(names.key(value)));
   }
 
   // Input
@@ -194,11 +178,11 @@ final class LabTrials extends VBox {
     boolean possible = !running && buildExperiment(state).isPresent();
     boolean noRecord = source.getValue() == Source.RECORD && records(state).isEmpty();
     run.show(
-        i18n.text(running ? DetectionPanelMsg.LAB_RUNNING : DetectionPanelMsg.LAB_RUN),
-        i18n.text(
-            possible || running
-                ? DetectionPanelMsg.LAB_RUN_LINE
-                : noRecord ? DetectionPanelMsg.LAB_NO_RECORD : DetectionPanelMsg.LAB_MISSING),
+        i18n,
+        running ? DetectionPanelMsg.LAB_RUNNING : DetectionPanelMsg.LAB_RUN,
+        possible || running
+            ? DetectionPanelMsg.LAB_RUN_LINE
+            : noRecord ? DetectionPanelMsg.LAB_NO_RECORD : DetectionPanelMsg.LAB_MISSING,
         possible);
   }
 
@@ -224,8 +208,8 @@ final class LabTrials extends VBox {
   }
 
   private void showTexts() {
-    source.setConverter(createConverter(LabTrials::name));
-    error.setConverter(createConverter(LabTrials::name));
+    source.setConverter(createConverter(SOURCES));
+    error.setConverter(createConverter(ERRORS));
     ExperimentResult found = answer;
     heading.setText(
         found == null

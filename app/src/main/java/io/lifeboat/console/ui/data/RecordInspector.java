@@ -11,6 +11,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.CommandButton;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -61,8 +62,7 @@ final class RecordInspector extends VBox {
             });
     index.setId("record-index");
     index.setPrefColumnCount(8);
-    index.promptTextProperty().bind(i18n.bind(DetectionPanelMsg.RECORD_INDEX));
-    index.accessibleTextProperty().bind(i18n.bind(DetectionPanelMsg.RECORD_INDEX));
+    Inputs.setPrompt(index, i18n.bind(DetectionPanelMsg.RECORD_INDEX));
     index.setOnAction(e -> read());
     index.textProperty().addListener((o, was, is) -> showItems());
     read = new CommandButton("read-records", actions, i18n);

@@ -9,6 +9,7 @@ import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionView.RepairView;
 import io.lifeboat.console.application.state.narration.RecoveryFormatter;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.ui.control.DurationFormatter;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.TextTable;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The latest repair of each node, with the time to find the damage and the time to repair it. */
 final class RepairHistory extends VBox {
+  private static final KeysByName<RepairPhase> PHASES =
+      KeysByName.of(RepairPhase.class, DetectionPanelMsg.class, "phase-*");
+
   private final I18n i18n;
   private final Label heading = Labels.wrapping("kit-title");
   private final TextTable table;
@@ -58,16 +62,10 @@ final class RepairHistory extends VBox {
   private static List<String> row(ConsoleState state, RepairView view, I18n i18n) {
     Fact.RepairChanged last = view.last();
     Long found = view.foundMicros();
-    DetectionPanelMsg phase =
-        switch (last.phase()) {
-          case STARTED -> DetectionPanelMsg.PHASE_STARTED;
-          case COMPLETED -> DetectionPanelMsg.PHASE_COMPLETED;
-          case FAILED -> DetectionPanelMsg.PHASE_FAILED;
-        };
     return List.of(
         last.node().toString(),
         i18n.text(RecoveryFormatter.of(last.repair())),
-        i18n.text(phase),
+        i18n.text(PHASES.key(last.phase())),
         between(found == null ? null : lastDamageMicros(state, last.node(), found), found, i18n),
         between(found, last.phase() == RepairPhase.COMPLETED ? view.endedMicros() : null, i18n));
   }

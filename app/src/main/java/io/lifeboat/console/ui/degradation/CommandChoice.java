@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.degradation;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
@@ -32,9 +33,7 @@ final class CommandChoice extends HBox {
 
   void add(String id, Text name, Text meaning, Supplier<Command> command) {
     int place = options.size();
-    ToggleButton button = new ToggleButton();
-    button.setId(id);
-    button.textProperty().bind(i18n.bind(name.key()));
+    ToggleButton button = Buttons.withText(new ToggleButton(), id, i18n.bind(name.key()));
     button.setMaxWidth(Double.MAX_VALUE);
     button.setMinWidth(USE_PREF_SIZE);
     button.setOnAction(

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.BreakerFormatter;
 import io.lifeboat.console.ui.control.FillBar;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
@@ -16,7 +17,6 @@ import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
-import javafx.css.PseudoClass;
 import javafx.geometry.HPos;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -35,7 +35,6 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
 /** Shows the gateway's circuit breaker, queues, latencies and remaining budgets. */
 final class GatewayDetails extends VBox {
-  private static final PseudoClass TROUBLED = PseudoClass.getPseudoClass("troubled");
 
   private final I18n i18n;
   private final Label silent;
@@ -145,21 +144,10 @@ final class GatewayDetails extends VBox {
   }
 
   private void showBreaker(@Nullable BreakerView told) {
-    breaker.setText(i18n.text(breakerLabel(told)));
+    breaker.setText(i18n.text(BreakerFormatter.state(told)));
     breaker.setGraphic(new FontIcon(breakerIcon(told)));
-    breaker.pseudoClassStateChanged(TROUBLED, told != null && told.state() != BreakerState.CLOSED);
+    Labels.setTroubled(breaker, told != null && told.state() != BreakerState.CLOSED);
     window.setText(told == null ? "" : i18n.text(DegradationFormatter.describeBreakerRules(told)));
-  }
-
-  private static DegradationPanelMsg breakerLabel(@Nullable BreakerView told) {
-    if (told == null) {
-      return DegradationPanelMsg.BREAKER_UNKNOWN;
-    }
-    return switch (told.state()) {
-      case CLOSED -> DegradationPanelMsg.BREAKER_CLOSED;
-      case OPEN -> DegradationPanelMsg.BREAKER_OPEN;
-      case HALF_OPEN -> DegradationPanelMsg.BREAKER_HALF_OPEN;
-    };
   }
 
   private static Ikon breakerIcon(@Nullable BreakerView told) {

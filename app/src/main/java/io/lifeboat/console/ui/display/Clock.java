@@ -24,6 +24,13 @@ public final class Clock {
     return last;
   }
 
+  /** Relative to the origin, or since the run started if there is none. */
+  public static String format(long atMicros, @Nullable Long originMicros, I18n i18n) {
+    return originMicros == null
+        ? formatAbsolute(atMicros)
+        : formatRelative(atMicros, originMicros, i18n);
+  }
+
   /** "+4.08 s", "−0.25 s"; beyond a minute without decimals. */
   public static String formatRelative(long atMicros, long originMicros, I18n i18n) {
     double seconds = (atMicros - originMicros) / 1e6;

@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.drill;
 
+import static io.lifeboat.console.ui.theme.Pixels.snap;
+
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.training.drill.Debrief;
@@ -15,6 +17,7 @@ import io.lifeboat.console.ui.theme.Palette;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import javafx.geometry.VPos;
 import javafx.scene.AccessibleRole;
@@ -226,7 +229,7 @@ final class DebriefCanvas extends Pane {
     }
 
     double drawMarks(double y, Seen kind) {
-      drawLabel(y, java.util.Objects.requireNonNull(SEEN.get(kind)));
+      drawLabel(y, Objects.requireNonNull(SEEN.get(kind)));
       for (Mark mark : debrief.seen()) {
         if (mark.kind() == kind) {
           double x = x(mark.atMicros());
@@ -280,7 +283,7 @@ final class DebriefCanvas extends Pane {
     }
 
     double drawSpans(double y, Lane lane) {
-      drawLabel(y, java.util.Objects.requireNonNull(TRUTH.get(lane)));
+      drawLabel(y, Objects.requireNonNull(TRUTH.get(lane)));
       debrief.truth().stream()
           .filter(span -> span.lane() == lane)
           .forEach(span -> drawBar(y, span));
@@ -329,7 +332,7 @@ final class DebriefCanvas extends Pane {
         double x = xOnClock(at * SECOND);
         g.setStroke(palette.faint());
         g.setLineWidth(1);
-        g.strokeLine(Math.floor(x) + 0.5, rowHeight() * 0.8, Math.floor(x) + 0.5, y + 4);
+        g.strokeLine(snap(x), rowHeight() * 0.8, snap(x), y + 4);
         g.fillText(ElapsedTimeFormatter.minutes(at * SECOND), x, y + 13 * scale());
       }
     }

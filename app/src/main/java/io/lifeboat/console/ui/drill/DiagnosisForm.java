@@ -172,7 +172,7 @@ final class DiagnosisForm extends VBox {
             : somewhere && selectedNodes().isEmpty()
                 ? DrillMsg.DIAGNOSIS_NO_NODE
                 : DrillMsg.DIAGNOSIS_MEANS;
-    say.show(i18n.text(DrillMsg.DIAGNOSIS_SAY), i18n.text(line), line == DrillMsg.DIAGNOSIS_MEANS);
+    say.show(i18n, DrillMsg.DIAGNOSIS_SAY, line, line == DrillMsg.DIAGNOSIS_MEANS);
   }
 
   private static DrillMsg instruction(@Nullable MalfunctionKind kind) {

@@ -92,7 +92,7 @@ final class DraftFields extends VBox {
         field("form-title", DrillFormMsg.TITLE, draft.title(), 1),
         field("form-story", DrillFormMsg.STORY, draft.story(), 4),
         row(
-            Boxes.styled(new VBox(name, choice), "form-field"),
+            Boxes.column("form-field", name, choice),
             field("form-time-limit", DrillFormMsg.TIME_LIMIT, draft.timeLimit(), 1)));
   }
 
@@ -235,10 +235,10 @@ final class DraftFields extends VBox {
   }
 
   private static VBox column(Node... children) {
-    return Boxes.styled(new VBox(children), "drill-column");
+    return Boxes.column("drill-column", children);
   }
 
   private static HBox row(Node... children) {
-    return Boxes.styled(new HBox(children), "form-row");
+    return Boxes.row("form-row", children);
   }
 }

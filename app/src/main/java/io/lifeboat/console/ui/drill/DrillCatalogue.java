@@ -9,6 +9,8 @@ import io.lifeboat.console.application.training.drill.DrillController.ListEntry;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
@@ -84,8 +86,7 @@ public final class DrillCatalogue extends BorderPane {
     seed.textProperty().subscribe(this::updateStartButtons);
     TextField name = new TextField(desk.name());
     name.setId("drill-name");
-    name.accessibleTextProperty().bind(i18n.bind(DrillMsg.NAME));
-    name.promptTextProperty().bind(i18n.bind(DrillMsg.NAME));
+    Inputs.setPrompt(name, i18n.bind(DrillMsg.NAME));
     name.textProperty().addListener((o, was, is) -> desk.setName(is));
     Label title = Labels.bound(i18n.bind(DrillMsg.CATALOGUE), "page-title");
     Boxes.stretched(title);
@@ -102,8 +103,7 @@ public final class DrillCatalogue extends BorderPane {
   private HBox createCourseRow() {
     next.setOnPreview(() -> shownNext.ifPresent(this::showStory));
     completed.setId("drill-completed");
-    inTerminal.setId("drill-in-terminal");
-    inTerminal.textProperty().bind(i18n.bind(DrillMsg.IN_TERMINAL));
+    Buttons.withText(inTerminal, "drill-in-terminal", i18n.bind(DrillMsg.IN_TERMINAL));
     inTerminal.setMinWidth(USE_PREF_SIZE);
     inTerminal.setSelected(desk.isInTerminal());
     inTerminal

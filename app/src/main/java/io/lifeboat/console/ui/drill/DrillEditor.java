@@ -234,9 +234,7 @@ public final class DrillEditor extends BorderPane {
     boolean fitsForm = sound || shownDraft != null;
     DrillMsg obstacle = blank ? DrillMsg.EDIT_EMPTY : DrillMsg.EDIT_CANNOT;
     asForm.show(
-        i18n.text(DrillFormMsg.AS_FORM),
-        i18n.text(fitsForm ? DrillFormMsg.AS_FORM_MEANS : obstacle),
-        fitsForm);
+        i18n, DrillFormMsg.AS_FORM, fitsForm ? DrillFormMsg.AS_FORM_MEANS : obstacle, fitsForm);
     open.show(i18n, DrillMsg.EDIT_OPEN, DrillMsg.EDIT_OPEN_MEANS, from.getValue() != null);
     save.show(
         i18n, DrillMsg.EDIT_SAVE, sound ? DrillMsg.EDIT_SAVE_MEANS : DrillMsg.EDIT_CANNOT, sound);

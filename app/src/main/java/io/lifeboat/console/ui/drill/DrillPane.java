@@ -1,12 +1,16 @@
 package io.lifeboat.console.ui.drill;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.form.DrillDraft;
 import io.lifeboat.console.application.training.form.DrillSaver;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -14,7 +18,6 @@ import io.lifeboat.console.ui.theme.Appearance;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import javafx.scene.Node;
@@ -26,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The Drills panel: catalogue, current drill, debrief, and the editor or its form. */
 public final class DrillPane extends BorderPane implements Foldable {
+  private static final KeysByName<Page> PAGE_NAMES =
+      KeysByName.of(Page.class, DrillMsg.class, "page-*");
+
   private final DrillController desk;
   private final DrillCatalogue catalogue;
   private final DrillPanel drill;
@@ -41,16 +47,10 @@ public final class DrillPane extends BorderPane implements Foldable {
 
   /** The pages of the pane. */
   public enum Page {
-    CATALOGUE(DrillMsg.PAGE_CATALOGUE),
-    DRILL(DrillMsg.PAGE_DRILL),
-    DEBRIEF(DrillMsg.PAGE_DEBRIEF),
-    EDITOR(DrillMsg.PAGE_EDITOR);
-
-    private final DrillMsg message;
-
-    Page(DrillMsg message) {
-      this.message = message;
-    }
+    CATALOGUE,
+    DRILL,
+    DEBRIEF,
+    EDITOR
   }
 
   /** Creates the pane, showing the catalogue. */
@@ -67,9 +67,9 @@ public final class DrillPane extends BorderPane implements Foldable {
     SegmentedButton pages = new SegmentedButton();
     pages.getStyleClass().add("pages");
     for (Page each : Page.values()) {
-      ToggleButton button = new ToggleButton();
-      button.setId("drill-page-" + each.name().toLowerCase(Locale.ROOT));
-      button.textProperty().bind(i18n.bind(each.message));
+      ToggleButton button =
+          Buttons.withText(
+              new ToggleButton(), "drill-page-" + kebabCase(each), i18n.bind(PAGE_NAMES.key(each)));
       button.setOnAction(e -> openPage(each));
       buttons.put(each, button);
       pages.getButtons().add(button);

@@ -10,6 +10,7 @@ import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Converters;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -95,8 +96,7 @@ public final class InstructorPanel extends BorderPane {
     list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> refresh());
     detail.setId("instructor-condition");
     name.setId("instructor-name");
-    name.accessibleTextProperty().bind(i18n.bind(InstructorMsg.NAME));
-    name.promptTextProperty().bind(i18n.bind(InstructorMsg.NAME));
+    Inputs.setPrompt(name, i18n.bind(InstructorMsg.NAME));
     name.textProperty().addListener((o, was, is) -> refresh());
     take = new ActionButton("instructor-take", this::saveCheckpoint);
     back = new ActionButton("instructor-backtrack", () -> withSelectedCheckpoint(desk::backtrack));
@@ -235,7 +235,8 @@ public final class InstructorPanel extends BorderPane {
 
   private void showCheckpoints() {
     ClusterCheckpoint chosen = list.getSelectionModel().getSelectedItem();
-    detail.setText(
+    Labels.showOrHide(
+        detail,
         chosen == null
             ? ""
             : i18n.text(
@@ -244,10 +245,8 @@ public final class InstructorPanel extends BorderPane {
                 chosen.running().size(),
                 chosen.term(),
                 chosen.commitIndex()));
-    Labels.setShown(detail, chosen != null);
     int bad = desk.unreadableCount();
-    unreadable.setText(bad == 0 ? "" : i18n.text(InstructorMsg.UNREADABLE, bad));
-    Labels.setShown(unreadable, bad > 0);
+    Labels.showOrHide(unreadable, bad == 0 ? "" : i18n.text(InstructorMsg.UNREADABLE, bad));
     boolean can = chosen != null && !desk.isBusy();
     InstructorMsg cannot = desk.isBusy() ? InstructorMsg.BUSY : InstructorMsg.CHOOSE_ONE;
     back.show(i18n, InstructorMsg.BACKTRACK, can ? InstructorMsg.BACKTRACK_MEANS : cannot, can);

@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.drill;
 
+import static io.lifeboat.console.ui.theme.Pixels.snap;
+
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.training.drill.DrillHistory.Attempt;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -58,7 +60,7 @@ final class ProgressChart extends Pane {
     double bottom = HEIGHT - 8;
     double top = 10;
     for (int percent : new int[] {0, 50, 100}) {
-      double y = Math.floor(bottom - (bottom - top) * percent / 100) + 0.5;
+      double y = snap(bottom - (bottom - top) * percent / 100);
       g.setStroke(palette.faint());
       g.strokeLine(LEFT, y, getWidth() - 6, y);
       g.setFill(palette.muted());

@@ -4,9 +4,12 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.EnumNames;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.training.glossary.Term;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
@@ -28,6 +31,7 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.css.PseudoClass;
 import javafx.geometry.Orientation;
+import javafx.geometry.VPos;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
@@ -59,6 +63,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
  * explanation.
  */
 public final class EventLogView extends BorderPane {
+  private static final KeysByName<Category> CATEGORY_NAMES =
+      KeysByName.of(Category.class, UiMsg.class, "category-*");
   private static final PseudoClass NESTED = PseudoClass.getPseudoClass("nested");
   private static final PseudoClass HEADING = PseudoClass.getPseudoClass("heading");
 
@@ -179,19 +185,17 @@ public final class EventLogView extends BorderPane {
 
   private Region createToolbar() {
     filterField.setId("occurrence-filter");
-    filterField.promptTextProperty().bind(i18n.bind(UiMsg.FILTER_PROMPT));
-    filterField.accessibleTextProperty().bind(i18n.bind(UiMsg.FILTER_PROMPT));
+    Inputs.setPrompt(filterField, i18n.bind(UiMsg.FILTER_PROMPT));
     filterField.setPrefColumnCount(8);
     filterField.textProperty().addListener((o, was, is) -> update());
-    MenuButton toggles = new MenuButton();
-    toggles.setId("event-categories");
+    MenuButton toggles =
+        Buttons.withText(new MenuButton(), "event-categories", i18n.bind(UiMsg.EVENT_CATEGORIES));
     toggles.getStyleClass().add("small");
-    toggles.textProperty().bind(i18n.bind(UiMsg.EVENT_CATEGORIES));
     for (Category category : Category.values()) {
       CheckMenuItem item = new CheckMenuItem();
       item.setId("category-" + category);
       item.setSelected(true);
-      item.textProperty().bind(i18n.bind(categoryName(category)));
+      item.textProperty().bind(i18n.bind(CATEGORY_NAMES.key(category)));
       item.selectedProperty().addListener((o, was, is) -> update());
       categories.put(category, item);
       toggles.getItems().add(item);
@@ -232,25 +236,9 @@ public final class EventLogView extends BorderPane {
     count.setId("occurrence-count");
     FlowPane flow = new FlowPane(8, 6);
     flow.getStyleClass().add("occurrence-bar");
-    flow.setRowValignment(javafx.geometry.VPos.CENTER);
+    flow.setRowValignment(VPos.CENTER);
     flow.getChildren().addAll(filterField, toggles, onlySelected, absolute, follow, count);
     return flow;
-  }
-
-  private static UiMsg categoryName(Category category) {
-    return switch (category) {
-      case PROCESS -> UiMsg.CATEGORY_PROCESS;
-      case ELECTION -> UiMsg.CATEGORY_ELECTION;
-      case LINK -> UiMsg.CATEGORY_LINK;
-      case COMMAND -> UiMsg.CATEGORY_COMMAND;
-      case FAULT -> UiMsg.CATEGORY_FAULT;
-      case CLIENT -> UiMsg.CATEGORY_CLIENT;
-      case STATE -> UiMsg.CATEGORY_STATE;
-      case DETECTION -> UiMsg.CATEGORY_DETECTION;
-      case DEGRADATION -> UiMsg.CATEGORY_DEGRADATION;
-      case ALARM -> UiMsg.CATEGORY_ALARM;
-      case NOTE -> UiMsg.CATEGORY_NOTE;
-    };
   }
 
   /** Sets the handler that looks up a term. */
@@ -440,10 +428,8 @@ public final class EventLogView extends BorderPane {
   }
 
   private String formatTime(ClusterEvent occurrence) {
-    Long origin = originMicros;
-    return display.absoluteTimeProperty().get() || origin == null
-        ? Clock.formatAbsolute(occurrence.atMicros())
-        : Clock.formatRelative(occurrence.atMicros(), origin, i18n);
+    Long origin = display.absoluteTimeProperty().get() ? null : originMicros;
+    return Clock.format(occurrence.atMicros(), origin, i18n);
   }
 
   private void showDetail() {
@@ -492,7 +478,11 @@ public final class EventLogView extends BorderPane {
       category.pseudoClassStateChanged(HEADING, item instanceof EventRow.Heading);
       switch (item) {
         case EventRow.Single(var event, _) ->
-            fill(event, event.weight(), i18n.text(categoryName(event.category())), title(event));
+            fill(
+                event,
+                event.weight(),
+                i18n.text(CATEGORY_NAMES.key(event.category())),
+                title(event));
         case EventRow.Heading(var group, var open) ->
             fill(
                 group.events().getFirst(),
@@ -513,9 +503,7 @@ public final class EventLogView extends BorderPane {
             case NOTICE -> "◆";
             case ABNORMAL -> "▲";
           });
-      weight
-          .getStyleClass()
-          .setAll("cell-weight", severity.name().toLowerCase(java.util.Locale.ROOT));
+      weight.getStyleClass().setAll("cell-weight", EnumNames.kebabCase(severity));
       category.setText(kind);
       title.setText(words);
       setAccessibleText(time.getText() + " " + category.getText() + " " + title.getText());

@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.failover;
 
+import static io.lifeboat.console.ui.theme.Pixels.snap;
+
 import io.lifeboat.console.application.state.failover.FailoverRow;
 import io.lifeboat.console.application.state.failover.FailoverTable;
 import io.lifeboat.console.application.state.failover.Milestone;
@@ -83,7 +85,7 @@ final class FailoverBar extends Region {
       drawBreakMark(g, y, barHeight, width);
     }
     if (timeoutMs <= scaleMs) {
-      double x = Math.floor(x(timeoutMs, width)) + 0.5;
+      double x = snap(x(timeoutMs, width));
       g.setStroke(palette.text());
       g.setLineWidth(1);
       g.setLineDashes(3, 2);
@@ -104,13 +106,13 @@ final class FailoverBar extends Region {
     g.fillRect(x0, y, x1 - x0, h);
     g.setStroke(palette.line());
     g.setLineWidth(1);
-    g.strokeRect(Math.floor(x0) + 0.5, y + 0.5, Math.max(1, Math.floor(x1 - x0)), h - 1);
+    g.strokeRect(snap(x0), y + 0.5, Math.max(1, Math.floor(x1 - x0)), h - 1);
   }
 
   private void drawOpenSegment(
       GraphicsContext g, double from, double to, double y, double h, double width) {
-    double x0 = Math.floor(x(from, width)) + 0.5;
-    double x1 = Math.floor(Math.max(x0 + 2, x(to, width))) + 0.5;
+    double x0 = snap(x(from, width));
+    double x1 = snap(Math.max(x0 + 2, x(to, width)));
     g.setFill(palette.plot().interpolate(palette.notice(), 0.2));
     g.fillRect(x0, y, x1 - x0, h);
     g.setStroke(palette.notice());

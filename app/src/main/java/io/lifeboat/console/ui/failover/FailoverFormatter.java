@@ -13,6 +13,7 @@ import io.lifeboat.console.application.state.failover.Reading.Pending;
 import io.lifeboat.console.application.state.failover.Reading.Unknown;
 import io.lifeboat.console.application.state.failover.Reading.UnknownReason;
 import io.lifeboat.console.application.state.narration.FailoverCauseFormatter;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.ui.i18n.FailoverMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
@@ -22,6 +23,13 @@ import java.util.stream.Collectors;
 
 /** Formats the table's cells, and exports the table as text. */
 final class FailoverFormatter {
+  static final KeysByName<Milestone> NAMES =
+      KeysByName.of(Milestone.class, FailoverMsg.class, "column-*");
+  static final KeysByName<Milestone> LONG_NAMES =
+      KeysByName.of(Milestone.class, FailoverMsg.class, "*-long");
+  private static final KeysByName<UnknownReason> UNKNOWN_REASONS =
+      KeysByName.of(UnknownReason.class, FailoverMsg.class, "why-*");
+
   /** The index of the bar column. */
   static final int BAR = 3;
 
@@ -64,37 +72,9 @@ final class FailoverFormatter {
         switch (reading) {
           case Known(double ms) -> formatTime(ms);
           case Pending(double ms) -> i18n.text(FailoverMsg.SO_FAR_LONG, formatTime(ms));
-          case Unknown(UnknownReason why) -> describeReason(why);
+          case Unknown(UnknownReason why) -> i18n.text(UNKNOWN_REASONS.key(why));
         };
-    return i18n.text(FailoverMsg.BAR_WORDS, i18n.text(name(milestone)), what);
-  }
-
-  private String describeReason(UnknownReason why) {
-    return i18n.text(
-        switch (why) {
-          case NOT_TOLD -> FailoverMsg.WHY_NOT_TOLD;
-          case OVERTAKEN -> FailoverMsg.WHY_OVERTAKEN;
-          case RUN_ENDED -> FailoverMsg.WHY_RUN_ENDED;
-          case NOBODY_WROTE -> FailoverMsg.WHY_NOBODY_WROTE;
-        });
-  }
-
-  static FailoverMsg name(Milestone milestone) {
-    return switch (milestone) {
-      case DETECTED -> FailoverMsg.COLUMN_DETECTED;
-      case ELECTED -> FailoverMsg.COLUMN_ELECTED;
-      case FIRST_COMMIT -> FailoverMsg.COLUMN_FIRST_COMMIT;
-      case FIRST_CLIENT -> FailoverMsg.COLUMN_FIRST_CLIENT;
-    };
-  }
-
-  static FailoverMsg longName(Milestone milestone) {
-    return switch (milestone) {
-      case DETECTED -> FailoverMsg.DETECTED_LONG;
-      case ELECTED -> FailoverMsg.ELECTED_LONG;
-      case FIRST_COMMIT -> FailoverMsg.FIRST_COMMIT_LONG;
-      case FIRST_CLIENT -> FailoverMsg.FIRST_CLIENT_LONG;
-    };
+    return i18n.text(FailoverMsg.BAR_WORDS, i18n.text(NAMES.key(milestone)), what);
   }
 
   /** "12 / 3": the numbers of acknowledged and unknown operations. */
@@ -141,7 +121,7 @@ final class FailoverFormatter {
         ? ""
         : i18n.text(
             key,
-            i18n.text(name(spread.milestone())),
+            i18n.text(NAMES.key(spread.milestone())),
             format.apply(figures.medianMs()),
             format.apply(figures.p90Ms()),
             format.apply(figures.maxMs()),
@@ -161,7 +141,7 @@ final class FailoverFormatter {
     head.add(i18n.text(FailoverMsg.COLUMN_CAUSE));
     head.add(formatScale(table));
     for (Milestone milestone : Milestone.values()) {
-      head.add(i18n.text(name(milestone)));
+      head.add(i18n.text(NAMES.key(milestone)));
     }
     head.add(i18n.text(FailoverMsg.COLUMN_GAP));
     return head;
@@ -188,7 +168,7 @@ final class FailoverFormatter {
     List<String> lines = new ArrayList<>();
     List<String> head = columnHeaders(table);
     for (Milestone milestone : Milestone.values()) {
-      head.set(BAR + 1 + milestone.ordinal(), i18n.text(name(milestone)) + " (ms)");
+      head.set(BAR + 1 + milestone.ordinal(), i18n.text(NAMES.key(milestone)) + " (ms)");
     }
     lines.add(toTabSeparated(head));
     for (FailoverRow row : table.rows()) {

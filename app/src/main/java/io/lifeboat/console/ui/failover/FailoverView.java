@@ -94,7 +94,7 @@ public final class FailoverView extends BorderPane {
         FailoverMsg.COLUMN_NUMBER,
         FailoverMsg.COLUMN_NUMBER,
         row -> Integer.toString(row.failover().number()),
-        row -> texts.describe(row));
+        texts::describe);
     column(
         FailoverMsg.COLUMN_LEADER,
         FailoverMsg.COLUMN_LEADER_LONG,
@@ -106,8 +106,8 @@ public final class FailoverView extends BorderPane {
     for (Milestone milestone : Milestone.values()) {
       TableColumn<FailoverRow, FailoverRow> column =
           column(
-              FailoverFormatter.name(milestone),
-              FailoverFormatter.longName(milestone),
+              FailoverFormatter.NAMES.key(milestone),
+              FailoverFormatter.LONG_NAMES.key(milestone),
               row -> texts.formatReading(row.reading(milestone)),
               row -> texts.describe(milestone, row.reading(milestone)));
       column.setCellFactory(c -> new MilestoneCell(milestone));
@@ -191,7 +191,7 @@ public final class FailoverView extends BorderPane {
       Rectangle shade = new Rectangle(12, 10);
       shade.getStyleClass().add("legend-shade");
       legend.put(milestone, shade);
-      Label name = Labels.line(i18n.bind(FailoverFormatter.name(milestone)), "muted");
+      Label name = Labels.line(i18n.bind(FailoverFormatter.NAMES.key(milestone)), "muted");
       name.setGraphic(shade);
       legendLine.getChildren().add(name);
     }

@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.faults;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description.Family;
@@ -134,12 +136,11 @@ final class FaultFormView extends BorderPane {
   private Node typeRow() {
     aboutButton.setMinWidth(Region.USE_PREF_SIZE);
     MenuButton shapes = Boxes.styled(new MenuButton(), "presets");
-    shapes.setId("presets");
-    shapes.textProperty().bind(i18n.bind(NemesisMsg.PRESETS));
+    Buttons.withText(shapes, "presets", i18n.bind(NemesisMsg.PRESETS));
     shapes.setMnemonicParsing(false);
     shapes.setMinWidth(Region.USE_PREF_SIZE);
     for (Preset preset : Preset.values()) {
-      String id = "preset-" + preset.name().toLowerCase(Locale.ROOT).replace('_', '-');
+      String id = "preset-" + kebabCase(preset);
       shapes
           .getItems()
           .add(

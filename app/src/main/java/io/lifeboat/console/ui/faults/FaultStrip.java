@@ -100,6 +100,6 @@ public final class FaultStrip extends HBox {
             display.previewedProperty().set(possible.orElse(null));
           }
         });
-    custom.show(i18n.text(FrameMsg.CUSTOM), i18n.text(FrameMsg.CUSTOM_MEANS), true);
+    custom.show(i18n, FrameMsg.CUSTOM, FrameMsg.CUSTOM_MEANS, true);
   }
 }

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.faults;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.function.UnaryOperator;
@@ -48,9 +49,8 @@ abstract class FormPart extends VBox {
   /** A small toggle. Its owner shows whether it is selected. */
   static ToggleButton chip(String id, ObservableValue<String> name, Runnable action) {
     ToggleButton chip = Boxes.styled(new ToggleButton(), "chip");
-    chip.setId(id);
+    Buttons.withText(chip, id, name);
     chip.setMnemonicParsing(false);
-    chip.textProperty().bind(name);
     chip.setOnAction(e -> action.run());
     return chip;
   }

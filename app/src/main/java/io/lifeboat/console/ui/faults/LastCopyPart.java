@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.faults;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.NemesisMsg;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.scene.control.CheckBox;
 
@@ -11,10 +12,9 @@ final class LastCopyPart extends FormPart {
 
   LastCopyPart(I18n i18n, Editor editor) {
     super(i18n, editor);
-    box.setId("even-if-last");
+    Buttons.withText(box, "even-if-last", i18n.bind(NemesisMsg.EVEN_IF_LAST));
     box.setWrapText(true);
     box.setMnemonicParsing(false);
-    box.textProperty().bind(i18n.bind(NemesisMsg.EVEN_IF_LAST));
     box.setOnAction(e -> editor.change(f -> f.withLastCopyOverride(box.isSelected())));
     getChildren().add(box);
   }

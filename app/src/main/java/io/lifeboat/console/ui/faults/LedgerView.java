@@ -9,6 +9,7 @@ import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.faults.LedgerViewModel.Entry;
@@ -69,8 +70,7 @@ final class LedgerView extends BorderPane {
 
   private Node createFooter() {
     reason.setId("heal-reason");
-    reason.promptTextProperty().bind(i18n.bind(NemesisMsg.HEAL_REASON));
-    reason.accessibleTextProperty().bind(i18n.bind(NemesisMsg.HEAL_REASON));
+    Inputs.setPrompt(reason, i18n.bind(NemesisMsg.HEAL_REASON));
     reason.setMinWidth(0);
     reason.setOnAction(e -> healAll());
     HBox.setHgrow(reason, Priority.ALWAYS);
@@ -114,9 +114,7 @@ final class LedgerView extends BorderPane {
     show(heal, actions.healAll());
     lock.setVisible(mayLock.getAsBoolean());
     lock.show(
-        i18n.text(HealingMsg.LOCK),
-        i18n.text(HealingMsg.LOCK_LINE),
-        actions.isPossible(new HealAll(""), state));
+        i18n, HealingMsg.LOCK, HealingMsg.LOCK_LINE, actions.isPossible(new HealAll(""), state));
     show(rearm, actions.item("rearm", new RearmFaults()));
     String why = state.lockReason();
     blocked.setText(

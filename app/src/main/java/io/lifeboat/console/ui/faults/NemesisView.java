@@ -6,6 +6,7 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.training.demo.Demo.Part;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -35,8 +36,7 @@ public final class NemesisView extends BorderPane implements Foldable {
     ledger = new LedgerView(actions, i18n);
     setId("nemesis");
     getStyleClass().addAll("panel", "nemesis");
-    setUpPage.setId("faults-set-up");
-    setUpPage.textProperty().bind(i18n.bind(NemesisMsg.PAGE_SET_UP));
+    Buttons.withText(setUpPage, "faults-set-up", i18n.bind(NemesisMsg.PAGE_SET_UP));
     activePage.setId("faults-active");
     setUpPage.setMnemonicParsing(false);
     activePage.setMnemonicParsing(false);

@@ -6,8 +6,8 @@ import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.console.application.command.NumberInput;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.NemesisMsg;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.HashMap;
@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The numeric parameters of a fault, with their units. Up and down go to the next round number. */
 final class NumbersPart extends FormPart {
+  private static final KeysByName<DelayShape> SHAPES =
+      KeysByName.of(DelayShape.class, NemesisMsg.class, "shape-*");
   private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
 
   private final Map<Parameter, TextField> fields = new HashMap<>();
@@ -40,18 +42,9 @@ final class NumbersPart extends FormPart {
             "shape",
             NemesisMsg.FIELD_SHAPE,
             i18n,
-            NumbersPart::name,
+            SHAPES::text,
             s -> editor.change(f -> f.withShape(s)));
     shapeRow = row(NemesisMsg.FIELD_SHAPE, shape);
-  }
-
-  private static Text name(DelayShape shape) {
-    return Text.of(
-        switch (shape) {
-          case UNIFORM -> NemesisMsg.SHAPE_UNIFORM;
-          case NORMAL -> NemesisMsg.SHAPE_NORMAL;
-          case PARETO -> NemesisMsg.SHAPE_PARETO;
-        });
   }
 
   @Override

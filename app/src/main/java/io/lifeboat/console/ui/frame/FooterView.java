@@ -52,9 +52,8 @@ public final class FooterView extends HBox {
   }
 
   public void addNewClusterLink(Runnable open) {
-    Hyperlink link = new Hyperlink();
-    link.setId("new-cluster-open");
-    link.textProperty().bind(i18n.bind(UiMsg.NEW_CLUSTER_OPEN));
+    Hyperlink link =
+        Buttons.withText(new Hyperlink(), "new-cluster-open", i18n.bind(UiMsg.NEW_CLUSTER_OPEN));
     link.setMinWidth(USE_PREF_SIZE);
     link.setOnAction(e -> open.run());
     getChildren().add(getChildren().indexOf(tools), link);

@@ -4,8 +4,10 @@ import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.training.glossary.Glossary;
 import io.lifeboat.console.application.training.glossary.Term;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
+import io.lifeboat.console.ui.control.SearchOverlay;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
@@ -32,7 +34,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /** The searchable offline glossary. It lists the visible panels and their terms first. */
-public final class GlossaryView extends StackPane {
+public final class GlossaryView extends SearchOverlay {
   private static final PseudoClass HEADING = PseudoClass.getPseudoClass("heading");
 
   private final I18n i18n;
@@ -44,7 +46,6 @@ public final class GlossaryView extends StackPane {
   private final VBox page = new VBox(8);
   private Glossary glossary;
   private Set<Term> here = EnumSet.noneOf(Term.class);
-  private @Nullable Node focusBefore;
 
   /** The name and description of a visible panel. */
   public record PanelDescription(MessageKey panel, GlossaryMsg about) {}
@@ -64,17 +65,14 @@ public final class GlossaryView extends StackPane {
    * @param panels the visible panels
    */
   public GlossaryView(I18n i18n, Node screen, Supplier<List<PanelDescription>> panels) {
+    super("glossary");
     this.i18n = i18n;
     this.screen = screen;
     this.panels = panels;
     this.glossary = Glossary.of(i18n.language());
-    setId("glossary");
-    getStyleClass().add("overlay");
-    setVisible(false);
     Label title = Labels.line(i18n.bind(GlossaryMsg.PANEL_TITLE), "overlay-title");
     field.setId("glossary-field");
-    field.promptTextProperty().bind(i18n.bind(GlossaryMsg.SEARCH));
-    field.accessibleTextProperty().bind(i18n.bind(GlossaryMsg.SEARCH));
+    Inputs.setPrompt(field, i18n.bind(GlossaryMsg.SEARCH));
     field.textProperty().addListener((o, was, is) -> rebuildRows());
     buildList();
     page.setId("glossary-page");
@@ -93,12 +91,6 @@ public final class GlossaryView extends StackPane {
     box.setMaxSize(960, Region.USE_COMPUTED_SIZE);
     StackPane.setAlignment(box, Pos.TOP_CENTER);
     getChildren().add(box);
-    setOnMousePressed(
-        e -> {
-          if (e.getTarget() == this) {
-            close();
-          }
-        });
     addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     i18n.languageProperty()
         .addListener(
@@ -133,7 +125,7 @@ public final class GlossaryView extends StackPane {
 
   /** Opens the glossary with the terms on screen listed first. */
   public void open() {
-    focusBefore = getScene() == null ? null : getScene().getFocusOwner();
+    rememberFocus();
     here = glossary.findTerms(ScreenText.of(screen));
     field.clear();
     rebuildRows();
@@ -150,14 +142,6 @@ public final class GlossaryView extends StackPane {
         list.scrollTo(row);
         return;
       }
-    }
-  }
-
-  /** Closes the glossary and restores the focus. */
-  public void close() {
-    setVisible(false);
-    if (focusBefore != null) {
-      focusBefore.requestFocus();
     }
   }
 

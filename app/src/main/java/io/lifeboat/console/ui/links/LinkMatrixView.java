@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.links;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.NemesisMsg;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -27,7 +28,6 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 final class LinkMatrixView extends GridPane {
   private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
   private static final PseudoClass CURRENT = PseudoClass.getPseudoClass("current");
-  private static final PseudoClass TROUBLED = PseudoClass.getPseudoClass("troubled");
   private static final PseudoClass DEGRADED = PseudoClass.getPseudoClass("degraded");
   private static final PseudoClass LOSING = PseudoClass.getPseudoClass("losing");
 
@@ -239,9 +238,7 @@ final class LinkMatrixView extends GridPane {
       setId("cell-" + link.from() + "-" + link.to());
       getStyleClass().add("matrix-cell");
       setAccessibleRole(AccessibleRole.TOGGLE_BUTTON);
-      figure.setMaxWidth(Double.MAX_VALUE);
-
-      HBox.setHgrow(figure, Priority.ALWAYS);
+      Boxes.stretched(figure);
       setAlignment(Pos.CENTER_LEFT);
       getChildren().addAll(marks, figure, counts);
     }
@@ -274,7 +271,7 @@ final class LinkMatrixView extends GridPane {
       figure.setText(formatRoundTrip(cell));
       counts.setText(formatCounts(cell));
       boolean loses = cell.marks().stream().anyMatch(LinkMark::isSevere);
-      pseudoClassStateChanged(TROUBLED, loses);
+      Labels.setTroubled(this, loses);
       pseudoClassStateChanged(DEGRADED, !loses && !cell.marks().isEmpty());
       pseudoClassStateChanged(LOSING, cell.lossPercent() > 0);
       setAccessibleText(describe(cell));

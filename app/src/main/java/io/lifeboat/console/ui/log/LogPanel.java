@@ -7,6 +7,7 @@ import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.CommandButton;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Sheet;
 import io.lifeboat.console.ui.control.Switch;
@@ -76,14 +77,11 @@ final class LogPanel extends Sheet {
   }
 
   private FlowPane createToolbar() {
-    Switch follow = new Switch();
-    follow.setId("log-follow");
-    follow.textProperty().bind(i18n.bind(LogMsg.FOLLOW_END));
+    Switch follow = Buttons.withText(new Switch(), "log-follow", i18n.bind(LogMsg.FOLLOW_END));
     follow.selectedProperty().bindBidirectional(canvas.followProperty());
     index.setId("log-index");
     index.setPrefColumnCount(7);
-    index.promptTextProperty().bind(i18n.bind(LogMsg.JUMP_TO));
-    index.accessibleTextProperty().bind(i18n.bind(LogMsg.JUMP_TO));
+    Inputs.setPrompt(index, i18n.bind(LogMsg.JUMP_TO));
     index.setOnAction(e -> jumpToTypedIndex());
     Button cells =
         Buttons.of("log-cells", i18n.bind(LogMsg.ZOOM_CELLS), () -> zoomTo(canvas.entries()));

@@ -10,6 +10,7 @@ import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
@@ -156,8 +157,7 @@ public final class FaceplateView extends VBox implements Foldable {
     for (int i = 0; i < FIRST.size(); i++) {
       buttons.add(button(FIRST.get(i)), i % 3, i / 3);
     }
-    more.setId("more-actions");
-    more.textProperty().bind(i18n.bind(UiMsg.MORE_ACTIONS));
+    Buttons.withText(more, "more-actions", i18n.bind(UiMsg.MORE_ACTIONS));
     more.setMaxWidth(Double.MAX_VALUE);
     buttons.add(more, FIRST.size() % 3, FIRST.size() / 3);
     for (int i = 0; i < REST.size(); i++) {
@@ -253,10 +253,8 @@ public final class FaceplateView extends VBox implements Foldable {
     mark.nameProperty().set(model.node().toString());
     name.setText(model.node().toString());
     role.setText(i18n.text(model.role()));
-    Labels.showOrHide(
-        disagreement, model.disagreement() == null ? null : i18n.text(model.disagreement()));
-    Labels.showOrHide(
-        reason, model.statusReason() == null ? null : i18n.text(model.statusReason()));
+    Labels.showOrHide(disagreement, i18n, model.disagreement());
+    Labels.showOrHide(reason, i18n, model.statusReason());
     arrange(model);
     fill(model);
   }

@@ -65,8 +65,7 @@ final class ClientGauge {
       if (timedOut > 0) {
         lines.add(i18n.text(DegradationPanelMsg.RING_TIMED_OUT, timedOut));
       }
-      lost.setText(String.join("\n", lines));
-      Labels.setShown(lost, !lines.isEmpty());
+      Labels.showOrHide(lost, String.join("\n", lines));
     }
     showChips(state.run().isStarting() ? DegradationView.NONE : state.degradation());
   }

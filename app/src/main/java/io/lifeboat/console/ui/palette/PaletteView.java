@@ -1,6 +1,10 @@
 package io.lifeboat.console.ui.palette;
 
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Foldable;
+import io.lifeboat.console.ui.control.Inputs;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.SearchOverlay;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.keys.InputMethodKeyFilter;
@@ -10,7 +14,6 @@ import java.util.stream.Stream;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
@@ -24,7 +27,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /** The command palette, searchable and operated by keyboard. */
-public final class PaletteView extends StackPane {
+public final class PaletteView extends SearchOverlay {
   private final Supplier<List<PaletteEntry>> source;
   private final Supplier<List<Foldable.Part>> views;
   private final TextField field = new TextField();
@@ -42,7 +45,6 @@ public final class PaletteView extends StackPane {
   private boolean chosen;
 
   private boolean wasLocked;
-  private @Nullable Node focusBefore;
 
   /**
    * Creates the closed palette.
@@ -52,33 +54,22 @@ public final class PaletteView extends StackPane {
    */
   public PaletteView(
       I18n i18n, Supplier<List<PaletteEntry>> source, Supplier<List<Foldable.Part>> views) {
+    super("palette");
     this.views = views;
     this.source = source;
-    setId("palette");
-    getStyleClass().add("overlay");
-    setVisible(false);
     field.setId("palette-field");
-    field.promptTextProperty().bind(i18n.bind(UiMsg.PALETTE_PROMPT));
-    field.accessibleTextProperty().bind(i18n.bind(UiMsg.PALETTE_PROMPT));
+    Inputs.setPrompt(field, i18n.bind(UiMsg.PALETTE_PROMPT));
     field.textProperty().addListener((o, was, is) -> filter());
     list.setId("palette-list");
     list.setFocusTraversable(false);
     list.setCellFactory(l -> new Cell());
-    Label empty = new Label();
-    empty.textProperty().bind(i18n.bind(UiMsg.PALETTE_EMPTY));
-    list.setPlaceholder(empty);
+    list.setPlaceholder(Labels.line(i18n.bind(UiMsg.PALETTE_EMPTY)));
     VBox box = new VBox(8, field, list);
     box.getStyleClass().add("overlay-box");
     box.setMaxSize(640, Region.USE_PREF_SIZE);
     VBox.setVgrow(list, Priority.ALWAYS);
     StackPane.setAlignment(box, Pos.TOP_CENTER);
     getChildren().add(box);
-    setOnMousePressed(
-        e -> {
-          if (e.getTarget() == this) {
-            close();
-          }
-        });
     addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     list.setOnMouseClicked(
         e -> {
@@ -106,7 +97,7 @@ public final class PaletteView extends StackPane {
   }
 
   public void open() {
-    focusBefore = getScene() == null ? null : getScene().getFocusOwner();
+    rememberFocus();
     all = source.get();
     hasButtons = false;
     field.clear();
@@ -133,13 +124,6 @@ public final class PaletteView extends StackPane {
 
   public boolean isOpen() {
     return isVisible();
-  }
-
-  public void close() {
-    setVisible(false);
-    if (focusBefore != null) {
-      focusBefore.requestFocus();
-    }
   }
 
   private void filter() {
@@ -187,8 +171,7 @@ public final class PaletteView extends StackPane {
       words.setMinWidth(0);
       words.setAlignment(Pos.CENTER_LEFT);
       HBox.setHgrow(words, Priority.ALWAYS);
-      box = new HBox(12, words, keys);
-      box.setAlignment(Pos.CENTER_LEFT);
+      box = Boxes.centredRow(12, words, keys);
       setPrefWidth(0);
     }
 
@@ -202,8 +185,7 @@ public final class PaletteView extends StackPane {
       name.setText(entry.name());
       line.setText(entry.line());
       boolean hasLine = !entry.line().isEmpty();
-      line.setVisible(hasLine);
-      line.setManaged(hasLine);
+      Labels.setShown(line, hasLine);
       keys.setText(entry.keys());
       keys.setVisible(!entry.keys().isEmpty());
       box.setDisable(!entry.possible());

@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.policy;
 
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.policy.Draft;
 import io.lifeboat.console.application.policy.DraftFault;
@@ -11,16 +13,16 @@ import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.policy.PolicyEditor;
 import io.lifeboat.console.application.policy.PolicyEditor.CheckState;
 import io.lifeboat.console.application.policy.PolicyResults;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
@@ -32,7 +34,8 @@ import javafx.scene.layout.VBox;
 
 /** Compares the decisions of the edited policy and another one for the same measurement. */
 final class DryRunPage extends VBox {
-  private static final PseudoClass TROUBLED = PseudoClass.getPseudoClass("troubled");
+  private static final KeysByName<DryRunController.Choice> CHOICE_NAMES =
+      KeysByName.of(DryRunController.Choice.class, PolicyMsg.class, "with-*");
   private static final String ACTIVE = "";
 
   private final PolicyEditor editor;
@@ -76,9 +79,9 @@ final class DryRunPage extends VBox {
     FlowPane with = new FlowPane(12, 4);
     with.getStyleClass().add("dry-run-choices");
     for (DryRunController.Choice each : DryRunController.Choice.values()) {
-      RadioButton button = new RadioButton();
-      button.setId("try-" + each.name().toLowerCase(Locale.ROOT));
-      button.textProperty().bind(i18n.bind(choiceLabel(each)));
+      RadioButton button =
+          Buttons.withText(
+              new RadioButton(), "try-" + kebabCase(each), i18n.bind(CHOICE_NAMES.key(each)));
       button.setToggleGroup(group);
       button.setOnAction(e -> dryRun.choose(each));
       choices.put(each, button);
@@ -125,14 +128,6 @@ final class DryRunPage extends VBox {
     return label;
   }
 
-  private static PolicyMsg choiceLabel(DryRunController.Choice choice) {
-    return switch (choice) {
-      case SAMPLE -> PolicyMsg.WITH_SAMPLE;
-      case NOW -> PolicyMsg.WITH_NOW;
-      case RECORDED -> PolicyMsg.WITH_RECORDED;
-    };
-  }
-
   /** Labels the choices in the current language. */
   void refresh() {
     showing = true;
@@ -156,8 +151,7 @@ final class DryRunPage extends VBox {
               each == DryRunController.Choice.NOW ? PolicyMsg.NOW_NONE : PolicyMsg.RECORDED_NONE;
           Label words = reasons.get(each);
           if (words != null) {
-            words.setText(possible ? "" : "(" + i18n.text(reason) + ")");
-            Labels.setShown(words, !possible);
+            Labels.showOrHide(words, possible ? "" : "(" + i18n.text(reason) + ")");
           }
         });
     showing = false;
@@ -175,7 +169,7 @@ final class DryRunPage extends VBox {
       show(comparison);
     } else {
       summary.setText(placeholderText());
-      summary.pseudoClassStateChanged(TROUBLED, editor.state() == CheckState.FAULTY);
+      Labels.setTroubled(summary, editor.state() == CheckState.FAULTY);
     }
   }
 
@@ -205,7 +199,7 @@ final class DryRunPage extends VBox {
     }
     health.setText(HealthFormatter.of(comparison.health()));
     summary.setText(summary(comparison, name));
-    summary.pseudoClassStateChanged(TROUBLED, !comparison.mine().hasResult());
+    Labels.setTroubled(summary, !comparison.mine().hasResult());
   }
 
   private String name(Optional<Draft> against) {

@@ -21,15 +21,12 @@ import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.nio.file.Path;
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import javafx.css.PseudoClass;
 import javafx.geometry.VPos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.BorderPane;
@@ -40,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The editor with its toolbar and validation results. */
 final class EditorPage extends BorderPane {
-  private static final PseudoClass TROUBLED = PseudoClass.getPseudoClass("troubled");
 
   private final PolicyEditor editor;
   private final PolicyFileController files;
@@ -103,7 +99,7 @@ final class EditorPage extends BorderPane {
     language.accessibleTextProperty().bind(i18n.bind(PolicyMsg.LANGUAGE));
     for (ScriptLanguage each : ScriptLanguage.values()) {
       ToggleButton button = new ToggleButton(each.label());
-      button.setId("policy-language-" + each.name().toLowerCase(Locale.ROOT));
+      button.setId("policy-language-" + kebabCase(each));
       button.setOnAction(
           e -> {
             editor.setLanguage(each);
@@ -112,8 +108,7 @@ final class EditorPage extends BorderPane {
       languages.put(each, button);
       language.getButtons().add(button);
     }
-    examples.setId("policy-examples");
-    examples.textProperty().bind(i18n.bind(PolicyMsg.EXAMPLES));
+    Buttons.withText(examples, "policy-examples", i18n.bind(PolicyMsg.EXAMPLES));
     for (ScriptLanguage each : ScriptLanguage.values()) {
       for (String shipped : BuiltInPolicies.NAMES) {
         String id = "example-" + shipped + "-" + kebabCase(each);
@@ -123,11 +118,11 @@ final class EditorPage extends BorderPane {
       examples.getItems().add(new SeparatorMenuItem());
     }
     for (ScriptLanguage each : ScriptLanguage.values()) {
-      MenuItem item = new MenuItem();
-      item.setId("example-empty-" + each.name().toLowerCase(Locale.ROOT));
-      item.textProperty().bind(i18n.bind(PolicyMsg.EMPTY_POLICY, each.label()));
-      item.setOnAction(e -> editor.open(Draft.empty(each), null));
-      examples.getItems().add(item);
+      String id = "example-empty-" + kebabCase(each);
+      Runnable show = () -> editor.open(Draft.empty(each), null);
+      examples
+          .getItems()
+          .add(Buttons.menuItem(id, i18n.bind(PolicyMsg.EMPTY_POLICY, each.label()), show));
     }
     FlowPane tools = new FlowPane(6, 6, language, examples, open, save, saveAs);
     if (activation.isPossible()) {
@@ -192,8 +187,8 @@ final class EditorPage extends BorderPane {
     showActivate();
     showBars(draft);
     state.setText(statusText());
-    state.pseudoClassStateChanged(
-        TROUBLED, editor.state() == CheckState.FAULTY || editor.state() == CheckState.NOT_KNOWN);
+    Labels.setTroubled(
+        state, editor.state() == CheckState.FAULTY || editor.state() == CheckState.NOT_KNOWN);
     code.setErrorMarks(editor.faults());
     faults.show(editor.faults(), editor.state() == CheckState.WAITING);
   }
@@ -216,8 +211,7 @@ final class EditorPage extends BorderPane {
           case FAULTY -> PolicyMsg.ACTIVATE_FAULTY;
           case WAITING, PYTHON_STARTS, NOT_KNOWN -> PolicyMsg.ACTIVATE_WAITING;
         };
-    activate.show(
-        i18n.text(PolicyMsg.ACTIVATE), i18n.text(line), editor.state() == CheckState.SOUND);
+    activate.show(i18n, PolicyMsg.ACTIVATE, line, editor.state() == CheckState.SOUND);
   }
 
   private void showBars(Draft draft) {

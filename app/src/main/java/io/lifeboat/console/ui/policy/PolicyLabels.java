@@ -2,23 +2,20 @@ package io.lifeboat.console.ui.policy;
 
 import io.lifeboat.console.application.policy.DraftFault;
 import io.lifeboat.console.application.policy.HealthSample;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 
 /** Display names of the terms used in policies. */
 final class PolicyLabels {
+  private static final KeysByName<HealthSample> SAMPLES =
+      KeysByName.of(HealthSample.class, PolicyMsg.class, "sample-*");
+
   private PolicyLabels() {}
 
-  static PolicyMsg of(HealthSample sample) {
-    return switch (sample) {
-      case HEALTHY -> PolicyMsg.SAMPLE_HEALTHY;
-      case WITHOUT_QUORUM -> PolicyMsg.SAMPLE_WITHOUT_QUORUM;
-      case WITHOUT_LEADER -> PolicyMsg.SAMPLE_WITHOUT_LEADER;
-      case OVERLOADED -> PolicyMsg.SAMPLE_OVERLOADED;
-      case DAMAGED -> PolicyMsg.SAMPLE_DAMAGED;
-      case DISK_FULL -> PolicyMsg.SAMPLE_DISK_FULL;
-      case NO_SAMPLES -> PolicyMsg.SAMPLE_NO_SAMPLES;
-    };
+  static MessageKey of(HealthSample sample) {
+    return SAMPLES.key(sample);
   }
 
   static Text of(DraftFault fault) {

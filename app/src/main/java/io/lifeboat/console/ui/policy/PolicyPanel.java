@@ -3,8 +3,10 @@ package io.lifeboat.console.ui.policy;
 import static io.lifeboat.console.application.text.EnumNames.kebabCase;
 
 import io.lifeboat.console.application.policy.PolicyController;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
@@ -27,6 +29,9 @@ import org.controlsfx.control.SegmentedButton;
  * replaces both.
  */
 public final class PolicyPanel extends BorderPane implements Foldable {
+  private static final KeysByName<Page> PAGE_NAMES =
+      KeysByName.of(Page.class, PolicyMsg.class, "page-*");
+
   /** The width at which a table fits next to eighty characters. */
   private static final double WIDE_EM = 74;
 
@@ -47,15 +52,9 @@ public final class PolicyPanel extends BorderPane implements Foldable {
 
   /** The pages of the panel. */
   public enum Page {
-    TEXT(PolicyMsg.PAGE_TEXT),
-    DRY_RUN(PolicyMsg.PAGE_DRY_RUN),
-    VERSIONS(PolicyMsg.PAGE_VERSIONS);
-
-    private final PolicyMsg message;
-
-    Page(PolicyMsg message) {
-      this.message = message;
-    }
+    TEXT,
+    DRY_RUN,
+    VERSIONS
   }
 
   /**
@@ -76,9 +75,11 @@ public final class PolicyPanel extends BorderPane implements Foldable {
     SegmentedButton pages = new SegmentedButton();
     pages.getStyleClass().add("pages");
     for (Page each : Page.values()) {
-      ToggleButton button = new ToggleButton();
-      button.setId("policy-page-" + kebabCase(each));
-      button.textProperty().bind(i18n.bind(each.message));
+      ToggleButton button =
+          Buttons.withText(
+              new ToggleButton(),
+              "policy-page-" + kebabCase(each),
+              i18n.bind(PAGE_NAMES.key(each)));
       button.setOnAction(e -> openPage(each));
       buttons.put(each, button);
       pages.getButtons().add(button);

@@ -63,7 +63,6 @@ final class RecordedDifferencesBar extends FlowPane {
 
   private void showStep(ActionButton button, PolicyMsg name, int by) {
     boolean possible = dryRun.nextDifference(by) >= 0;
-    button.show(
-        i18n.text(name), i18n.text(possible ? name : PolicyMsg.NO_MORE_DIFFERING), possible);
+    button.show(i18n, name, possible ? name : PolicyMsg.NO_MORE_DIFFERING, possible);
   }
 }

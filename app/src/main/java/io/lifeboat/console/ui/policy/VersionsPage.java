@@ -10,6 +10,7 @@ import io.lifeboat.console.application.policy.PolicyVersion;
 import io.lifeboat.console.application.policy.PolicyVersions;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -69,11 +70,9 @@ final class VersionsPage extends VBox {
                 versions.select(is);
               }
             });
-    differences.setId("version-differences");
-    differences.textProperty().bind(i18n.bind(PolicyMsg.VERSION_DIFFERENCES));
+    Buttons.withText(differences, "version-differences", i18n.bind(PolicyMsg.VERSION_DIFFERENCES));
     differences.setSelected(true);
-    text.setId("version-text");
-    text.textProperty().bind(i18n.bind(PolicyMsg.VERSION_TEXT));
+    Buttons.withText(text, "version-text", i18n.bind(PolicyMsg.VERSION_TEXT));
     SegmentedButton which = new SegmentedButton(differences, text);
     which.getStyleClass().add("pages");
     differences.setOnAction(e -> select(differences));

@@ -10,6 +10,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Confirmation;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
@@ -29,7 +30,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
-import javafx.scene.input.KeyCode;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -108,18 +108,7 @@ public final class RecordingsView extends BorderPane {
     Label empty = Labels.plain("empty-words");
     empty.textProperty().bind(note.textProperty());
     table.setPlaceholder(empty);
-    table.setOnMouseClicked(
-        e -> {
-          if (e.getClickCount() == 2) {
-            withSelected(one -> open.accept(one.file()));
-          }
-        });
-    table.setOnKeyPressed(
-        e -> {
-          if (e.getCode() == KeyCode.ENTER) {
-            withSelected(one -> open.accept(one.file()));
-          }
-        });
+    Inputs.setOnOpen(table, () -> withSelected(one -> open.accept(one.file())));
     table
         .getSelectionModel()
         .selectedItemProperty()
@@ -183,8 +172,7 @@ public final class RecordingsView extends BorderPane {
     Button delete = button("recording-delete", RecordingMsg.DELETE, this::confirmDeletion);
     delete.disableProperty().bind(nothing);
     title.setId("recording-title");
-    title.promptTextProperty().bind(i18n.bind(RecordingMsg.TITLE_PROMPT));
-    title.accessibleTextProperty().bind(i18n.bind(RecordingMsg.TITLE_PROMPT));
+    Inputs.setPrompt(title, i18n.bind(RecordingMsg.TITLE_PROMPT));
     title.disableProperty().bind(nothing);
     title.setOnAction(e -> withSelected(one -> desk.setTitle(one.file(), title.getText())));
     Button give =

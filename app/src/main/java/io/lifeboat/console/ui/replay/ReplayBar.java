@@ -11,6 +11,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Converters;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -99,8 +100,7 @@ public final class ReplayBar extends VBox {
     play.setGraphic(new FontIcon(MaterialDesignP.PLAY));
     note.setId("replay-note");
     note.setPrefColumnCount(16);
-    note.promptTextProperty().bind(i18n.bind(ReplayMsg.NOTE_PROMPT));
-    note.accessibleTextProperty().bind(i18n.bind(ReplayMsg.NOTE_PROMPT));
+    Inputs.setPrompt(note, i18n.bind(ReplayMsg.NOTE_PROMPT));
     note.setOnAction(e -> saveNote());
     status.setId("replay-status");
     status.getStyleClass().add("muted");

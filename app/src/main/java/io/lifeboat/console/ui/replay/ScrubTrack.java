@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.replay;
 
+import static io.lifeboat.console.ui.theme.Pixels.snap;
+
 import io.lifeboat.console.application.recording.replay.Landmark;
 import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Palette;
@@ -190,7 +192,7 @@ final class ScrubTrack extends Region {
 
   /** Fault: triangle; alarm: diamond; leader change: ring; bookmark: flag; note: square. */
   private void paint(GraphicsContext g, Palette palette, Landmark mark) {
-    double x = Math.floor(x(mark.atMicros())) + 0.5;
+    double x = snap(x(mark.atMicros()));
     double y = 7;
     g.setLineWidth(1.5);
     g.setStroke(palette.line());

@@ -10,6 +10,7 @@ import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
@@ -47,8 +48,7 @@ final class ReplicaTable extends VBox {
     this.actions = actions;
     this.i18n = i18n;
     search.setId("find-key");
-    search.promptTextProperty().bind(i18n.bind(ReplicasMsg.FIND));
-    search.accessibleTextProperty().bind(i18n.bind(ReplicasMsg.FIND));
+    Inputs.setPrompt(search, i18n.bind(ReplicasMsg.FIND));
     search.accessibleHelpProperty().bind(i18n.bind(ReplicasMsg.FIND_MEANS));
     search.textProperty().subscribe((was, is) -> redraw.run());
     search.setOnAction(e -> actions.submit(new OperatorCommand.FindKeys(search.getText().strip())));

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.narration.SwitchFormatter;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Switch;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -24,8 +25,7 @@ final class GuardRow extends VBox {
     this.name = name;
     this.i18n = i18n;
     String id = kebabCase(name);
-    toggle.setId(id);
-    toggle.textProperty().bind(i18n.bind(title));
+    Buttons.withText(toggle, id, i18n.bind(title));
     toggle.setOnToggled(on -> actions.submit(new SetSwitch(name, on)));
     words.setId(id + "-words");
     getStyleClass().add("safety-guard");

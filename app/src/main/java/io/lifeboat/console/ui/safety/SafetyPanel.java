@@ -7,6 +7,8 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.SafetyView.Property;
 import io.lifeboat.console.application.state.SafetyView.PropertyResult;
 import io.lifeboat.console.application.state.SafetyView.Verdict;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Buttons;
@@ -35,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  * panel also shows the guards.
  */
 public final class SafetyPanel extends BorderPane {
+  /** The definition of each property, with the paper's section. */
+  private static final KeysByName<Property> DEFINITIONS =
+      KeysByName.of(Property.class, SafetyPanelMsg.class, "means-*");
+
   private final Display display;
   private final I18n i18n;
   private final LongConsumer onOpen;
@@ -112,12 +118,7 @@ public final class SafetyPanel extends BorderPane {
       case BROKEN -> {
         Long at = judgement.brokenAtMicros();
         Long origin = display.absoluteTimeProperty().get() ? null : model.originMicros();
-        String when =
-            at == null
-                ? "–"
-                : origin == null
-                    ? Clock.formatAbsolute(at)
-                    : Clock.formatRelative(at, origin, i18n);
+        String when = at == null ? "–" : Clock.format(at, origin, i18n);
         yield i18n.text(SafetyPanelMsg.BROKEN_SINCE, when);
       }
     };
@@ -159,14 +160,14 @@ public final class SafetyPanel extends BorderPane {
     void show(PropertyResult judgement, SafetyPanelModel model) {
       boolean broken = judgement.verdict() == Verdict.BROKEN;
       mark.show(judgement.verdict());
-      name.setText(i18n.text(SafetyPanelModel.name(property)));
+      name.setText(i18n.text(Wording.of(property)));
       verdict.setText(verdict(judgement, model));
       verdict.getStyleClass().setAll("label", "safety-verdict");
       if (broken) {
         verdict.getStyleClass().add("broken");
       }
       evidence.setText(i18n.text(judgement.evidence()));
-      meaning.setText(i18n.text(SafetyPanelModel.definition(property)));
+      meaning.setText(i18n.text(DEFINITIONS.key(property)));
       sequence = judgement.sequences().isEmpty() ? -1 : judgement.sequences().getLast();
       Labels.setShown(moment, broken && sequence >= 0);
       setAccessibleText(

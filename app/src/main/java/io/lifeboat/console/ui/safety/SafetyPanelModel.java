@@ -4,7 +4,6 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.recording.linearizability.ConflictDiagramModel;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.SafetyMsg;
 import io.lifeboat.console.application.state.SafetyView.Property;
 import io.lifeboat.console.application.state.SafetyView.PropertyResult;
 import io.lifeboat.console.application.state.SafetyView.Verdict;
@@ -75,32 +74,5 @@ record SafetyPanelModel(
     return holds == judgements.size()
         ? Text.of(SafetyPanelMsg.SUMMARY_HOLDS)
         : Text.of(SafetyPanelMsg.SUMMARY_PARTLY, holds, count(Verdict.NOT_KNOWN));
-  }
-
-  static Text name(Property property) {
-    return Text.of(
-        switch (property) {
-          case ELECTION_SAFETY -> SafetyMsg.ELECTION_SAFETY;
-          case LEADER_APPEND_ONLY -> SafetyMsg.LEADER_APPEND_ONLY;
-          case LOG_MATCHING -> SafetyMsg.LOG_MATCHING;
-          case ONE_DECREE_PER_SLOT -> SafetyMsg.ONE_DECREE_PER_SLOT;
-          case LEADER_COMPLETENESS -> SafetyMsg.LEADER_COMPLETENESS;
-          case STATE_MACHINE_SAFETY -> SafetyMsg.STATE_MACHINE_SAFETY;
-          case LINEARIZABILITY -> SafetyMsg.LINEARIZABILITY;
-        });
-  }
-
-  /** The definition of the property, with the paper's section. */
-  static Text definition(Property property) {
-    return Text.of(
-        switch (property) {
-          case ELECTION_SAFETY -> SafetyPanelMsg.MEANS_ELECTION_SAFETY;
-          case LEADER_APPEND_ONLY -> SafetyPanelMsg.MEANS_LEADER_APPEND_ONLY;
-          case LOG_MATCHING -> SafetyPanelMsg.MEANS_LOG_MATCHING;
-          case ONE_DECREE_PER_SLOT -> SafetyPanelMsg.MEANS_ONE_DECREE;
-          case LEADER_COMPLETENESS -> SafetyPanelMsg.MEANS_LEADER_COMPLETENESS;
-          case STATE_MACHINE_SAFETY -> SafetyPanelMsg.MEANS_STATE_MACHINE_SAFETY;
-          case LINEARIZABILITY -> SafetyPanelMsg.MEANS_LINEARIZABILITY;
-        });
   }
 }

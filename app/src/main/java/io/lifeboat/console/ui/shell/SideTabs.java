@@ -4,6 +4,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.control.LiveScrollPane;
@@ -109,8 +110,7 @@ final class SideTabs {
   }
 
   private VBox createLogsSection() {
-    openLog.setId("log-ends-open");
-    openLog.textProperty().bind(i18n.bind(PictureMsg.LOGS));
+    Buttons.withText(openLog, "log-ends-open", i18n.bind(PictureMsg.LOGS));
     openLog.accessibleHelpProperty().bind(i18n.bind(PictureMsg.LOGS_OPEN));
     openLog.setOnAction(e -> panels.select(DataTab.LOG.id()));
     logEnds.setOnMouseClicked(e -> openLog.fire());

@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.timeline;
 
+import static io.lifeboat.console.ui.theme.Pixels.snap;
+
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -108,8 +110,8 @@ final class BandPainter {
         box.height,
         blendWithBackground(line, band.ready() ? SOFT : SOFT / 2));
     double[] dashes = band.ready() ? new double[0] : new double[] {4, 3};
-    pen.drawHorizontalLine(box.x0, box.x1, Pen.snap(box.y), line, 1, dashes);
-    pen.drawHorizontalLine(box.x0, box.x1, Pen.snap(box.bottom() - 1), line, 1.4, dashes);
+    pen.drawHorizontalLine(box.x0, box.x1, snap(box.y), line, 1, dashes);
+    pen.drawHorizontalLine(box.x0, box.x1, snap(box.bottom() - 1), line, 1.4, dashes);
     drawStartEdge(box, line);
     drawTermLabel(box, TimelineMsg.LETTER_LEADER, band.term());
   }
@@ -117,8 +119,8 @@ final class BandPainter {
   private void drawStaleLeader(Box box, RoleBand band) {
     Color alarm = pen.palette().alarm();
     pen.fill(box.x0, box.x1, box.y, box.height, blendWithBackground(alarm, SOFT));
-    pen.drawHorizontalLine(box.x0, box.x1, Pen.snap(box.y), alarm, 1.4, 6, 4);
-    pen.drawHorizontalLine(box.x0, box.x1, Pen.snap(box.bottom() - 1), alarm, 1.6, 6, 4);
+    pen.drawHorizontalLine(box.x0, box.x1, snap(box.y), alarm, 1.4, 6, 4);
+    pen.drawHorizontalLine(box.x0, box.x1, snap(box.bottom() - 1), alarm, 1.6, 6, 4);
     drawStartEdge(box, alarm);
     drawTermLabel(box, TimelineMsg.LETTER_LEADER, band.term());
   }
@@ -133,7 +135,7 @@ final class BandPainter {
   private void drawFollower(Box box, RoleBand band, TimelineMsg letter) {
     Color muted = pen.palette().muted();
     double[] dashes = letter == TimelineMsg.LETTER_PASSIVE ? new double[] {2, 3} : new double[0];
-    pen.drawHorizontalLine(box.x0, box.x1, Pen.snap(box.bottom() - 1), muted, 1, dashes);
+    pen.drawHorizontalLine(box.x0, box.x1, snap(box.bottom() - 1), muted, 1, dashes);
     drawStartEdge(box, muted);
     String mark = i18n.text(letter);
     pen.drawLabelWithBackground(
@@ -181,7 +183,7 @@ final class BandPainter {
         drawLabel(box, UiMsg.STATUS_FROZEN);
       }
       case STARTING -> {
-        pen.drawHorizontalLine(box.x0, box.x1, Pen.snap(box.bottom() - 1), muted, 1, 1, 3);
+        pen.drawHorizontalLine(box.x0, box.x1, snap(box.bottom() - 1), muted, 1, 1, 3);
         pen.drawLabel(box.x0, box.x1, box.middle(), muted, false, i18n.text(UiMsg.STATUS_STARTING));
       }
       case NEW, RUNNING -> {
@@ -261,7 +263,7 @@ final class BandPainter {
       case SERVED ->
           pen.fill(
               box.x0, box.x1, box.middle() - 2, 4, blendWithBackground(pen.palette().line(), 0.55));
-      case IDLE -> pen.drawHorizontalLine(box.x0, box.x1, Pen.snap(box.middle()), muted, 1, 1, 4);
+      case IDLE -> pen.drawHorizontalLine(box.x0, box.x1, snap(box.middle()), muted, 1, 1, 4);
       case PAUSED -> drawTerminated(box, muted, TimelineMsg.BAND_PAUSED);
       case REFUSED -> {
         drawHatched(box, pen.palette().notice(), SOFT);
@@ -296,7 +298,7 @@ final class BandPainter {
     double x1 = Math.max(x0 + 2, pen.clampedX(to == null ? nowMicros : to));
     Box box = new Box(x0, x1, y + 2, height - 4);
     pen.fill(x0, x1, box.y, box.height, blendWithBackground(notice, SOFT));
-    pen.drawHorizontalLine(x0, x1, Pen.snap(box.bottom() - 1), notice, 1.5, 3, 3);
+    pen.drawHorizontalLine(x0, x1, snap(box.bottom() - 1), notice, 1.5, 3, 3);
     boolean verified = false;
     for (int i = 0; i < fault.phases().size(); i++) {
       FaultSpan.PhaseChange change = fault.phases().get(i);
@@ -305,7 +307,7 @@ final class BandPainter {
       double from = pen.clampedX(change.atMicros());
       double until = last ? x1 : pen.clampedX(fault.phases().get(i + 1).atMicros());
       if (change.phase() == FaultPhase.VERIFIED && until > from) {
-        pen.drawHorizontalLine(from, until, Pen.snap(box.bottom() - 1), notice, 3);
+        pen.drawHorizontalLine(from, until, snap(box.bottom() - 1), notice, 3);
       }
     }
     if (fault.fromMicros() > window.fromMicros()) {

@@ -12,6 +12,7 @@ import io.lifeboat.console.application.state.timeline.LeadershipSpan;
 import io.lifeboat.console.application.state.timeline.NodeLanes;
 import io.lifeboat.console.application.state.timeline.RoleBand;
 import io.lifeboat.console.application.state.timeline.TimelineView;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.DurationFormatter;
 import io.lifeboat.console.ui.control.FaultFormatter;
@@ -24,6 +25,9 @@ import java.util.List;
 
 /** Describes a lane's state at one moment, with its duration. */
 final class MomentDescriber {
+  private static final KeysByName<ClientAvailability> AVAILABILITIES =
+      KeysByName.of(ClientAvailability.class, TimelineMsg.class, "moment-*");
+
   private final TimelineView timeline;
   private final long nowMicros;
   private final boolean hidden;
@@ -127,16 +131,7 @@ final class MomentDescriber {
     if (interval == null) {
       return i18n.text(TimelineMsg.MOMENT_CLIENTS_UNKNOWN);
     }
-    return withDuration(
-        Text.of(
-            switch (interval.value()) {
-              case SERVED -> TimelineMsg.MOMENT_SERVED;
-              case REFUSED -> TimelineMsg.MOMENT_REFUSED;
-              case UNAVAILABLE -> TimelineMsg.MOMENT_UNAVAILABLE;
-              case IDLE -> TimelineMsg.MOMENT_IDLE;
-              case PAUSED -> TimelineMsg.MOMENT_PAUSED;
-            }),
-        interval);
+    return withDuration(AVAILABILITIES.text(interval.value()), interval);
   }
 
   private List<String> describeFaults(long micros) {

@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.timeline;
 
+import static io.lifeboat.console.ui.theme.Pixels.snap;
+
 import io.lifeboat.console.ui.theme.Fonts;
 import io.lifeboat.console.ui.theme.Palette;
 import java.util.HashMap;
@@ -68,10 +70,6 @@ final class Pen {
   /** The x coordinate of a moment, clamped to the edges. */
   double clampedX(long micros) {
     return Math.clamp(x(micros), left, right);
-  }
-
-  static double snap(double v) {
-    return Math.floor(v) + 0.5;
   }
 
   void fill(double x0, double x1, double y, double height, Color color) {

@@ -254,10 +254,7 @@ public final class TimelineChart extends Region {
   }
 
   private String formatTime(long micros) {
-    Long origin = origin();
-    return origin == null
-        ? Clock.formatAbsolute(micros)
-        : Clock.formatRelative(micros, origin, i18n);
+    return Clock.format(micros, origin(), i18n);
   }
 
   // The moment under the mouse

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.BreakerFormatter;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -214,7 +215,7 @@ record TrafficModel(
             ? Text.of(
                 DegradationPanelMsg.NOTE_LIMITS,
                 now.retriesPerSecond(),
-                Text.of(breakerState(breaker)))
+                BreakerFormatter.state(breaker))
             : Text.of(DegradationPanelMsg.NOTE_NO_LIMITS);
     if (state.service().marginKnown() && state.service().margin() < 0) {
       return Wording.joinSentences(Text.of(DegradationPanelMsg.NOTE_NO_QUORUM), means);
@@ -222,15 +223,5 @@ record TrafficModel(
     return state.service().leaderReady()
         ? means
         : Wording.joinSentences(Text.of(DegradationPanelMsg.NOTE_NO_LEADER), means);
-  }
-
-  private static DegradationPanelMsg breakerState(@Nullable BreakerView breaker) {
-    return breaker == null
-        ? DegradationPanelMsg.BREAKER_UNKNOWN
-        : switch (breaker.state()) {
-          case CLOSED -> DegradationPanelMsg.BREAKER_CLOSED;
-          case OPEN -> DegradationPanelMsg.BREAKER_OPEN;
-          case HALF_OPEN -> DegradationPanelMsg.BREAKER_HALF_OPEN;
-        };
   }
 }

@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.trend;
 
+import static io.lifeboat.console.ui.theme.Pixels.snap;
+
 import io.lifeboat.console.application.state.AdmissionTrends;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
@@ -381,10 +383,6 @@ public final class TrendChart extends Region {
                     : i18n.text(UiMsg.TREND_SECONDS, ago / 1_000_000L);
         g.fillText(text, ago == 0 ? right : x, y + 5);
       }
-    }
-
-    private static double snap(double v) {
-      return Math.floor(v) + 0.5;
     }
   }
 }

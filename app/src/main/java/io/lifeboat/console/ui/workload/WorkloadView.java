@@ -70,8 +70,7 @@ public final class WorkloadView extends VBox {
   }
 
   private Node createLoadSection() {
-    enabled.setId("workload-on");
-    enabled.textProperty().bind(i18n.bind(UiMsg.WORKLOAD_ON));
+    Buttons.withText(enabled, "workload-on", i18n.bind(UiMsg.WORKLOAD_ON));
     enabled.selectedProperty().addListener((o, was, is) -> send(settings.withEnabled(is)));
     rate.setId("workload-rate");
     rate.accessibleTextProperty().bind(i18n.bind(UiMsg.WORKLOAD_RATE));
@@ -101,8 +100,7 @@ public final class WorkloadView extends VBox {
     grid.getColumnConstraints().addAll(labels, sliders);
     grid.addRow(0, label(UiMsg.WORKLOAD_RATE), rate, rateField);
     grid.addRow(1, label(UiMsg.WORKLOAD_WRITES), writes, writesValue);
-    mixed.setId("workload-mixed");
-    mixed.textProperty().bind(i18n.bind(UiMsg.WORKLOAD_MIXED));
+    Buttons.withText(mixed, "workload-mixed", i18n.bind(UiMsg.WORKLOAD_MIXED));
     mixed
         .selectedProperty()
         .addListener(

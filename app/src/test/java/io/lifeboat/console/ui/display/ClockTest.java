@@ -6,6 +6,8 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.ui.i18n.I18n;
 import org.junit.jupiter.api.Test;
 
 class ClockTest {
@@ -26,5 +28,13 @@ class ClockTest {
 
     assertThat(Clock.lastFaultMicros(later)).isEqualTo(injected);
     assertThat(Clock.lastFaultMicros(Facts.healthy(3).state())).isNull();
+  }
+
+  @Test
+  void countsFromTheOriginOrElseFromTheStartOfTheRun() {
+    I18n i18n = new I18n(Language.ENGLISH);
+
+    assertThat(Clock.format(64_080_000, 60_000_000L, i18n)).isEqualTo("+4.08 s");
+    assertThat(Clock.format(64_080_000, null, i18n)).isEqualTo("0:01:04.080");
   }
 }

@@ -7,6 +7,8 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.MembersView;
+import io.lifeboat.console.application.state.SafetyMsg;
+import io.lifeboat.console.application.state.SafetyView.Property;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.KeysByName;
@@ -23,6 +25,8 @@ public final class Wording {
   private static final Comparator<NodeId> CLIENT_LAST =
       (a, b) -> Integer.compare(sortKey(a), sortKey(b));
   private static final KeysByName<Role> ROLES = KeysByName.of(Role.class, FactsMsg.class, "role-*");
+  private static final KeysByName<Property> PROPERTIES =
+      KeysByName.of(Property.class, SafetyMsg.class, "*");
 
   private Wording() {}
 
@@ -79,6 +83,10 @@ public final class Wording {
 
   public static Text of(Role role) {
     return ROLES.text(role);
+  }
+
+  public static Text of(Property property) {
+    return PROPERTIES.text(property);
   }
 
   public static Text of(MessageKind kind) {

@@ -31,6 +31,7 @@ import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.state.alarm.DamageConditions;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
@@ -106,7 +107,7 @@ final class AlarmDataExtractor {
             judgement ->
                 new ViolatedProperty(
                     EnumNames.kebabCase(judgement.property()),
-                    Text.of(SafetyReducer.name(judgement.property())),
+                    Wording.of(judgement.property()),
                     judgement.evidence()))
         .toList();
   }

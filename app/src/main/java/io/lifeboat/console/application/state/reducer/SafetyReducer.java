@@ -9,8 +9,7 @@ import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.SafetyView.Property;
 import io.lifeboat.console.application.state.SafetyView.PropertyResult;
 import io.lifeboat.console.application.state.SafetyView.Verdict;
-import io.lifeboat.console.application.text.KeysByName;
-import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds the results of the safety checks to the state, with their texts. */
 final class SafetyReducer {
-  private static final KeysByName<Property> NAMES =
-      KeysByName.of(Property.class, SafetyMsg.class, "*");
-
   private SafetyReducer() {}
 
   /** The verdicts of this checker. Unchanged ones are shared with the previous state. */
@@ -59,7 +55,7 @@ final class SafetyReducer {
                 at,
                 ClusterEvent.Category.STATE,
                 ClusterEvent.Severity.ABNORMAL,
-                Text.of(SafetyMsg.BROKEN, name(judgement.property())),
+                Text.of(SafetyMsg.BROKEN, Wording.of(judgement.property())),
                 Text.of(
                     judgement.property() == Property.LINEARIZABILITY
                         ? SafetyMsg.LINEARIZABILITY_WHY
@@ -70,11 +66,6 @@ final class SafetyReducer {
       }
     }
     return occurrences;
-  }
-
-  /** The translated name. */
-  static MessageKey name(Property property) {
-    return NAMES.key(property);
   }
 
   private static PropertyResult judgement(SafetyFinding finding) {
