@@ -17,7 +17,7 @@ public abstract class SearchOverlay extends StackPane {
     setVisible(false);
     setOnMousePressed(
         e -> {
-          if (e.getTarget() == this) {
+          if (equals(e.getTarget())) {
             close();
           }
         });
