@@ -23,10 +23,10 @@ public final class ReplacedFiles {
 
   public static final String FOLDER = "replaced";
 
-  static final int MOST_KEPT = 5;
+  static final int MAX_KEPT = 5;
 
   /** The limit for all folders together. The newest one stays even if it is larger. */
-  static final long MOST_BYTES = 256L << 20;
+  static final long MAX_BYTES = 256L << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(ReplacedFiles.class);
   private static final Pattern NAME = Pattern.compile("[0-9]{1,15}-n[1-9]");
@@ -87,7 +87,7 @@ public final class ReplacedFiles {
       int count = 1;
       for (Path each : earlier) {
         bytes += sizeOf(each);
-        if (++count > MOST_KEPT || bytes > MOST_BYTES) {
+        if (++count > MAX_KEPT || bytes > MAX_BYTES) {
           DataDirectory.deleteRecursively(each);
         }
       }

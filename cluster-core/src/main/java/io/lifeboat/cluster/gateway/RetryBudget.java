@@ -13,7 +13,7 @@ final class RetryBudget {
   static final int LEAST_PER_SECOND = 10;
 
   private static final int TENTHS = 10;
-  private static final int MOST = 100 * TENTHS;
+  private static final int MAX_TENTHS = 100 * TENTHS;
 
   /** The level that the budget reaches without new requests. */
   private static final int SPARE = LEAST_PER_SECOND * TENTHS;
@@ -44,7 +44,7 @@ final class RetryBudget {
   /** Credits the budget for a new request. */
   synchronized void onNewRequest() {
     refill();
-    tenths = Math.min(MOST, tenths + 1);
+    tenths = Math.min(MAX_TENTHS, tenths + 1);
   }
 
   /** Takes one retry from the budget; false when none is left. */

@@ -15,7 +15,7 @@ final class CpuHeadroom implements BooleanSupplier {
   /** Long enough for the cluster that was admitted last to show in the load. */
   private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
-  private static final double MOST_LOAD = 0.85;
+  private static final double MAX_LOAD = 0.85;
 
   private final DoubleSupplier load;
   private final LongSupplier nanoTime;
@@ -49,6 +49,6 @@ final class CpuHeadroom implements BooleanSupplier {
     measuredNanos = now;
     double used = load.getAsDouble();
     smoothed = (smoothed + (used >= 0 ? used : 1)) / 2;
-    return smoothed < MOST_LOAD;
+    return smoothed < MAX_LOAD;
   }
 }

@@ -36,9 +36,9 @@ public final class Hunt {
   private static final int RUNS_PER_CORE = 6;
 
   /** More clusters do not fit into the heap. */
-  private static final int MOST_AT_ONCE = 12;
+  private static final int MAX_AT_ONCE = 12;
 
-  private static final int MOST_SHRINKING_RUNS = 400;
+  private static final int MAX_SHRINKING_RUNS = 400;
 
   /** A plan of this size is not worth repeated runs of each candidate. */
   private static final int SHORT_STEPS = 6;
@@ -109,8 +109,7 @@ public final class Hunt {
     ScenarioRunner runner =
         new ScenarioRunner(clusters, limits.withOutcomeMs(OUTCOME_FACTOR * limits.outcomeMs()));
     int cores = Runtime.getRuntime().availableProcessors();
-    int most =
-        Math.clamp(settings.processes() ? cores / 2 : cores * RUNS_PER_CORE, 1, MOST_AT_ONCE);
+    int most = Math.clamp(settings.processes() ? cores / 2 : cores * RUNS_PER_CORE, 1, MAX_AT_ONCE);
     return new Hunt(
         settings,
         listener,
@@ -335,7 +334,7 @@ public final class Hunt {
 
     @Override
     public List<Plan> findFailing(List<Plan> candidates) throws IOException, InterruptedException {
-      if (!hasTime() || extraRuns - extraRunsBefore >= MOST_SHRINKING_RUNS) {
+      if (!hasTime() || extraRuns - extraRunsBefore >= MAX_SHRINKING_RUNS) {
         return List.of();
       }
       // A batch takes as long as its slowest run, so free places repeat its candidates.

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * it. A trace on any other thread is assigned to all runs, as uncertain. Thread-safe.
  */
 public final class StackTraceCollector {
-  private static final int MOST_PER_RUN = 16;
+  private static final int MAX_PER_RUN = 16;
 
   @SuppressWarnings("ThreadLocalUsage") // Each hunt has its own runs.
   private final InheritableThreadLocal<Capture> owner = new InheritableThreadLocal<>();
@@ -24,7 +24,7 @@ public final class StackTraceCollector {
    */
   public void report(Throwable error, String text) {
     Throwable cause = error;
-    for (int depth = 0; depth < MOST_PER_RUN && cause.getCause() != null; depth++) {
+    for (int depth = 0; depth < MAX_PER_RUN && cause.getCause() != null; depth++) {
       cause = cause.getCause();
     }
     Symptom symptom =
@@ -67,7 +67,7 @@ public final class StackTraceCollector {
 
     private void add(Symptom symptom, boolean isCertain) {
       Map<String, Symptom> traces = isCertain ? certain : uncertain;
-      if (traces.size() < MOST_PER_RUN) {
+      if (traces.size() < MAX_PER_RUN) {
         traces.putIfAbsent(symptom.signature(), symptom);
       }
     }

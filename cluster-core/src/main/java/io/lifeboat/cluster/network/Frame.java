@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Frame {
   /** The largest frame that is accepted. Snapshots and batches of entries are far smaller. */
-  static final int MOST_BYTES = 256 * 1024 * 1024;
+  static final int MAX_BYTES = 256 * 1024 * 1024;
 
   private static final int HEAD_BYTES = 1 + Long.BYTES + Short.BYTES;
   private static final byte[] NOTHING = {};
@@ -70,7 +70,7 @@ final class Frame {
   ByteBuffer encode() throws IOException {
     byte[] name = type.getBytes(StandardCharsets.UTF_8);
     long length = (long) HEAD_BYTES + name.length + payload.length;
-    if (length > MOST_BYTES || name.length > Short.MAX_VALUE) {
+    if (length > MAX_BYTES || name.length > Short.MAX_VALUE) {
       throw new IOException("a message of " + length + " bytes is too long");
     }
     return ByteBuffer.allocate(Integer.BYTES + (int) length)
@@ -93,7 +93,7 @@ final class Frame {
       return 0;
     }
     int length = from.getInt(from.position());
-    if (length < HEAD_BYTES || length > MOST_BYTES) {
+    if (length < HEAD_BYTES || length > MAX_BYTES) {
       throw new IOException("a frame cannot have " + length + " bytes");
     }
     return Integer.BYTES + length;

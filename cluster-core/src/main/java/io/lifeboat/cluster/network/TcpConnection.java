@@ -177,7 +177,7 @@ final class TcpConnection {
     if (established && waiting.isEmpty() && write(frame)) {
       return tls == null || tls.flush();
     }
-    if (waitingBytes + frame.remaining() > 2L * Frame.MOST_BYTES) {
+    if (waitingBytes + frame.remaining() > 2L * Frame.MAX_BYTES) {
       throw new IOException("the other endpoint does not read");
     }
     waiting.add(frame);

@@ -17,8 +17,8 @@ import java.util.Map;
  */
 final class Checks {
   private static final String PERCENT = "atLeastPercent";
-  private static final int MOST_CHANGES = 100_000;
-  private static final int MOST_ALARMS = 10;
+  private static final int MAX_CHANGES = 100_000;
+  private static final int MAX_ALARMS = 10;
   private static final String EXPECT = "expect";
   private static final String BROKEN = "broken";
   private static final List<String> EXPECTED = List.of("holds", BROKEN);
@@ -67,18 +67,18 @@ final class Checks {
   }
 
   private static Check readLeaderChanges(Fields fields) throws BadScenarioException {
-    long least = fields.wholeNumber("atLeast", 0, MOST_CHANGES, 0);
+    long least = fields.wholeNumber("atLeast", 0, MAX_CHANGES, 0);
     return new Check.LeaderChanges(
         least,
-        fields.wholeNumber("atMost", least, MOST_CHANGES, Long.MAX_VALUE),
+        fields.wholeNumber("atMost", least, MAX_CHANGES, Long.MAX_VALUE),
         fields.wholeNumber("quietLastMs", 0, ScenarioParser.MAX_DURATION_MS, 0));
   }
 
   /** The console knows the names, and checks them before a run. */
   private static Check readAlarms(Fields fields) throws BadScenarioException {
-    Phrase expected = FileError.LIST_FROM_TO.of(1, MOST_ALARMS, FileError.ALARM_NAMES.of());
+    Phrase expected = FileError.LIST_FROM_TO.of(1, MAX_ALARMS, FileError.ALARM_NAMES.of());
     List<String> names = new ArrayList<>();
-    for (Located each : fields.list("alarms", expected, 1, MOST_ALARMS)) {
+    for (Located each : fields.list("alarms", expected, 1, MAX_ALARMS)) {
       if (!(each instanceof Located.Text name)) {
         throw fields.problem(each.place(), FileError.FIELD_IS.of("alarms", expected));
       }

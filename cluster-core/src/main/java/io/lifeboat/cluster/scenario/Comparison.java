@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** Runs a scenario with several clusters of different tolerance, one after the other. */
 public final class Comparison {
   /** How many values of a run are kept; enough for more than an hour. */
-  static final int MOST_MOMENTS = 20_000;
+  static final int MAX_MOMENTS = 20_000;
 
   private final ScenarioRunner runner;
 
@@ -77,7 +77,7 @@ public final class Comparison {
       }
       if (record.fact() instanceof Fact.ClientOperations period
           && atMs > 0
-          && service.size() < MOST_MOMENTS) {
+          && service.size() < MAX_MOMENTS) {
         service.add(
             new ServiceMoment(
                 atMs,

@@ -86,8 +86,8 @@ public final class ComparisonReader {
   }
 
   private static void validate(int run, List<ServiceMoment> moments) throws BadReportException {
-    if (moments.size() > Comparison.MOST_MOMENTS) {
-      throw new BadReportException(FileError.TOO_MANY_MOMENTS.of(run, Comparison.MOST_MOMENTS));
+    if (moments.size() > Comparison.MAX_MOMENTS) {
+      throw new BadReportException(FileError.TOO_MANY_MOMENTS.of(run, Comparison.MAX_MOMENTS));
     }
     long last = 0;
     for (int i = 0; i < moments.size(); i++) {

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 public final class Fields {
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,59}");
   private static final Pattern POLICY = Pattern.compile("[\\w-]{1,64}\\.(lua|py)");
-  private static final int MOST_CHARS = 70;
+  private static final int MAX_CHARS = 70;
 
   private final String file;
   private final Located.Obj object;
@@ -205,7 +205,7 @@ public final class Fields {
   /** A name as used in files and on the command line. */
   public String name(String name) throws BadScenarioException {
     Phrase expected = FileError.PLAIN_NAME.of();
-    String text = text(name, expected, MOST_CHARS);
+    String text = text(name, expected, MAX_CHARS);
     String plain = KeywordMatcher.normalize(text);
     if (!text.equals(plain) && NAME.matcher(plain).matches()) {
       Phrase error = FileError.MUST_BE.of(name, expected, value(name, expected).describe());
@@ -221,7 +221,7 @@ public final class Fields {
 
   private String textMatching(String name, Phrase expected, Pattern pattern)
       throws BadScenarioException {
-    String text = text(name, expected, MOST_CHARS);
+    String text = text(name, expected, MAX_CHARS);
     if (!pattern.matcher(text).matches()) {
       throw wrong(name, expected, value(name, expected), place(name));
     }

@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
  */
 public final class HostsFile {
   private static final int MAX_KIB = 64;
-  private static final int MOST_CHARS = 255;
-  private static final int MOST_NODES = 9;
+  private static final int MAX_CHARS = 255;
+  private static final int MAX_NODES = NodeId.MAX_NUMBER;
 
   /**
    * Below the range from which systems choose local ports, so that a dead node's port stays free.
@@ -34,7 +34,7 @@ public final class HostsFile {
   private static final Pattern PROGRAM = Pattern.compile("([^'\\\\\\p{Cntrl}]*/)?[Ll]ifeboat");
   private static final Pattern PLAIN = Pattern.compile("[\\w./][\\w./:-]*");
   private static final List<String> NODES =
-      IntStream.rangeClosed(1, MOST_NODES).mapToObj(number -> "n" + number).toList();
+      IntStream.rangeClosed(1, MAX_NODES).mapToObj(number -> "n" + number).toList();
 
   private HostsFile() {}
 
@@ -56,10 +56,7 @@ public final class HostsFile {
     List<String> free = new ArrayList<>(NODES);
     for (Located value :
         document.list(
-            "hosts",
-            FileError.LIST_FROM_TO.of(1, MOST_NODES, FileError.HOSTS.of()),
-            1,
-            MOST_NODES)) {
+            "hosts", FileError.LIST_FROM_TO.of(1, MAX_NODES, FileError.HOSTS.of()), 1, MAX_NODES)) {
       Fields host =
           new Fields(
               file,
@@ -114,7 +111,7 @@ public final class HostsFile {
     List<NodeId> nodes = new ArrayList<>();
     if (host.has("nodes")) {
       for (Located item :
-          host.list("nodes", FileError.LIST_OF.of(FileError.NODES.of()), 1, MOST_NODES)) {
+          host.list("nodes", FileError.LIST_OF.of(FileError.NODES.of()), 1, MAX_NODES)) {
         String name =
             item instanceof Located.Text(Located.Place _, String typed)
                 ? KeywordMatcher.normalize(typed)
@@ -130,7 +127,7 @@ public final class HostsFile {
 
   private static String text(Fields host, String name, Phrase expected, Pattern form)
       throws BadScenarioException {
-    String text = host.text(name, expected, MOST_CHARS).strip();
+    String text = host.text(name, expected, MAX_CHARS).strip();
     if (!form.matcher(text).matches()) {
       throw invalidField(host, name, expected);
     }

@@ -69,7 +69,7 @@ final class NodeStateTimeline {
   }
 
   private void change(long atMs, NodeId id, Consumer<State> change) {
-    if (id.equals(NodeId.CLIENT) || moments.size() >= Comparison.MOST_MOMENTS) {
+    if (id.equals(NodeId.CLIENT) || moments.size() >= Comparison.MAX_MOMENTS) {
       return;
     }
     State node = nodes.computeIfAbsent(id, each -> new State());

@@ -40,7 +40,7 @@ class ReplacedFilesTest {
     ReplacedFiles.copy(DataDirectory.ofParent(root), N2);
     assertThat(root.resolve("replaced/1-n2/log")).hasSameBinaryContentAs(log);
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
-      file.setLength(ReplacedFiles.MOST_BYTES + 1);
+      file.setLength(ReplacedFiles.MAX_BYTES + 1);
     }
 
     ReplacedFiles.move(DataDirectory.ofParent(root), N2);

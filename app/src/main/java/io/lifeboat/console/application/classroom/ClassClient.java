@@ -223,7 +223,7 @@ public final class ClassClient implements AutoCloseable {
         return ClassStatus.ENDED;
       }
       obey(orders);
-      boolean behind = chunk != null && chunk.base64().length() > ClassMessage.Chunk.MOST_BYTES;
+      boolean behind = chunk != null && chunk.base64().length() > ClassMessage.Chunk.MAX_BYTES;
       if (!behind && !leaving) {
         LockSupport.parkNanos(REPORT_INTERVAL.toNanos());
       }
@@ -268,7 +268,7 @@ public final class ClassClient implements AutoCloseable {
     setHeld(orders.held());
     // A resumed class has no message, and the last one stays.
     if (!orders.notice().equals(ClassMessage.Notice.NONE)
-        && orders.notice().text().length() <= Roster.MOST_NOTICE_CHARS) {
+        && orders.notice().text().length() <= Roster.MAX_NOTICE_CHARS) {
       notice =
           new ClassMessage.Notice(orders.notice().number(), PlainLine.of(orders.notice().text()));
     }

@@ -37,8 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record ClassFolder(Path path) {
   private static final Logger log = LoggerFactory.getLogger(ClassFolder.class);
-  private static final int MOST_BYTES = 64 * 1024 * 1024;
-  private static final JsonMapper MAPPER = JsonMappers.strict(MOST_BYTES).build();
+  private static final int MAX_BYTES = 64 * 1024 * 1024;
+  private static final JsonMapper MAPPER = JsonMappers.strict(MAX_BYTES).build();
   private static final String KEY = "key.json";
   private static final Pattern NAME =
       Pattern.compile("class_(\\d{4}-\\d\\d-\\d\\d)_(\\d\\d)-(\\d\\d)-\\d\\d(-\\d+)?");
@@ -175,7 +175,7 @@ public record ClassFolder(Path path) {
     Path file = state().resolve(name);
     try {
       return Files.exists(file)
-          ? Optional.ofNullable(MAPPER.readValue(TextFile.read(file, MOST_BYTES), type))
+          ? Optional.ofNullable(MAPPER.readValue(TextFile.read(file, MAX_BYTES), type))
           : Optional.empty();
     } catch (JacksonException e) {
       // The exception's message could quote the key.

@@ -21,7 +21,7 @@ record ClassLimits(
     Duration patience) {
   static final ClassLimits DEFAULT =
       new ClassLimits(
-          ClassServer.MOST_TRAINEES,
+          ClassServer.MAX_TRAINEES,
           32,
           8,
           512L * 1024 * 1024,

@@ -75,6 +75,6 @@ sealed interface ClassMessage {
    * @param run identifies the recording among those of one trainee; never used as a path
    */
   record Chunk(String run, int round, long offset, String base64) {
-    static final int MOST_BYTES = 64 * 1024;
+    static final int MAX_BYTES = 64 * 1024;
   }
 }

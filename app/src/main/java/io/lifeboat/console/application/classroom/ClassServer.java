@@ -36,11 +36,11 @@ public final class ClassServer implements AutoCloseable {
   /** Used when it is free, so that a firewall needs only one rule. */
   public static final int USUAL_PORT = 7420;
 
-  public static final int MOST_TRAINEES = 60;
+  public static final int MAX_TRAINEES = 60;
 
   private static final Logger log = LoggerFactory.getLogger(ClassServer.class);
-  private static final int MOST_HELLO_BYTES = 1024;
-  private static final int MOST_REPORT_BYTES = 2 * ClassMessage.Chunk.MOST_BYTES;
+  private static final int MAX_HELLO_BYTES = 1024;
+  private static final int MAX_REPORT_BYTES = 2 * ClassMessage.Chunk.MAX_BYTES;
   private static final Duration FAREWELL = Duration.ofSeconds(2);
   private static final Duration POLL = Duration.ofMillis(20);
 
@@ -245,7 +245,7 @@ public final class ClassServer implements AutoCloseable {
 
   /** Null when the connection is refused. */
   private Roster.@Nullable Visit admit(ClassChannel channel) throws IOException {
-    if (!(channel.receive(MOST_HELLO_BYTES) instanceof ClassMessage.Hello hello)) {
+    if (!(channel.receive(MAX_HELLO_BYTES) instanceof ClassMessage.Hello hello)) {
       throw new ProtocolException("no greeting");
     }
     ClassStatus refusal = ClassStatus.FULL;
@@ -275,7 +275,7 @@ public final class ClassServer implements AutoCloseable {
     ClassMessage answer;
     do {
       long next = System.nanoTime() + limits.pace().toNanos();
-      if (!(channel.receive(MOST_REPORT_BYTES) instanceof ClassMessage.Report report)) {
+      if (!(channel.receive(MAX_REPORT_BYTES) instanceof ClassMessage.Report report)) {
         throw new ProtocolException("no report");
       }
       answer = visit.answer(report);

@@ -20,7 +20,7 @@ public record JoinLine(String host, int port, String fingerprint, String secret)
   private static final int BITS_PER_CHAR = 5;
   private static final int FINGERPRINT_CHARS = 16;
   private static final int SECRET_CHARS = 8;
-  private static final int MOST_CHARS = 400;
+  private static final int MAX_CHARS = 400;
   private static final int LAST_PORT = 65_535;
   private static final Pattern COMMAND = Pattern.compile("(?i)^.*?\\bjoin\\s+|\\s--[a-z].*$");
   private static final Pattern FORM =
@@ -33,7 +33,7 @@ public record JoinLine(String host, int port, String fingerprint, String secret)
 
   /** Reads a line, with or without the command around it. */
   public static Optional<JoinLine> parse(String text) {
-    if (text.length() > MOST_CHARS) {
+    if (text.length() > MAX_CHARS) {
       return Optional.empty();
     }
     String bare = COMMAND.matcher(normalize(text)).replaceAll("");

@@ -29,8 +29,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class RecordingOutbox {
   private static final Logger log = LoggerFactory.getLogger(RecordingOutbox.class);
-  private static final int MOST_BYTES = 256 * 1024;
-  private static final JsonMapper MAPPER = JsonMappers.strict(MOST_BYTES).build();
+  private static final int MAX_BYTES = 256 * 1024;
+  private static final JsonMapper MAPPER = JsonMappers.strict(MAX_BYTES).build();
 
   private final Path file;
 
@@ -61,7 +61,7 @@ final class RecordingOutbox {
 
   private static Optional<Saved> read(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      return Optional.ofNullable(MAPPER.readValue(in.readNBytes(MOST_BYTES), Saved.class));
+      return Optional.ofNullable(MAPPER.readValue(in.readNBytes(MAX_BYTES), Saved.class));
     } catch (IOException | JacksonException e) {
       log.debug("There is no earlier seat: {}", e.toString());
       return Optional.empty();
@@ -131,7 +131,7 @@ final class RecordingOutbox {
               run(entry),
               entry.round(),
               offset,
-              Base64.getEncoder().encodeToString(in.readNBytes(ClassMessage.Chunk.MOST_BYTES)));
+              Base64.getEncoder().encodeToString(in.readNBytes(ClassMessage.Chunk.MAX_BYTES)));
         } catch (IOException e) {
           log.warn("A recording cannot be sent to the instructor", e);
           stored.put(entry, ClassMessage.Orders.NO_MORE);

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Roster {
   /** The longest message to trainees. */
-  public static final int MOST_NOTICE_CHARS = 300;
+  public static final int MAX_NOTICE_CHARS = 300;
 
   private static final Logger log = LoggerFactory.getLogger(Roster.class);
 

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 /** The recordings of one trainee on the instructor's machine. Thread-safe. */
 final class SeatRecordings {
   private static final Logger log = LoggerFactory.getLogger(SeatRecordings.class);
-  private static final int MOST_RUN_CHARS = 100;
-  private static final int MOST_NAME_CHARS = 30;
+  private static final int MAX_RUN_CHARS = 100;
+  private static final int MAX_NAME_CHARS = 30;
 
   private final Path folder;
   private final String prefix;
@@ -59,7 +59,7 @@ final class SeatRecordings {
   private static String toFileName(String text) {
     String start =
         text.codePoints()
-            .limit(MOST_NAME_CHARS)
+            .limit(MAX_NAME_CHARS)
             .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
             .toString();
     return start.replaceAll("[^\\p{L}\\p{N}]+", "-").replaceAll("^-|-$", "");
@@ -120,8 +120,7 @@ final class SeatRecordings {
   private static byte[] decode(ClassMessage.Chunk chunk) throws ProtocolException {
     try {
       byte[] content = Base64.getDecoder().decode(chunk.base64());
-      if (content.length <= ClassMessage.Chunk.MOST_BYTES
-          && chunk.run().length() <= MOST_RUN_CHARS) {
+      if (content.length <= ClassMessage.Chunk.MAX_BYTES && chunk.run().length() <= MAX_RUN_CHARS) {
         return content;
       }
     } catch (IllegalArgumentException e) {

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class PolicyController {
   private static final Logger log = LoggerFactory.getLogger(PolicyController.class);
-  private static final int MOST_UNDER_WAY = 16;
-  private static final long MOST_ENDING_SECONDS = 5;
+  private static final int MAX_UNDER_WAY = 16;
+  private static final long MAX_ENDING_SECONDS = 5;
 
   private final Supplier<Optional<ActivePolicyInfo>> active;
   private final PolicyEditor editor;
@@ -123,7 +123,7 @@ public final class PolicyController {
             1,
             0,
             TimeUnit.MILLISECONDS,
-            new ArrayBlockingQueue<>(MOST_UNDER_WAY),
+            new ArrayBlockingQueue<>(MAX_UNDER_WAY),
             Thread.ofPlatform().daemon().name("policy-desk").factory(),
             new ThreadPoolExecutor.DiscardPolicy());
     return new PolicyController(
@@ -153,7 +153,7 @@ public final class PolicyController {
 
   private static void awaitTermination(ExecutorService away) {
     try {
-      if (!away.awaitTermination(MOST_ENDING_SECONDS, TimeUnit.SECONDS)) {
+      if (!away.awaitTermination(MAX_ENDING_SECONDS, TimeUnit.SECONDS)) {
         log.warn("A policy was still being tried when the console ended");
       }
     } catch (InterruptedException e) {

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * on the window's. The last policies stay loaded, because loading takes longer than evaluating.
  */
 final class PolicyEvaluator {
-  private static final int MOST_LOADED = 4;
+  private static final int MAX_LOADED = 4;
 
   /** A policy that always needs its whole limit is not evaluated with all measurements. */
-  private static final long MOST_RECORDED_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long MAX_RECORDED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final PolicyEngine engine;
   private final LongSupplier nanos;
@@ -71,7 +71,7 @@ final class PolicyEvaluator {
     List<RecordedTick> ticks = new ArrayList<>();
     long start = nanos.getAsLong();
     for (TimedHealth timed : question.healths()) {
-      if (!ticks.isEmpty() && nanos.getAsLong() - start > MOST_RECORDED_NANOS) {
+      if (!ticks.isEmpty() && nanos.getAsLong() - start > MAX_RECORDED_NANOS) {
         break;
       }
       Health health = timed.health();
@@ -102,7 +102,7 @@ final class PolicyEvaluator {
     if (policy == null) {
       policy = engine.load(draft.source());
       loaded.put(draft, policy);
-      if (loaded.size() > MOST_LOADED) {
+      if (loaded.size() > MAX_LOADED) {
         unload(loaded.keySet().iterator().next());
       }
     }

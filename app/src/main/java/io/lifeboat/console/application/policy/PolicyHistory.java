@@ -6,14 +6,14 @@ import java.util.List;
 /**
  * The earlier active policies, newest first.
  *
- * @param versions at most {@link #MOST}
+ * @param versions at most {@link #MAX_VERSIONS}
  */
 public record PolicyHistory(List<PolicyVersion> versions) {
   /** Older ones are dropped. */
-  public static final int MOST = 50;
+  public static final int MAX_VERSIONS = 50;
 
   public PolicyHistory {
-    versions = List.copyOf(versions.subList(0, Math.min(MOST, versions.size())));
+    versions = List.copyOf(versions.subList(0, Math.min(MAX_VERSIONS, versions.size())));
   }
 
   static PolicyHistory none() {

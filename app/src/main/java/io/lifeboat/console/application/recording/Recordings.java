@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folder with the recordings of all runs. It keeps the newest {@value #MOST_BYTES} bytes. When
- * a run starts, older recordings are deleted, except those with notes, a title or a drill, those of
+ * The folder with the recordings of all runs. It keeps the newest {@value #MAX_BYTES} bytes. When a
+ * run starts, older recordings are deleted, except those with notes, a title or a drill, those of
  * running consoles, and unreadable ones. Deleted recordings are listed. Thread-safe.
  */
 public final class Recordings {
@@ -40,7 +40,7 @@ public final class Recordings {
   public static final String SUFFIX = ".lifeboat";
 
   /** 4 GiB: twice the limit of one recording, so the next runs never push out a long one. */
-  public static final long MOST_BYTES = 2 * HistoryWriter.DEFAULT_MAX_BYTES;
+  public static final long MAX_BYTES = 2 * HistoryWriter.DEFAULT_MAX_BYTES;
 
   private static final Logger log = LoggerFactory.getLogger(Recordings.class);
   private static final String DELETED = "deleted.log";
@@ -60,7 +60,7 @@ public final class Recordings {
   public Recordings(Path folder) {
     this(
         folder,
-        MOST_BYTES,
+        MAX_BYTES,
         HistoryWriter.DEFAULT_MAX_BYTES,
         InstantSource.system(),
         work -> Thread.ofPlatform().daemon().name("recordings-cleanup").start(work));

@@ -25,7 +25,7 @@ public final class Redaction implements UnaryOperator<String> {
   private static final Pattern NAMED =
       Pattern.compile("\"name\":\"((?:/|[A-Za-z]:|\\\\\\\\)[^\"]*[/\\\\])[^\"/\\\\]+\"");
 
-  private static final int MOST_NAMED = 64;
+  private static final int MAX_NAMED = 64;
 
   private final List<Map.Entry<String, String>> places;
 
@@ -75,7 +75,7 @@ public final class Redaction implements UnaryOperator<String> {
   @Override
   public String apply(String line) {
     Matcher matcher = NAMED.matcher(line);
-    if (matcher.find() && named.size() < MOST_NAMED) {
+    if (matcher.find() && named.size() < MAX_NAMED) {
       named.add(matcher.group(1));
     }
     String cleaned = line;

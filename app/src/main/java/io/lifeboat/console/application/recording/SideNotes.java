@@ -37,11 +37,11 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
 
   private static final Logger log = LoggerFactory.getLogger(SideNotes.class);
   private static final String SUFFIX = ".notes.json";
-  private static final int MOST = 10_000;
-  private static final int MOST_BYTES = 16 * 1024 * 1024;
+  private static final int MAX_NOTES = 10_000;
+  private static final int MAX_BYTES = 16 * 1024 * 1024;
 
   private static final JsonMapper MAPPER =
-      JsonMappers.strict(MOST_BYTES).enable(SerializationFeature.INDENT_OUTPUT).build();
+      JsonMappers.strict(MAX_BYTES).enable(SerializationFeature.INDENT_OUTPUT).build();
 
   public SideNotes {
     notes = notes.stream().sorted(Comparator.comparingLong(SideNote::atMicros)).toList();
@@ -67,7 +67,7 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
   public static SideNotes of(Path recording) throws IOException {
     Path file = fileFor(recording);
     try {
-      SideNotes read = MAPPER.readValue(TextFile.read(file, MOST_BYTES), SideNotes.class);
+      SideNotes read = MAPPER.readValue(TextFile.read(file, MAX_BYTES), SideNotes.class);
       if (read == null || read.lifeboatNotes != VERSION) {
         throw new IOException(file.getFileName() + " is of a version that is not known here");
       }
@@ -116,7 +116,7 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
   /** Adds a note. If there are too many, the first one is removed. */
   public SideNotes plus(SideNote note) {
     List<SideNote> all = new ArrayList<>(notes);
-    if (all.size() >= MOST) {
+    if (all.size() >= MAX_NOTES) {
       all.removeFirst();
     }
     all.add(note);

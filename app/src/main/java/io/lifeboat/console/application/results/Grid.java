@@ -29,7 +29,7 @@ record Grid(
   private static final String NONE = "–";
 
   /** With more drills, the columns are numbered so that the table fits a page. */
-  private static final int MOST_TITLED_COLUMNS = 4;
+  private static final int MAX_TITLED_COLUMNS = 4;
 
   /** The best scores, if they say more than the attempts do, and all attempts. */
   static List<Grid> of(List<Attempt> attempts, Messages messages) {
@@ -104,7 +104,7 @@ record Grid(
         .forEach(each -> drills.putIfAbsent(each.score().drill(), each.title(messages)));
     List<String> header = new ArrayList<>(List.of(messages.get(ResultMsg.COLUMN_NAME)));
     List<String> legend = new ArrayList<>();
-    if (drills.size() > MOST_TITLED_COLUMNS) {
+    if (drills.size() > MAX_TITLED_COLUMNS) {
       Map<String, String> headings = CourseNumbers.headings(drills.keySet());
       header.addAll(headings.values());
       headings.forEach((drill, heading) -> legend.add(heading + ". " + drills.get(drill)));

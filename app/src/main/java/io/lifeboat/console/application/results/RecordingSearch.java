@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 
 /** Finds the recordings among files and in folders, including subfolders. */
 final class RecordingSearch extends SimpleFileVisitor<Path> {
-  static final int MOST_DEPTH = 8;
-  static final int MOST_RECORDINGS = 2_000;
-  private static final int MOST_ENTRIES = 20_000;
+  static final int MAX_DEPTH = 8;
+  static final int MAX_RECORDINGS = 2_000;
+  private static final int MAX_ENTRIES = 20_000;
   private static final Logger log = LoggerFactory.getLogger(RecordingSearch.class);
 
   private final List<Path> recordings = new ArrayList<>();
@@ -50,7 +50,7 @@ final class RecordingSearch extends SimpleFileVisitor<Path> {
         break;
       }
       search.input = input;
-      Files.walkFileTree(input, Set.of(FileVisitOption.FOLLOW_LINKS), MOST_DEPTH + 1, search);
+      Files.walkFileTree(input, Set.of(FileVisitOption.FOLLOW_LINKS), MAX_DEPTH + 1, search);
     }
     if (search.isOverLimit()) {
       String name = search.nameOf(search.input);
@@ -58,7 +58,7 @@ final class RecordingSearch extends SimpleFileVisitor<Path> {
           new FileProblem(
               name,
               FileProblem.Kind.NOT_SCORED,
-              Text.of(ResultMsg.TOO_MANY, name, MOST_RECORDINGS, MOST_ENTRIES)));
+              Text.of(ResultMsg.TOO_MANY, name, MAX_RECORDINGS, MAX_ENTRIES)));
     }
     return search;
   }
@@ -77,7 +77,7 @@ final class RecordingSearch extends SimpleFileVisitor<Path> {
 
   /** Sorted, because a file system lists its files in any order. */
   List<Path> recordings() {
-    return recordings.stream().limit(MOST_RECORDINGS).sorted().toList();
+    return recordings.stream().limit(MAX_RECORDINGS).sorted().toList();
   }
 
   /** The names of files that are neither recordings nor were written by Lifeboat. */
@@ -114,7 +114,7 @@ final class RecordingSearch extends SimpleFileVisitor<Path> {
     String name = String.valueOf(file.getFileName()).strip().toLowerCase(Locale.ROOT);
     boolean expected = file.equals(input) || name.endsWith(Recordings.SUFFIX);
     if (attributes.isDirectory()) {
-      refuse(file, Text.of(ResultMsg.REASON_TOO_DEEP, MOST_DEPTH));
+      refuse(file, Text.of(ResultMsg.REASON_TOO_DEEP, MAX_DEPTH));
     } else if (expected && attributes.isOther()) {
       // Opening a pipe would wait forever.
       refuse(file, Text.of(ResultMsg.REASON_SPECIAL));
@@ -165,7 +165,7 @@ final class RecordingSearch extends SimpleFileVisitor<Path> {
   }
 
   private boolean isOverLimit() {
-    return entries > MOST_ENTRIES || recordings.size() > MOST_RECORDINGS;
+    return entries > MAX_ENTRIES || recordings.size() > MAX_RECORDINGS;
   }
 
   private FileVisitResult next() {

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  */
 public record ScoreTable(
     List<Attempt> attempts, List<FileProblem> problems, int withoutDrill, List<String> otherFiles) {
-  private static final int MOST_THREADS = 4;
+  private static final int MAX_THREADS = 4;
   private static final int OTHER_FILES_NAMED = 5;
 
   public ScoreTable {
@@ -79,7 +79,7 @@ public record ScoreTable(
     search
         .recordings()
         .forEach(file -> tasks.add(() -> ScoredFile.read(file, search.nameOf(file))));
-    int threads = Math.min(MOST_THREADS, Runtime.getRuntime().availableProcessors());
+    int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
     try (ExecutorService pool =
         Executors.newFixedThreadPool(
             threads, Thread.ofPlatform().daemon().name("score-reader").factory())) {

@@ -28,10 +28,10 @@ public record Preferences(
     boolean tourSeen) {
 
   public static final double LEAST_TEXT_SCALE = 0.75;
-  public static final double MOST_TEXT_SCALE = 2.5;
+  public static final double MAX_TEXT_SCALE = 2.5;
 
   public Preferences {
-    if (!(textScale >= LEAST_TEXT_SCALE && textScale <= MOST_TEXT_SCALE)) {
+    if (!(textScale >= LEAST_TEXT_SCALE && textScale <= MAX_TEXT_SCALE)) {
       throw new IllegalArgumentException("no text scale: " + textScale);
     }
     Map<String, List<Double>> copy = new TreeMap<>();
@@ -67,7 +67,7 @@ public record Preferences(
 
   /** Changes the text size to the nearest allowed one. */
   public Preferences withTextScale(double next) {
-    double allowed = Math.clamp(next, LEAST_TEXT_SCALE, MOST_TEXT_SCALE);
+    double allowed = Math.clamp(next, LEAST_TEXT_SCALE, MAX_TEXT_SCALE);
     return new Preferences(
         language, theme, allowed, reduceMotion, window, dividers, decks, tourSeen);
   }

@@ -63,7 +63,7 @@ final class PreferencesJson {
         fields.has("language") ? readLanguage(fields) : standard.language(),
         fields.has("theme") ? fields.constant("theme", ThemeChoice.class) : standard.theme(),
         fields.has("textScale")
-            ? fields.number("textScale", Preferences.LEAST_TEXT_SCALE, Preferences.MOST_TEXT_SCALE)
+            ? fields.number("textScale", Preferences.LEAST_TEXT_SCALE, Preferences.MAX_TEXT_SCALE)
             : standard.textScale(),
         fields.yesOrNo("reduceMotion", standard.reduceMotion()),
         fields.has("window")

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class PreferencesStore {
   private static final Logger log = LoggerFactory.getLogger(PreferencesStore.class);
 
-  private static final int MOST_BYTES = 1024 * 1024;
+  private static final int MAX_BYTES = 1024 * 1024;
 
   private final Path file;
   private volatile boolean unread;
@@ -51,7 +51,7 @@ public final class PreferencesStore {
     Preferences standard = Preferences.defaults(user);
     try {
       return new LoadResult(
-          PreferencesJson.read(file.toString(), TextFile.read(file, MOST_BYTES), standard), null);
+          PreferencesJson.read(file.toString(), TextFile.read(file, MAX_BYTES), standard), null);
     } catch (NoSuchFileException e) {
       return new LoadResult(standard, null);
     } catch (NotTextException e) {

@@ -8,7 +8,7 @@ import io.lifeboat.console.application.state.trend.Series;
  * @param throughput acknowledged operations per second
  * @param commitSpread the difference between the highest and the lowest commit index of running
  *     nodes
- * @param suspicion the highest φ between any two nodes, up to {@value #MOST_SUSPICION}
+ * @param suspicion the highest φ between any two nodes, up to {@value #MAX_SUSPICION}
  * @param admission how the gateway handles requests
  */
 public record TrendView(
@@ -22,7 +22,7 @@ public record TrendView(
    * Higher values add no information: at this φ, the odds that a running node is silent for so long
    * are 1 in 10^20.
    */
-  public static final int MOST_SUSPICION = 20;
+  public static final int MAX_SUSPICION = 20;
 
   public static final TrendView NONE =
       new TrendView(

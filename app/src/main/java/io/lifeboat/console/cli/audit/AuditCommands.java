@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** The commands {@code audit} and {@code audit verify}. */
 @Command(description = "${surroundings.audit-about}")
 public final class AuditCommands extends BaseCommand {
-  private static final int MOST_BYTES = 128 * 1024 * 1024;
+  private static final int MAX_BYTES = 128 * 1024 * 1024;
 
   public AuditCommands(CommandContext context) {
     super(context);
@@ -77,7 +77,7 @@ public final class AuditCommands extends BaseCommand {
     protected int run() throws UserErrorException {
       AuditCheck check;
       try {
-        check = AuditCheck.of(TextFile.read(PathArgument.of(asked), MOST_BYTES));
+        check = AuditCheck.of(TextFile.read(PathArgument.of(asked), MAX_BYTES));
       } catch (IOException e) {
         throw UserErrorException.unreadable(asked, e);
       }

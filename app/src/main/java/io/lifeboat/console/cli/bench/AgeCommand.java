@@ -27,19 +27,19 @@ import picocli.CommandLine.Option;
 final class AgeCommand extends BaseCommand {
   private static final int DEFAULT_WRITES = 1_000_000;
   private static final int LEAST_WRITES = 1_000;
-  private static final int MOST_WRITES = 9_000_000;
+  private static final int MAX_WRITES = 9_000_000;
   private static final int DEFAULT_RATE = 2_000;
   private static final int LEAST_RATE = 50;
-  private static final int MOST_RATE = 5_000;
+  private static final int MAX_RATE = 5_000;
   private static final int SECONDS_TO_MEASURE = 15;
   private static final double BYTES_PER_MIB = 1 << 20;
 
   @Option(names = "--writes", paramLabel = "COUNT", description = "${bench.option-writes}")
-  @Range(min = LEAST_WRITES, max = MOST_WRITES)
+  @Range(min = LEAST_WRITES, max = MAX_WRITES)
   private int writes = DEFAULT_WRITES;
 
   @Option(names = "--rate", paramLabel = "COUNT", description = "${bench.option-rate}")
-  @Range(min = LEAST_RATE, max = MOST_RATE)
+  @Range(min = LEAST_RATE, max = MAX_RATE)
   private int rate = DEFAULT_RATE;
 
   @Option(names = "--algorithm", paramLabel = "NAME", description = "${cli.option-algorithm}")
@@ -55,8 +55,8 @@ final class AgeCommand extends BaseCommand {
   @Override
   protected List<Text> helpArguments() {
     return List.of(
-        Text.of(BenchMsg.OPTION_WRITES, LEAST_WRITES, MOST_WRITES, DEFAULT_WRITES),
-        Text.of(BenchMsg.OPTION_RATE, LEAST_RATE, MOST_RATE, DEFAULT_RATE));
+        Text.of(BenchMsg.OPTION_WRITES, LEAST_WRITES, MAX_WRITES, DEFAULT_WRITES),
+        Text.of(BenchMsg.OPTION_RATE, LEAST_RATE, MAX_RATE, DEFAULT_RATE));
   }
 
   @Override
@@ -111,7 +111,7 @@ final class AgeCommand extends BaseCommand {
     Long openFiles = step.openFiles();
     List<String> row =
         List.of(
-            Columns.padLeft(formatInteger(step.writes()), formatInteger(MOST_WRITES).length()),
+            Columns.padLeft(formatInteger(step.writes()), formatInteger(MAX_WRITES).length()),
             formatInteger(step.failoverMs()),
             formatInteger(step.afterDetectionMs()),
             formatInteger(step.terms()),

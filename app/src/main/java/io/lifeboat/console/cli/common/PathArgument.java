@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /** Parses a file path that a user has typed, pasted or dropped. */
 public final class PathArgument {
   private static final Logger log = LoggerFactory.getLogger(PathArgument.class);
-  private static final int MOST_FILES = 1_000;
+  private static final int MAX_FILES = 1_000;
   private static final String ADDRESS = "file:";
   private static final List<String> QUOTES = List.of("\"\"", "''", "“”", "‘’");
 
@@ -85,7 +85,7 @@ public final class PathArgument {
     if (folder != null && Files.isDirectory(folder)) {
       try (Stream<Path> files = Files.list(folder)) {
         files
-            .limit(MOST_FILES)
+            .limit(MAX_FILES)
             .map(file -> String.valueOf(file.getFileName()))
             .forEach(name -> known.putIfAbsent(stem(name), name));
       } catch (IOException e) {

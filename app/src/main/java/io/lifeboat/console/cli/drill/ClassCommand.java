@@ -63,7 +63,7 @@ public final class ClassCommand extends BaseCommand {
   private long seed = anySeed();
 
   @Option(names = "--trainees", paramLabel = "N", description = "${classroom.option-trainees}")
-  @Range(min = 1, max = ClassServer.MOST_TRAINEES)
+  @Range(min = 1, max = ClassServer.MAX_TRAINEES)
   private int trainees = Integer.MAX_VALUE;
 
   @Option(names = "--folder", paramLabel = "DIR", description = "${classroom.option-folder}")

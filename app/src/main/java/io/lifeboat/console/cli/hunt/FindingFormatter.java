@@ -8,7 +8,7 @@ import io.lifeboat.console.application.text.Text;
 /** Describes a finding. */
 final class FindingFormatter {
   /** The evidence of a check can list many keys; a scenario's description has a limit. */
-  private static final int MOST_EVIDENCE_CHARS = 400;
+  private static final int MAX_EVIDENCE_CHARS = 400;
 
   private FindingFormatter() {}
 
@@ -42,8 +42,6 @@ final class FindingFormatter {
 
   private static String truncate(String evidence) {
     String line = PlainLine.of(evidence);
-    return line.length() <= MOST_EVIDENCE_CHARS
-        ? line
-        : line.substring(0, MOST_EVIDENCE_CHARS) + "…";
+    return line.length() <= MAX_EVIDENCE_CHARS ? line : line.substring(0, MAX_EVIDENCE_CHARS) + "…";
   }
 }

@@ -46,17 +46,17 @@ import picocli.CommandLine.Option;
     footer = "${hunt.footer}")
 public final class HuntCommand extends BaseCommand {
   private static final int DEFAULT_MINUTES = 10;
-  private static final int MOST_MINUTES = 10_080;
-  private static final int MOST_RUNS = 1_000_000;
+  private static final int MAX_MINUTES = 10_080;
+  private static final int MAX_RUNS = 1_000_000;
   private static final DateTimeFormatter FOLDER_NAME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss", Locale.ROOT);
 
   @Option(names = "--minutes", paramLabel = "N", description = "${hunt.option-minutes}")
-  @Range(min = 1, max = MOST_MINUTES)
+  @Range(min = 1, max = MAX_MINUTES)
   private @Nullable Integer minutes;
 
   @Option(names = "--runs", paramLabel = "N", description = "${hunt.option-runs}")
-  @Range(min = 1, max = MOST_RUNS)
+  @Range(min = 1, max = MAX_RUNS)
   private @Nullable Integer runs;
 
   @Option(names = "--seed", paramLabel = "N", description = "${hunt.option-seed}")
@@ -92,8 +92,8 @@ public final class HuntCommand extends BaseCommand {
   @Override
   protected List<Text> helpArguments() {
     return List.of(
-        Text.of(HuntMsg.OPTION_MINUTES, MOST_MINUTES, DEFAULT_MINUTES),
-        Text.of(HuntMsg.OPTION_RUNS, MOST_RUNS),
+        Text.of(HuntMsg.OPTION_MINUTES, MAX_MINUTES, DEFAULT_MINUTES),
+        Text.of(HuntMsg.OPTION_RUNS, MAX_RUNS),
         Text.of(HuntMsg.OPTION_OFF, String.join(", ", guardNames())));
   }
 

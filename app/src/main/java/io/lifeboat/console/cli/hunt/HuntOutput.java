@@ -18,7 +18,7 @@ final class HuntOutput implements HuntListener {
   /** A log file gets a line this often; a terminal has one line that is updated. */
   private static final long LINE_EVERY_MS = 30_000;
 
-  private static final int MOST_REPEATS_KEPT = 20;
+  private static final int MAX_REPEATS_KEPT = 20;
 
   private final PrintWriter out;
   private final Messages messages;
@@ -106,7 +106,7 @@ final class HuntOutput implements HuntListener {
 
   @Override
   public void onFoundAgain(Finding finding) throws IOException {
-    if (repeatsKept++ < MOST_REPEATS_KEPT) {
+    if (repeatsKept++ < MAX_REPEATS_KEPT) {
       repeats.write(finding);
     }
     print(HuntMsg.FOUND_AGAIN, finding);

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /** Finds the errors in the console's logs. Only the code and time of each are reported. */
 final class ErrorCodes {
   private static final Logger log = LoggerFactory.getLogger(ErrorCodes.class);
-  private static final int MOST = 10;
+  private static final int MAX_CODES = 10;
   private static final Pattern CODED =
       Pattern.compile("^(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d)\\S* .*?\\b(LB-\\d{3})\\b");
 
@@ -40,7 +40,7 @@ final class ErrorCodes {
       }
     }
     Collections.sort(found);
-    return List.copyOf(found.subList(Math.max(0, found.size() - MOST), found.size()));
+    return List.copyOf(found.subList(Math.max(0, found.size() - MAX_CODES), found.size()));
   }
 
   private static List<Path> files(Path directory) {

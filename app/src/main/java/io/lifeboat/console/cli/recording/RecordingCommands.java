@@ -71,7 +71,7 @@ public final class RecordingCommands extends BaseCommand {
               RecordingMsg.ROOM,
               recordings.folder().toString(),
               formatMegabytes(bytes),
-              formatMegabytes(Recordings.MOST_BYTES)));
+              formatMegabytes(Recordings.MAX_BYTES)));
     }
     List<String> deleted = recordings.deleted();
     if (!deleted.isEmpty()) {

@@ -8,13 +8,12 @@ import java.util.stream.IntStream;
 
 /** Picks a new node's number. A removed node's number is reused only if no unused one is left. */
 public final class NodeIdAllocator {
-  private static final int MOST = 9;
 
   private NodeIdAllocator() {}
 
   /** The number, or empty if all nine are taken. */
   public static Optional<NodeId> nextFreeId(ConsoleState state) {
-    return IntStream.rangeClosed(1, MOST)
+    return IntStream.rangeClosed(1, NodeId.MAX_NUMBER)
         .mapToObj(NodeId::of)
         .filter(node -> state.node(node).isEmpty())
         .findFirst()

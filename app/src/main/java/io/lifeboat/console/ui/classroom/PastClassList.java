@@ -16,7 +16,7 @@ import javafx.scene.layout.HBox;
 
 /** The classes that were opened on this machine, newest first. Hidden while there are none. */
 final class PastClassList extends Card {
-  private static final int MOST_VISIBLE = 6;
+  private static final int MAX_VISIBLE = 6;
   private static final double ROW_EMS = 2.2;
 
   private final InstructorClassController teaching;
@@ -58,7 +58,7 @@ final class PastClassList extends Card {
     }
     double row = Math.ceil(ROW_EMS * view.button().getFont().getSize());
     list.setFixedCellSize(row);
-    list.setPrefHeight(row * Math.min(MOST_VISIBLE, list.getItems().size()) + 4);
+    list.setPrefHeight(row * Math.min(MAX_VISIBLE, list.getItems().size()) + 4);
     Labels.setShown(this, allowed && !list.getItems().isEmpty());
     view.show(i18n, ClassMsg.PAST_VIEW, ClassMsg.PAST_VIEW_MEANS, !teaching.isBusy());
   }

@@ -31,7 +31,7 @@ final class TraineeBar extends ClassToolbar {
     message.setTextFormatter(
         new TextFormatter<String>(
             change ->
-                change.getControlNewText().length() <= Roster.MOST_NOTICE_CHARS ? change : null));
+                change.getControlNewText().length() <= Roster.MAX_NOTICE_CHARS ? change : null));
     arrange(message, watch, message, sendSelected, sendAll);
   }
 

@@ -11,7 +11,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonView.Reques
  */
 record ServiceChartScale(double seconds, double top) {
   /** The maximum number of ticks, which leaves room for their labels. */
-  private static final int MOST_TICKS = 8;
+  private static final int MAX_TICKS = 8;
 
   private static final double[] STEPS = {1, 2, 5};
 
@@ -53,7 +53,7 @@ record ServiceChartScale(double seconds, double top) {
 
   /** How far apart the ticks of the time axis are, in whole seconds. */
   double tickInterval() {
-    return Math.max(1, roundUp(seconds / MOST_TICKS));
+    return Math.max(1, roundUp(seconds / MAX_TICKS));
   }
 
   /** The position, from 0 at the left edge to 1 at the right. */

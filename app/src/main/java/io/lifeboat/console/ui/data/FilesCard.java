@@ -38,7 +38,7 @@ final class FilesCard extends Card {
   private static final PseudoClass ABSENT = PseudoClass.getPseudoClass("absent");
 
   /** A larger cluster needs two rows of cards, which have room for damaged files only. */
-  private static final int MOST_WITH_ALL_FILES = 5;
+  private static final int MAX_WITH_ALL_FILES = 5;
 
   private final Actions actions;
   private final I18n i18n;
@@ -94,7 +94,7 @@ final class FilesCard extends Card {
     verdict.setTroubled(trouble);
     verdict.show(i18n.text(model.condition().word), i18n.text(model.activity(state)));
     List<FilePart> kept = FilesModel.parts(state);
-    boolean all = state.members().voters().size() <= MOST_WITH_ALL_FILES;
+    boolean all = state.members().voters().size() <= MAX_WITH_ALL_FILES;
     parts.forEach(
         (part, file) -> {
           Labels.setShown(

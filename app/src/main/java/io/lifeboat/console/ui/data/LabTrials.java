@@ -41,7 +41,7 @@ final class LabTrials extends VBox {
   private static final KeysByName<LabError> ERRORS =
       KeysByName.of(LabError.class, DetectionPanelMsg.class, "error-*");
   private static final int RANDOM_BYTES = 256;
-  private static final int MOST_BITS = 4_096;
+  private static final int MAX_BITS = 4_096;
 
   private final Display display;
   private final I18n i18n;
@@ -121,8 +121,8 @@ final class LabTrials extends VBox {
 
   /** The experiment, or empty while the form is incomplete. */
   private Optional<ExperimentSettings> buildExperiment(ConsoleState state) {
-    long count = parseNumber(trials.getText(), Laboratory.MOST_TRIALS);
-    int bits = (int) parseNumber(burst.getText(), MOST_BITS);
+    long count = parseNumber(trials.getText(), Laboratory.MAX_TRIALS);
+    int bits = (int) parseNumber(burst.getText(), MAX_BITS);
     if (count < 1 || (error.getValue() == LabError.BURST && bits < 1)) {
       return Optional.empty();
     }

@@ -143,18 +143,19 @@ final class GatewayDetails extends VBox {
     }
   }
 
-  private void showBreaker(@Nullable BreakerView told) {
-    breaker.setText(i18n.text(BreakerFormatter.state(told)));
-    breaker.setGraphic(new FontIcon(breakerIcon(told)));
-    Labels.setTroubled(breaker, told != null && told.state() != BreakerState.CLOSED);
-    window.setText(told == null ? "" : i18n.text(DegradationFormatter.describeBreakerRules(told)));
+  private void showBreaker(@Nullable BreakerView reported) {
+    breaker.setText(i18n.text(BreakerFormatter.state(reported)));
+    breaker.setGraphic(new FontIcon(breakerIcon(reported)));
+    Labels.setTroubled(breaker, reported != null && reported.state() != BreakerState.CLOSED);
+    window.setText(
+        reported == null ? "" : i18n.text(DegradationFormatter.describeBreakerRules(reported)));
   }
 
-  private static Ikon breakerIcon(@Nullable BreakerView told) {
-    if (told == null) {
+  private static Ikon breakerIcon(@Nullable BreakerView reported) {
+    if (reported == null) {
       return MaterialDesignH.HELP_CIRCLE_OUTLINE;
     }
-    return switch (told.state()) {
+    return switch (reported.state()) {
       case CLOSED -> MaterialDesignE.ELECTRIC_SWITCH_CLOSED;
       case OPEN -> MaterialDesignE.ELECTRIC_SWITCH;
       case HALF_OPEN -> MaterialDesignH.HELP_RHOMBUS_OUTLINE;

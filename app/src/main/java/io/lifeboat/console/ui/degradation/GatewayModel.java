@@ -48,14 +48,14 @@ record GatewayModel(@Nullable BreakerView breaker, @Nullable Statistics figures)
             .orElse(null));
   }
 
-  private static Statistics figures(Fact.GatewayFigures told) {
-    double perSecond = told.periodMs() > 0 ? MS_PER_SECOND / told.periodMs() : 0;
+  private static Statistics figures(Fact.GatewayFigures reported) {
+    double perSecond = reported.periodMs() > 0 ? MS_PER_SECOND / reported.periodMs() : 0;
     int longest =
         Math.max(
             LEAST_SCALE,
-            told.priorities().stream().mapToInt(PriorityFigures::waiting).max().orElse(0));
+            reported.priorities().stream().mapToInt(PriorityFigures::waiting).max().orElse(0));
     List<Row> rows =
-        told.priorities().stream()
+        reported.priorities().stream()
             .sorted(Comparator.comparing(PriorityFigures::priority))
             .map(
                 of ->
@@ -66,9 +66,9 @@ record GatewayModel(@Nullable BreakerView breaker, @Nullable Statistics figures)
             .toList();
     return new Statistics(
         rows,
-        told.inFlight(),
-        told.inFlightLimit(),
-        told.retries() * perSecond,
-        told.retryBudget());
+        reported.inFlight(),
+        reported.inFlightLimit(),
+        reported.retries() * perSecond,
+        reported.retryBudget());
   }
 }

@@ -40,7 +40,7 @@ final class DebriefCanvas extends Pane {
   private static final double GAP = 12;
   private static final double NEAR = 7;
   private static final double PX = 13;
-  private static final int MOST_TICKS = 8;
+  private static final int MAX_TICKS = 8;
   private static final long SECOND = 1_000_000;
   private static final long[] STEPS = {1, 2, 5, 10, 20, 30, 60, 120, 300, 600};
 
@@ -321,7 +321,7 @@ final class DebriefCanvas extends Pane {
       long seconds = debrief.elapsedMicros(debrief.toMicros()) / SECOND;
       long step = STEPS[STEPS.length - 1];
       for (long each : STEPS) {
-        if (seconds / each <= MOST_TICKS) {
+        if (seconds / each <= MAX_TICKS) {
           step = each;
           break;
         }

@@ -24,7 +24,7 @@ final class FormFieldBox extends VBox {
   private static final PseudoClass ERROR = PseudoClass.getPseudoClass("error");
 
   /** More than any field accepts, so that a text that is cut off here is still refused. */
-  private static final int MOST_CHARS = 10 * DrillParser.MAX_TEXT_CHARS;
+  private static final int MAX_CHARS = 10 * DrillParser.MAX_TEXT_CHARS;
 
   private final FormField field;
   private final TextInputControl input;
@@ -78,7 +78,7 @@ final class FormFieldBox extends VBox {
   }
 
   private static TextFormatter.Change limit(TextFormatter.Change change) {
-    int excess = change.getControlNewText().length() - MOST_CHARS;
+    int excess = change.getControlNewText().length() - MAX_CHARS;
     if (excess > 0) {
       change.setText(
           change.getText().substring(0, Math.max(0, change.getText().length() - excess)));

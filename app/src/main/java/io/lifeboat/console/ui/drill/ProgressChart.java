@@ -19,7 +19,7 @@ import javafx.scene.text.TextAlignment;
 
 /** A bar chart of the trainee's recent scores, with the newest on the right. */
 final class ProgressChart extends Pane {
-  private static final int MOST = 30;
+  private static final int MAX_RESULTS = 30;
   private static final double HEIGHT = 84;
   private static final double LEFT = 40;
   private static final double PX = 12;
@@ -43,7 +43,7 @@ final class ProgressChart extends Pane {
   }
 
   void show(List<Attempt> done) {
-    shown = done.subList(Math.max(0, done.size() - MOST), done.size());
+    shown = done.subList(Math.max(0, done.size() - MAX_RESULTS), done.size());
     paint();
   }
 
@@ -66,7 +66,7 @@ final class ProgressChart extends Pane {
       g.setFill(palette.muted());
       g.fillText(percent + " %", LEFT - 4, y);
     }
-    double width = (getWidth() - LEFT - 10) / MOST;
+    double width = (getWidth() - LEFT - 10) / MAX_RESULTS;
     for (int i = 0; i < shown.size(); i++) {
       double height = (bottom - top) * shown.get(i).percent() / 100;
       g.setFill(palette.line());

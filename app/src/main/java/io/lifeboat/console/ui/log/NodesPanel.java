@@ -54,18 +54,19 @@ final class NodesPanel extends VBox {
 
   void show(ConsoleState state) {
     NodeId leader = state.service().leader();
-    ReplicationView told = leader == null ? null : state.logs().replicationBy(leader);
-    table.show(state.nodes().stream().map(node -> values(node, state, told)).toList());
+    ReplicationView ofLeader = leader == null ? null : state.logs().replicationBy(leader);
+    table.show(state.nodes().stream().map(node -> values(node, state, ofLeader)).toList());
     replication.setText(
-        told == null
+        ofLeader == null
             ? i18n.text(LogMsg.REPLICATION_NONE)
-            : i18n.text(LogMsg.REPLICATION_BY, told.leader(), told.term()));
+            : i18n.text(LogMsg.REPLICATION_BY, ofLeader.leader(), ofLeader.term()));
     configuration.setText(describeConfiguration(state.members()));
   }
 
-  private List<String> values(NodeView node, ConsoleState state, @Nullable ReplicationView told) {
+  private List<String> values(
+      NodeView node, ConsoleState state, @Nullable ReplicationView ofLeader) {
     NodeLog log = state.logOf(node.node());
-    ReplicationProgress progress = told == null ? null : told.of(node.node()).orElse(null);
+    ReplicationProgress progress = ofLeader == null ? null : ofLeader.of(node.node()).orElse(null);
     NodeId belief = node.leaderBelief();
     // A node's zeros mean nothing until it first joins.
     boolean silent = !node.canParticipate() && node.term() == 0 && log.lastIndex() == 0;

@@ -23,7 +23,7 @@ final class ParticleField {
   private static final double TRAVEL_SECONDS = 0.55;
   private static final double SLOWEST_RESPONSE = 0.4;
   private static final long JUMP_MICROS = 2_000_000;
-  private static final int MOST_PER_LINK_AND_KIND = 6;
+  private static final int MAX_PER_LINK_AND_KIND = 6;
 
   /** One mark; {@code progress} below 0 has not left yet, 1 has arrived. */
   static final class Particle {
@@ -83,7 +83,7 @@ final class ParticleField {
     for (LinkTraffic link : traffic.links()) {
       long lost = link.lost();
       for (Map.Entry<MessageKind, Long> entry : link.sent().entrySet()) {
-        int marks = (int) Math.min(entry.getValue(), MOST_PER_LINK_AND_KIND);
+        int marks = (int) Math.min(entry.getValue(), MAX_PER_LINK_AND_KIND);
         for (int i = 0; i < marks; i++) {
           add(link, entry.getKey(), lost-- > 0, spread);
         }

@@ -16,7 +16,7 @@ final class CodeStyles {
   static final String FAULT = "code-fault";
 
   /** Longer texts are not valid policies, and highlighting them would slow typing down. */
-  private static final int MOST_CHARACTERS = 64 * 1024;
+  private static final int MAX_CHARACTERS = 64 * 1024;
 
   private CodeStyles() {}
 
@@ -29,7 +29,7 @@ final class CodeStyles {
   static StyleSpans<Collection<String>> of(Draft draft, Set<Integer> faulty) {
     String text = draft.text();
     List<Token> tokens =
-        text.length() > MOST_CHARACTERS ? List.of() : Highlighter.tokens(draft.language(), text);
+        text.length() > MAX_CHARACTERS ? List.of() : Highlighter.tokens(draft.language(), text);
     StyleSpansBuilder<Collection<String>> spans = new StyleSpansBuilder<>();
     int at = 0;
     int token = 0;

@@ -118,7 +118,7 @@ final class VersionsPage extends VBox {
     boolean none = versions.versions().isEmpty();
     empty.setText(
         versions.isLoaded()
-            ? i18n.text(PolicyMsg.VERSIONS_NONE, PolicyHistory.MOST)
+            ? i18n.text(PolicyMsg.VERSIONS_NONE, PolicyHistory.MAX_VERSIONS)
             : i18n.text(PolicyMsg.VERSIONS_READING));
     Labels.setShown(empty, none);
     Labels.setShown(list, !none);

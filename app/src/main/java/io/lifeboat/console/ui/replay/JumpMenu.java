@@ -15,7 +15,7 @@ import javafx.scene.control.SeparatorMenuItem;
 
 /** A menu of jumps to the next or previous mark of each kind, and to every bookmark and note. */
 final class JumpMenu extends MenuButton {
-  private static final int MOST_NOTES = 20;
+  private static final int MAX_NOTES = 20;
 
   private final I18n i18n;
   private final ReplayController controller;
@@ -79,7 +79,7 @@ final class JumpMenu extends MenuButton {
                 .toList();
     if (!said.isEmpty()) {
       items.add(new SeparatorMenuItem());
-      said.subList(Math.max(0, said.size() - MOST_NOTES), said.size())
+      said.subList(Math.max(0, said.size() - MAX_NOTES), said.size())
           .forEach(mark -> items.add(item(mark)));
     }
     getItems().setAll(items);

@@ -73,7 +73,7 @@ public final class RecordingsView extends BorderPane {
         .bind(
             i18n.bind(
                 RecordingMsg.KEPT_WITHIN,
-                Text.of(RecordingMsg.MEGABYTES, Recordings.MOST_BYTES / BYTES_PER_MEGABYTE)));
+                Text.of(RecordingMsg.MEGABYTES, Recordings.MAX_BYTES / BYTES_PER_MEGABYTE)));
     VBox below = Boxes.column("recordings-below", buttons(), asking, note, room);
     setCenter(table);
     setBottom(below);

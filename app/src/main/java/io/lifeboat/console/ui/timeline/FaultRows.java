@@ -14,7 +14,7 @@ import java.util.Map;
  * @param count how many rows are in use
  */
 record FaultRows(Map<String, Integer> rowOf, int count) {
-  static final int MOST = 3;
+  static final int MAX_ROWS = 3;
 
   /**
    * Assigns rows to these faults.
@@ -44,7 +44,7 @@ record FaultRows(Map<String, Integer> rowOf, int count) {
         return row;
       }
     }
-    return Math.min(ends.size(), MOST - 1);
+    return Math.min(ends.size(), MAX_ROWS - 1);
   }
 
   int row(FaultSpan fault) {

@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 /** Finds the description and the event at a point in a lane. */
 final class MomentFinder {
   private static final double NEAR_PX = 6;
-  private static final int MOST_LINES = 5;
+  private static final int MAX_LINES = 5;
 
   private final ConsoleState state;
   private final TimelineView timeline;
@@ -43,11 +43,11 @@ final class MomentFinder {
         new ArrayList<>(new MomentDescriber(timeline, state, i18n).describe(row, micros));
     List<ClusterEvent> near = nearbyEvents(row, micros);
     near.stream()
-        .limit(MOST_LINES)
+        .limit(MAX_LINES)
         .sorted(Comparator.comparingLong(ClusterEvent::sequence))
         .forEach(occurrence -> lines.add("· " + i18n.text(occurrence.title())));
-    if (near.size() > MOST_LINES) {
-      lines.add("· " + i18n.text(TimelineMsg.MOMENT_MORE, near.size() - MOST_LINES));
+    if (near.size() > MAX_LINES) {
+      lines.add("· " + i18n.text(TimelineMsg.MOMENT_MORE, near.size() - MAX_LINES));
     }
     if (findEventSequence(row, micros).isPresent()) {
       lines.add(i18n.text(TimelineMsg.MOMENT_CLICK));

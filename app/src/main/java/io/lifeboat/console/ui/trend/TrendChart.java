@@ -214,14 +214,20 @@ public final class TrendChart extends Region {
 
     /** The request handling bands, if the gateway reports figures. */
     private List<Band> admissionBands() {
-      AdmissionTrends told = shown.trends().admission();
-      return told.full().size() == 0
+      AdmissionTrends admission = shown.trends().admission();
+      return admission.full().size() == 0
           ? List.of()
           : List.of(
               twoSeriesBand(
-                  UiMsg.TREND_ANSWERED, UiMsg.UNIT_STALE_DASHED, told.full(), told.stale()),
+                  UiMsg.TREND_ANSWERED,
+                  UiMsg.UNIT_STALE_DASHED,
+                  admission.full(),
+                  admission.stale()),
               twoSeriesBand(
-                  UiMsg.TREND_REFUSED, UiMsg.UNIT_QUEUED_DASHED, told.refused(), told.queued()));
+                  UiMsg.TREND_REFUSED,
+                  UiMsg.UNIT_QUEUED_DASHED,
+                  admission.refused(),
+                  admission.queued()));
     }
 
     private Band twoSeriesBand(UiMsg name, UiMsg unit, Series series, Series dashed) {

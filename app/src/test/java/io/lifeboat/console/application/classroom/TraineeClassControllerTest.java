@@ -173,7 +173,7 @@ class TraineeClassControllerTest {
     until("the hold ends", () -> !blocked && !sessions.getFirst().reducer().isHeld());
     untilRowSays("offline (was: working)");
     assertThat(trainee.banner().key()).isEqualTo(ClassMsg.STATUS_LOST);
-    record("x".repeat(3 * ClassMessage.Chunk.MOST_BYTES));
+    record("x".repeat(3 * ClassMessage.Chunk.MAX_BYTES));
     sessions.getFirst().giveUp();
     until("the end", () -> phase() == DrillView.Phase.OVER);
     server.roster().hold(false);

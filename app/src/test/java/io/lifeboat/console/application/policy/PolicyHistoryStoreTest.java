@@ -68,7 +68,7 @@ class PolicyHistoryStoreTest {
       history = history.with(version(i)).with(version(i));
     }
     List<PolicyVersion> versions = history.versions();
-    assertThat(versions).hasSize(PolicyHistory.MOST);
+    assertThat(versions).hasSize(PolicyHistory.MAX_VERSIONS);
     assertThat(versions.getFirst()).isEqualTo(version(59));
     assertThat(versions.getLast()).isEqualTo(version(10));
     assertThat(versions.getFirst().shortHash()).hasSize(8);

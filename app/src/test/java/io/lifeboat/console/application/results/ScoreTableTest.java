@@ -171,8 +171,8 @@ class ScoreTableTest {
   @Test
   @DisabledOnOs(OS.WINDOWS)
   void searchSurvivesLoopsAndNamesFoldersThatAreTooDeep() throws IOException {
-    write(file("d/".repeat(RecordingSearch.MOST_DEPTH) + "a.lifeboat"), perfect("Ann"));
-    write(file("d/".repeat(RecordingSearch.MOST_DEPTH + 1) + "b.lifeboat"), perfect("Ben"));
+    write(file("d/".repeat(RecordingSearch.MAX_DEPTH) + "a.lifeboat"), perfect("Ann"));
+    write(file("d/".repeat(RecordingSearch.MAX_DEPTH + 1) + "b.lifeboat"), perfect("Ben"));
     Files.createSymbolicLink(file("d/loop"), folder);
 
     ScoreTable table = read();
@@ -186,13 +186,13 @@ class ScoreTableTest {
 
   @Test
   void searchStopsAtLimitAndSaysSo() throws IOException {
-    for (int i = 0; i < RecordingSearch.MOST_RECORDINGS + 5; i++) {
+    for (int i = 0; i < RecordingSearch.MAX_RECORDINGS + 5; i++) {
       Files.createFile(file(i + ".lifeboat"));
     }
 
     RecordingSearch search = RecordingSearch.in(List.of(folder));
 
-    assertThat(search.recordings()).hasSize(RecordingSearch.MOST_RECORDINGS);
+    assertThat(search.recordings()).hasSize(RecordingSearch.MAX_RECORDINGS);
     assertThat(ENGLISH.format(search.problems().getFirst().text()))
         .contains("limit of 2,000 recordings");
   }

@@ -49,7 +49,7 @@ class LaneRowsTest {
     FaultSpan fourth = fault("f4", 12, null);
     FaultSpan fifth = fault("f5", 13, null);
     FaultRows rows = FaultRows.of(List.of(first, second, third, fourth, fifth));
-    assertThat(rows.count()).isEqualTo(FaultRows.MOST);
+    assertThat(rows.count()).isEqualTo(FaultRows.MAX_ROWS);
     assertThat(List.of(first, second, third, fourth, fifth))
         .extracting(rows::row)
         .containsExactly(0, 1, 0, 2, 2);

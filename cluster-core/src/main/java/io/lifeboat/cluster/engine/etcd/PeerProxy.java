@@ -295,7 +295,7 @@ final class PeerProxy implements AutoCloseable {
 
   private void post(Request request, NodeId from) throws IOException {
     NodeId to = request.callee;
-    byte[] body = request.head.body(request.in).readNBytes(RaftStream.MOST_BYTES);
+    byte[] body = request.head.body(request.in).readNBytes(RaftStream.MAX_BYTES);
     RaftMessage message = RaftMessage.parse(body);
     if (network.refuses(from, to)) {
       monitor.onRefused(from, to, message);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * message is made complete here, so that any of them can be dropped or delayed.
  */
 final class RaftStream {
-  static final int MOST_BYTES = 64 << 20;
+  static final int MAX_BYTES = 64 << 20;
 
   private static final int KEEP_ALIVE = 0;
   private static final int ONLY_ENTRIES = 1;
@@ -50,7 +50,7 @@ final class RaftStream {
 
   private byte[] readSized() throws IOException {
     long size = in.readLong();
-    if (size < 0 || size > MOST_BYTES) {
+    if (size < 0 || size > MAX_BYTES) {
       throw new IOException("a message of " + size + " bytes");
     }
     byte[] bytes = new byte[(int) size];

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * tagged values such as records, metadata, and values that {@code #_} skips.
  */
 final class EdnReader {
-  private static final int MOST_DEEP = 100;
+  private static final int MAX_DEEP = 100;
   private static final String ENDS_A_WORD = "()[]{}\";,";
 
   private final String text;
@@ -101,7 +101,7 @@ final class EdnReader {
 
   /** The value that must follow here. */
   Edn readRequired() throws HistoryFormatException {
-    if (++deep > MOST_DEEP) {
+    if (++deep > MAX_DEEP) {
       throw syntaxError(LinearizabilityMsg.MISTAKE_TOO_DEEP);
     }
     Edn value = next();
@@ -116,7 +116,7 @@ final class EdnReader {
     long openLine = line;
     int openColumn = column();
     at++;
-    if (++deep > MOST_DEEP) {
+    if (++deep > MAX_DEEP) {
       throw syntaxError(LinearizabilityMsg.MISTAKE_TOO_DEEP);
     }
     List<Edn> items = new ArrayList<>();

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** Reads client operations from a file in any supported format. */
 public final class HistoryFile {
-  private static final long MOST_BYTES = 512L * 1024 * 1024;
+  private static final long MAX_BYTES = 512L * 1024 * 1024;
   private static final int HEAD_BYTES = 512;
   private static final Pattern RECORDING =
       Pattern.compile("\\uFEFF?\\s*\\{\\s*\"(?:lifeboatHistory|startedAt)\"\\s*:");
@@ -34,9 +34,9 @@ public final class HistoryFile {
     if (Files.isRegularFile(file) && hasRecordingHeader(file)) {
       return RecordedOperations.read(file);
     }
-    if (Files.size(file) > MOST_BYTES) {
+    if (Files.size(file) > MAX_BYTES) {
       throw new HistoryFormatException(
-          1, 1, Text.of(LinearizabilityMsg.MISTAKE_TOO_LARGE, MOST_BYTES / 1024 / 1024));
+          1, 1, Text.of(LinearizabilityMsg.MISTAKE_TOO_LARGE, MAX_BYTES / 1024 / 1024));
     }
     return parse(Files.readAllBytes(file), options);
   }

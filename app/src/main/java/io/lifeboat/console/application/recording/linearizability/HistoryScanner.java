@@ -24,7 +24,7 @@ final class HistoryScanner {
       Pattern.compile("jepsen\\.core:?[ \\t]+(?:-[ \\t]+)?Running test");
 
   private static final Pattern BRACKETED_PREFIX = Pattern.compile("\\[[^\\[\\]{}]*+\\][ \\t]++\\w");
-  private static final int MOST_SHARED = 100_000;
+  private static final int MAX_SHARED = 100_000;
 
   private final List<ClientEvent> events = new ArrayList<>();
   private final Map<String, String> names = new HashMap<>();
@@ -167,7 +167,7 @@ final class HistoryScanner {
    * Events share equal parts, so that millions fit in memory. Only the event keeps its position.
    */
   private void addInterned(ClientEvent event) {
-    if (plainValues.size() > MOST_SHARED) {
+    if (plainValues.size() > MAX_SHARED) {
       plainValues.clear();
     }
     events.add(

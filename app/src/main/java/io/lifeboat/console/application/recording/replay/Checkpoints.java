@@ -7,10 +7,10 @@ import java.util.List;
 /**
  * Snapshots of the state at points in a recording, from which any moment can be computed. When
  * there are too many, every other one is removed, so a recording of any length has at most {@value
- * #MOST}. Thread-safe.
+ * #MAX_CHECKPOINTS}. Thread-safe.
  */
 final class Checkpoints {
-  static final int MOST = 512;
+  static final int MAX_CHECKPOINTS = 512;
 
   private static final int FIRST_DISTANCE = 256;
   private static final int LONGEST_FIRST_DISTANCE = 2_048;
@@ -26,7 +26,7 @@ final class Checkpoints {
    */
   Checkpoints(long lines) {
     distance = FIRST_DISTANCE;
-    while ((long) distance * MOST < lines && distance < LONGEST_FIRST_DISTANCE) {
+    while ((long) distance * MAX_CHECKPOINTS < lines && distance < LONGEST_FIRST_DISTANCE) {
       distance *= 2;
     }
     folds.add(ConsoleReducer.initial());
@@ -40,7 +40,7 @@ final class Checkpoints {
   /** Keeps the state that is due. */
   synchronized void add(ConsoleReducer fold) {
     folds.add(fold);
-    if (folds.size() > MOST) {
+    if (folds.size() > MAX_CHECKPOINTS) {
       List<ConsoleReducer> kept = new ArrayList<>();
       for (int i = 0; i < folds.size(); i += 2) {
         kept.add(folds.get(i));

@@ -23,7 +23,7 @@ final class Landmarks {
    * Later landmarks are left out. Each kind has this limit, so that hours of elections hide no
    * fault.
    */
-  static final int MOST_OF_A_KIND = 20_000;
+  static final int MAX_OF_A_KIND = 20_000;
 
   private final LongColumn occurrences = new LongColumn();
   private final List<Landmark> found = new ArrayList<>();
@@ -102,7 +102,7 @@ final class Landmarks {
   }
 
   private synchronized void add(Landmark landmark) {
-    if (counts.merge(landmark.kind(), 1, Integer::sum) <= MOST_OF_A_KIND) {
+    if (counts.merge(landmark.kind(), 1, Integer::sum) <= MAX_OF_A_KIND) {
       found.add(landmark);
     }
   }

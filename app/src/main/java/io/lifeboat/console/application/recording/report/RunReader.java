@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RunReader {
   /** The maximum number of events in a report. */
-  public static final int MOST = 50_000;
+  public static final int MAX_EVENTS = 50_000;
 
   private static final Logger log = LoggerFactory.getLogger(RunReader.class);
 
@@ -58,7 +58,7 @@ public final class RunReader {
   private History.End end = History.End.OPEN;
   private boolean shortOfSpace;
   private boolean hasDrill;
-  private final ReportEvents occurrences = new ReportEvents(MOST);
+  private final ReportEvents occurrences = new ReportEvents(MAX_EVENTS);
   private final List<Failover> failovers = new ArrayList<>();
   private @Nullable Chronicle<ClusterEvent> seen;
   private @Nullable AlarmTransition lastTransition;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param damage why reading stopped, or null
  * @param last the state at the end
  * @param failovers all failovers, oldest first
- * @param occurrences the events, oldest first, up to {@link RunReader#MOST}
+ * @param occurrences the events, oldest first, up to {@link RunReader#MAX_EVENTS}
  * @param occurrencesLeftOut the number of events that are missing in the middle of these
  * @param notes notes that were saved next to the recording
  * @param notesProblem why these notes cannot be read, or null

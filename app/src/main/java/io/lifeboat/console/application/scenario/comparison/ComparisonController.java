@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ComparisonController {
   private static final Logger log = LoggerFactory.getLogger(ComparisonController.class);
-  private static final long MOST_ENDING_MS = 10_000;
+  private static final long MAX_ENDING_MS = 10_000;
 
   private final ComparisonRunner runner;
   private final ThreadFactory threads;
@@ -307,7 +307,7 @@ public final class ComparisonController {
     }
     underWay.interrupt();
     try {
-      underWay.thread.join(MOST_ENDING_MS);
+      underWay.thread.join(MAX_ENDING_MS);
       if (underWay.thread.isAlive()) {
         log.warn("A comparison was still under way when the console ended");
       }

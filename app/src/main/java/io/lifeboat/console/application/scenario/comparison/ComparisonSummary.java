@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Says what differed most between the compared clusters. */
 public final class ComparisonSummary {
-  private static final int MOST_SENTENCES = 2;
+  private static final int MAX_SENTENCES = 2;
 
   /**
    * A figure in which less is better. Two runs of one cluster differ too, so a difference counts
@@ -85,7 +85,7 @@ public final class ComparisonSummary {
       return Optional.empty();
     }
     Stream<Text> figures =
-        CRITERIA.stream().flatMap(each -> each.describe(run).stream()).limit(MOST_SENTENCES);
+        CRITERIA.stream().flatMap(each -> each.describe(run).stream()).limit(MAX_SENTENCES);
     return Stream.concat(figures, describeChecks(run).stream())
         .reduce((first, second) -> Wording.joinSentences(first, second))
         .or(() -> Optional.of(Text.of(ComparisonMsg.DIFFERS_NOT)));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenGroups {
   /** A limit far above what is useful to a reader. */
-  private static final int MOST = 256;
+  private static final int MAX_GROUPS = 256;
 
   private static final int BUCKETS = 64;
   private static final GroupPosition[] EMPTY = {};
@@ -54,7 +54,7 @@ final class OpenGroups {
     System.arraycopy(buckets, 0, next, 0, BUCKETS);
     next[bucket] = after;
     int count = size - before.length + after.length;
-    return count > MOST ? removeExpired(next, now, place) : new OpenGroups(next, count);
+    return count > MAX_GROUPS ? removeExpired(next, now, place) : new OpenGroups(next, count);
   }
 
   private static OpenGroups removeExpired(GroupPosition[][] buckets, long now, GroupPosition last) {
@@ -63,7 +63,7 @@ final class OpenGroups {
       buckets[i] = copyOpenGroups(buckets[i], now, null, 0);
       count += buckets[i].length;
     }
-    return count > MOST ? NONE.with(last) : new OpenGroups(buckets, count);
+    return count > MAX_GROUPS ? NONE.with(last) : new OpenGroups(buckets, count);
   }
 
   /** The open groups, in an array with room for more. */

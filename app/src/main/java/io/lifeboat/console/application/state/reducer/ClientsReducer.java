@@ -70,7 +70,7 @@ final class ClientsReducer {
           p50,
           p99,
           commitSpread,
-          suspicion.plus(at, Math.min(TrendView.MOST_SUSPICION, highest)),
+          suspicion.plus(at, Math.min(TrendView.MAX_SUSPICION, highest)),
           admission);
     }
 

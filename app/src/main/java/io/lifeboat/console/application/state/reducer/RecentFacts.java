@@ -20,7 +20,7 @@ public final class RecentFacts {
   static final long KEPT_MICROS = 10_000_000;
 
   /** More than a busy cluster reports in that time. The oldest facts are dropped first. */
-  static final int MOST_FACTS = 50_000;
+  static final int MAX_FACTS = 50_000;
 
   /** An election is set aside with this much of what follows it. */
   private static final long AFTERMATH_MICROS = 1_500_000;
@@ -45,7 +45,7 @@ public final class RecentFacts {
     }
     last.facts().add(fact);
     facts++;
-    while (stretches.size() > 1 && (facts > MOST_FACTS || isOld(stretches.element(), fact))) {
+    while (stretches.size() > 1 && (facts > MAX_FACTS || isOld(stretches.element(), fact))) {
       facts -= stretches.remove().facts().size();
     }
   }

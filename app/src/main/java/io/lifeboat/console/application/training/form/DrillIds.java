@@ -9,7 +9,7 @@ import java.util.zip.CRC32;
 
 /** Derives a drill's id, and so its file name, from its title. */
 final class DrillIds {
-  private static final int MOST_CHARS = 48;
+  private static final int MAX_CHARS = 48;
 
   /** Windows treats a file with such a name as a device, whatever its extension. */
   private static final String DEVICES = "con|prn|aux|nul|(com|lpt)\\d";
@@ -25,7 +25,7 @@ final class DrillIds {
     String words = plain.replaceAll("[^a-z0-9]+", " ").strip().replace(' ', '-');
     boolean isComplete =
         !words.isEmpty()
-            && words.length() <= MOST_CHARS
+            && words.length() <= MAX_CHARS
             && plain.codePoints().noneMatch(c -> c > 'z' && Character.isLetterOrDigit(c));
     // Scores are stored by id, so a built-in drill's id is taken.
     if (isComplete && !BuiltInDrills.ALL.contains(words) && !words.matches(DEVICES)) {
@@ -33,7 +33,7 @@ final class DrillIds {
     }
     CRC32 checksum = new CRC32();
     checksum.update(title.strip().getBytes(StandardCharsets.UTF_8));
-    String start = words.substring(0, Math.min(words.length(), MOST_CHARS)).replaceAll("-$", "");
+    String start = words.substring(0, Math.min(words.length(), MAX_CHARS)).replaceAll("-$", "");
     return (start.isEmpty() ? "drill" : start)
         + "-"
         + HexFormat.of().toHexDigits((int) checksum.getValue());

@@ -45,8 +45,8 @@ public final class IncidentParser {
           "durationMs",
           "checks",
           "captions");
-  private static final int MOST_CHARS = DrillParser.MAX_TEXT_CHARS;
-  private static final int MOST_CAPTIONS = 20;
+  private static final int MAX_CHARS = DrillParser.MAX_TEXT_CHARS;
+  private static final int MAX_CAPTIONS = 20;
   private static final long MOST_SECONDS = Duration.ofDays(365).toSeconds();
 
   private IncidentParser() {}
@@ -76,15 +76,15 @@ public final class IncidentParser {
             drill,
             scenario,
             IncidentDemo.of(drill, scenario, captions(file, incident, timeline.startMs())),
-            BilingualText.read(file, incident, "system", MOST_CHARS),
+            BilingualText.read(file, incident, "system", MAX_CHARS),
             date(incident),
             new Incident.Source(
-                source.text("title", FileError.A_NAME.of(), MOST_CHARS),
-                source.text("url", FileError.A_SOURCE.of(), MOST_CHARS)),
-            BilingualText.read(file, incident, "saw", MOST_CHARS),
-            BilingualText.read(file, incident, "cause", MOST_CHARS),
-            BilingualText.read(file, incident, "did", MOST_CHARS),
-            BilingualText.read(file, incident, "differs", MOST_CHARS),
+                source.text("title", FileError.A_NAME.of(), MAX_CHARS),
+                source.text("url", FileError.A_SOURCE.of(), MAX_CHARS)),
+            BilingualText.read(file, incident, "saw", MAX_CHARS),
+            BilingualText.read(file, incident, "cause", MAX_CHARS),
+            BilingualText.read(file, incident, "did", MAX_CHARS),
+            BilingualText.read(file, incident, "differs", MAX_CHARS),
             time(incident, "diagnosedSeconds"),
             time(incident, "restoredSeconds")));
   }
@@ -104,7 +104,7 @@ public final class IncidentParser {
 
   private static LocalDate date(Fields incident) throws BadScenarioException {
     try {
-      return LocalDate.parse(incident.text("date", FileError.A_DATE.of(), MOST_CHARS).strip());
+      return LocalDate.parse(incident.text("date", FileError.A_DATE.of(), MAX_CHARS).strip());
     } catch (DateTimeParseException e) {
       BadScenarioException bad =
           incident.problem(
@@ -128,9 +128,9 @@ public final class IncidentParser {
   private static List<IncidentDemo.Caption> captions(String file, Fields incident, long startMs)
       throws BadScenarioException {
     List<IncidentDemo.Caption> captions = new ArrayList<>();
-    Phrase expected = FileError.LIST_FROM_TO.of(1, MOST_CAPTIONS, FileError.PARTS.of());
+    Phrase expected = FileError.LIST_FROM_TO.of(1, MAX_CAPTIONS, FileError.PARTS.of());
     long earliest = 0;
-    for (Located each : incident.list("captions", expected, 1, MOST_CAPTIONS)) {
+    for (Located each : incident.list("captions", expected, 1, MAX_CAPTIONS)) {
       Fields caption =
           new Fields(
               file,
@@ -142,7 +142,7 @@ public final class IncidentParser {
       captions.add(
           new IncidentDemo.Caption(
               captions.isEmpty() ? 0 : startMs + atMs,
-              BilingualText.read(caption, MOST_CHARS),
+              BilingualText.read(caption, MAX_CHARS),
               StagePicture.read(caption),
               caption.yesOrNo("inRealTime", false)));
     }

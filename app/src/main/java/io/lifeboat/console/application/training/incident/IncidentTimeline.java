@@ -22,7 +22,7 @@ import java.util.Map;
 final class IncidentTimeline {
   private static final String AT = "atMs";
   private static final long REST_MS = 2_000;
-  private static final int MOST_ITEMS = 100;
+  private static final int MAX_ITEMS = 100;
 
   private final String file;
   private final Drill drill;
@@ -76,7 +76,7 @@ final class IncidentTimeline {
 
   private static List<Located> list(Fields owner, String field) throws BadScenarioException {
     return owner.list(
-        field, FileError.LIST_AT_MOST.of(MOST_ITEMS, FileError.STEPS.of()), 0, MOST_ITEMS);
+        field, FileError.LIST_AT_MOST.of(MAX_ITEMS, FileError.STEPS.of()), 0, MAX_ITEMS);
   }
 
   private static Located number(Fields owner, String field, long value)

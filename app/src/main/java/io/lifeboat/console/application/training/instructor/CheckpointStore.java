@@ -27,13 +27,13 @@ import tools.jackson.core.JacksonException;
  */
 public final class CheckpointStore {
   /** The maximum number of checkpoints. */
-  public static final int MOST = 50;
+  public static final int MAX_CHECKPOINTS = 50;
 
   /** The maximum total size on disk: 2 GiB. */
-  public static final long MOST_BYTES = 2L << 30;
+  public static final long MAX_BYTES = 2L << 30;
 
   private static final Logger log = LoggerFactory.getLogger(CheckpointStore.class);
-  private static final int MOST_DESCRIBED = 16 * 1024 * 1024;
+  private static final int MAX_DESCRIBED = 16 * 1024 * 1024;
   private static final String DESCRIPTION = "condition.json";
   private static final String UNFINISHED = ".unfinished-";
   private static final String PACKED = ".gz";
@@ -111,7 +111,7 @@ public final class CheckpointStore {
   private static ClusterCheckpoint read(Path from) throws IOException {
     ClusterCheckpoint read =
         JsonMappers.INDENTED.readValue(
-            TextFile.read(from.resolve(DESCRIPTION), MOST_DESCRIBED), ClusterCheckpoint.class);
+            TextFile.read(from.resolve(DESCRIPTION), MAX_DESCRIBED), ClusterCheckpoint.class);
     if (read.version() != ClusterCheckpoint.VERSION) {
       throw new IOException("version " + read.version() + " is not known");
     }
@@ -136,7 +136,7 @@ public final class CheckpointStore {
     for (Path each : there) {
       used += size(each);
     }
-    if (there.size() >= MOST || used >= MOST_BYTES) {
+    if (there.size() >= MAX_CHECKPOINTS || used >= MAX_BYTES) {
       throw new FullException(
           there.size() + " initial conditions take " + used + " bytes; delete one first");
     }
@@ -148,7 +148,7 @@ public final class CheckpointStore {
    *
    * @param data the data directory of the cluster
    * @param described everything except the files
-   * @throws FullException when there are {@value #MOST}, or they are too large
+   * @throws FullException when there are {@value #MAX_CHECKPOINTS}, or they are too large
    */
   public ClusterCheckpoint save(Path data, ClusterCheckpoint described) throws IOException {
     Files.createDirectories(folder);
@@ -163,8 +163,8 @@ public final class CheckpointStore {
         Files.createDirectories(parent(to));
         files.put(name, PackedFile.pack(file, to));
       }
-      if (used + size(part) > MOST_BYTES) {
-        throw new FullException("with this one they would take more than " + MOST_BYTES);
+      if (used + size(part) > MAX_BYTES) {
+        throw new FullException("with this one they would take more than " + MAX_BYTES);
       }
       ClusterCheckpoint whole = with(described, files);
       Files.writeString(part.resolve(DESCRIPTION), JsonMappers.INDENTED.writeValueAsString(whole));

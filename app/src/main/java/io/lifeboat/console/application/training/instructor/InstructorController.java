@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class InstructorController {
   private static final Logger log = LoggerFactory.getLogger(InstructorController.class);
-  private static final int MOST_NAME = 60;
-  private static final int MOST_FACTS = 200_000;
+  private static final int MAX_NAME = 60;
+  private static final int MAX_FACTS = 200_000;
 
   private final InstructorLedExercise exercise;
   private final WindowControl door;
@@ -195,7 +195,7 @@ public final class InstructorController {
       return;
     }
     String called = name.strip();
-    String kept = called.substring(0, Math.min(MOST_NAME, called.length()));
+    String kept = called.substring(0, Math.min(MAX_NAME, called.length()));
     exercise.setSavingCheckpoint(true);
     runInBackground(
         Text.of(InstructorMsg.NOTE_TAKING),
@@ -395,7 +395,7 @@ public final class InstructorController {
     List<FactRecord> facts = new ArrayList<>();
     try (HistoryReader reader = HistoryReader.open(file)) {
       for (FactRecord record = reader.next();
-          record != null && facts.size() < MOST_FACTS;
+          record != null && facts.size() < MAX_FACTS;
           record = reader.next()) {
         if (isRelevantToDraft(record.fact())) {
           facts.add(record);

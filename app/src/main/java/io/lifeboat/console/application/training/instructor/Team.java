@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Team {
   /** Includes those who have left, so that they get their name back when they return. */
-  private static final int MOST_MEMBERS = 64;
+  private static final int MAX_MEMBERS = 64;
 
   private final Cluster cluster;
   private final Runnable onChange;
@@ -43,7 +43,7 @@ public final class Team {
    * @param name as entered, and untrusted; blank when there is none yet
    */
   public synchronized Member join(UUID window, String name) {
-    if (members.size() >= MOST_MEMBERS && !members.containsKey(window)) {
+    if (members.size() >= MAX_MEMBERS && !members.containsKey(window)) {
       members.values().removeIf(each -> !each.isPresent());
     }
     Member member = members.computeIfAbsent(window, any -> new Member());

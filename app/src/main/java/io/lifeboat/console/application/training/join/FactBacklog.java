@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The facts that a late trainee needs: all events, and the latest levels. Not thread-safe. */
 final class FactBacklog {
-  private static final int MOST = 10_000;
+  private static final int MAX_FACTS = 10_000;
   private final LinkedHashMap<Object, FactRecord> facts = new LinkedHashMap<>();
   private long dropped;
 
@@ -25,7 +25,7 @@ final class FactBacklog {
               List.of(record.fact().getClass(), record.observer());
           default -> record.sequence();
         };
-    if (facts.size() < MOST || facts.containsKey(subject)) {
+    if (facts.size() < MAX_FACTS || facts.containsKey(subject)) {
       facts.putLast(subject, record);
     } else {
       dropped++;

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Runs experiments on a separate thread, because they take seconds. */
 public final class Laboratory {
   /** More trials would take minutes. */
-  public static final long MOST_TRIALS = 1_000_000;
+  public static final long MAX_TRIALS = 1_000_000;
 
   private static final KeysByName<TheoreticalMissRate.Basis> BASES =
       KeysByName.of(TheoreticalMissRate.Basis.class, DetectionMsg.class, "lab-*");
@@ -46,7 +46,7 @@ public final class Laboratory {
    */
   public void run(ExperimentSettings question, Consumer<ExperimentResult> then) {
     byte[] bytes = HexFormat.of().parseHex(question.bytes());
-    if (bytes.length < 2 || question.trials() < 1 || question.trials() > MOST_TRIALS) {
+    if (bytes.length < 2 || question.trials() < 1 || question.trials() > MAX_TRIALS) {
       throw new IllegalArgumentException(bytes.length + " bytes, " + question.trials() + " trials");
     }
     ChecksumLab lab =

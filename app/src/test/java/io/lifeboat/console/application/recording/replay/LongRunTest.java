@@ -71,7 +71,10 @@ class LongRunTest {
     assertThat(report.failovers()).allMatch(one -> one.firstClientSuccessMs() != null);
     assertThat(report.occurrencesLeftOut()).isPositive();
     List<ClusterEvent> latest = report.last().events();
-    assertThat(report.occurrences().subList(RunReader.MOST - latest.size(), RunReader.MOST))
+    assertThat(
+            report
+                .occurrences()
+                .subList(RunReader.MAX_EVENTS - latest.size(), RunReader.MAX_EVENTS))
         .isEqualTo(latest);
     assertThat(report.occurrences().getFirst().sequence()).isEqualTo(1);
     assertThat(HtmlReport.of(report, Messages.strict(Language.ENGLISH)))
@@ -93,7 +96,7 @@ class LongRunTest {
   @Test
   void electionFloodDoesNotCrowdOutFaultLandmarks() {
     Facts facts = Facts.healthy(3);
-    for (int term = 2; term < Landmarks.MOST_OF_A_KIND + 10; term++) {
+    for (int term = 2; term < Landmarks.MAX_OF_A_KIND + 10; term++) {
       facts.elected(1, term);
     }
     facts.fault("f1", FaultKind.KILL, 1, FaultPhase.INJECTING, null);
@@ -102,7 +105,7 @@ class LongRunTest {
       landmarks.onLine(new HistoryLine.OfFact(fact), Chronicle.ofCapacity(1), fact.atMicros());
     }
 
-    assertThat(landmarks.list()).hasSize(Landmarks.MOST_OF_A_KIND + 1);
+    assertThat(landmarks.list()).hasSize(Landmarks.MAX_OF_A_KIND + 1);
     assertThat(landmarks.list().getLast().kind()).isEqualTo(Landmark.Kind.FAULT);
   }
 

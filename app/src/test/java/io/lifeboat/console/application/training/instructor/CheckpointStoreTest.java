@@ -171,11 +171,11 @@ class CheckpointStoreTest {
     Files.createDirectories(folder.resolve(".unfinished-c-1"));
     take("2026-11-23T17:00:00Z");
     assertThat(folder.resolve(".unfinished-c-1")).doesNotExist();
-    for (int i = 1; i < CheckpointStore.MOST; i++) {
+    for (int i = 1; i < CheckpointStore.MAX_CHECKPOINTS; i++) {
       take("2026-11-23T17:%02d:30Z".formatted(i));
     }
     assertThatThrownBy(() -> take("2026-11-23T19:00:00Z"))
         .isInstanceOf(CheckpointStore.FullException.class);
-    assertThat(conditions.list().conditions()).hasSize(CheckpointStore.MOST);
+    assertThat(conditions.list().conditions()).hasSize(CheckpointStore.MAX_CHECKPOINTS);
   }
 }

@@ -54,7 +54,7 @@ class LaboratoryTest {
   void rejectsTooFewBytesAndTooManyTrials() {
     assertThatThrownBy(() -> run(question("00", LabError.ONE_BIT, 10)))
         .isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> run(question(BYTES, LabError.ONE_BIT, Laboratory.MOST_TRIALS + 1)))
+    assertThatThrownBy(() -> run(question(BYTES, LabError.ONE_BIT, Laboratory.MAX_TRIALS + 1)))
         .isInstanceOf(IllegalArgumentException.class);
   }
 }
