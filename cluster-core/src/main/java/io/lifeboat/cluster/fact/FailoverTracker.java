@@ -156,8 +156,7 @@ public final class FailoverTracker {
           with(scene.withoutConfigurationIndex()).closeFailovers(Leadership.NONE);
       case Fact.ConfigurationChanged f -> with(scene.withConfiguration(f.index(), f.members()));
       case Fact.NodeKilled f ->
-          onProcessLost(
-              f.node(), f.exited() == null ? FailoverCause.KILL : FailoverCause.UNKNOWN, at);
+          onProcessLost(f.node(), f.exited() == null ? FailoverCause.KILL : FailoverCause.EXIT, at);
       case Fact.NodeStopped f -> onProcessLost(f.node(), stopCause(record.cause()), at);
       case Fact.NodeRemoved f -> onProcessLost(f.node(), FailoverCause.REMOVE, at);
       case Fact.NodeFrozen f -> onProcessLost(f.node(), FailoverCause.FREEZE, at);

@@ -50,5 +50,8 @@ public enum FailoverCause {
   CERTIFICATE,
   /** A fault was active that does not aim at the leader, such as a burst of load. */
   @JsonProperty("other-fault")
-  OTHER_FAULT
+  OTHER_FAULT,
+  /** Its process ended without a command, for example for lack of memory. */
+  @JsonProperty("exit")
+  EXIT
 }

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LinkPreview {
   private static final double PERCENT = 100;
-  private static final double LEAST_WORTH_SAYING = 0.005;
   private static final Set<MessageKind> LIFE_SIGNS =
       EnumSet.of(MessageKind.APPEND, MessageKind.HEARTBEAT);
   private static final Set<MessageKind> VOTES = EnumSet.of(MessageKind.POLL, MessageKind.VOTE);
@@ -92,10 +91,8 @@ final class LinkPreview {
           Duration.ofMillis(timeout),
           Duration.ofMillis(2L * timeout));
     }
-    int inARow = Math.max(1, timeout / Math.max(1, state.heartbeatMs()));
-    double chance = Math.pow(effect.lossPercent() / PERCENT, inARow) * PERCENT;
-    return chance >= LEAST_WORTH_SAYING
-        ? Text.of(CommandMsg.PREVIEW_LOSSY, leader, Wording.of(followers), inARow, chance)
+    return effect.lossPercent() > 0
+        ? Text.of(CommandMsg.PREVIEW_LOSSY, leader, Wording.of(followers))
         : null;
   }
 

@@ -36,6 +36,7 @@ public final class HealingProcedure {
   private final List<Deviation> abandoned = new ArrayList<>();
   private List<Deviation> before = List.of();
   private long changedNanos;
+  private long unlockedMicros = Long.MAX_VALUE;
   private boolean over;
 
   /**
@@ -123,6 +124,9 @@ public final class HealingProcedure {
       if (!contains(given, each) && possible.test(each.command(), state)) {
         given.add(each);
         commands.add(each.command());
+        if (each.kind() == Kind.LOCK) {
+          unlockedMicros = state.nowMicros();
+        }
         if (alone) {
           break;
         }
@@ -148,6 +152,11 @@ public final class HealingProcedure {
   /** Whether a fault was injected after its start. It reverts faults only once. */
   public boolean isOvertaken(ConsoleState state) {
     return state.faults().stream().anyMatch(fault -> fault.sinceMicros() > startedMicros);
+  }
+
+  /** Whether the user has injected a fault since it unlocked them. That fault is meant to stay. */
+  public boolean isSuperseded(ConsoleState state) {
+    return state.faults().stream().anyMatch(fault -> fault.sinceMicros() > unlockedMicros);
   }
 
   /** Whether everything is back to normal or the remaining steps were abandoned. */

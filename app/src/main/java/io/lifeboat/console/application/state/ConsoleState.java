@@ -174,6 +174,11 @@ public record ConsoleState(
     return ledger.blockedReason() != null;
   }
 
+  /** The time since this moment, without the sleeps of this machine. */
+  public long awakeMicrosSince(long fromMicros) {
+    return nowMicros() - fromMicros - timeline().sleptMicrosSince(fromMicros);
+  }
+
   public List<ClusterEvent> events() {
     return record.occurrences();
   }

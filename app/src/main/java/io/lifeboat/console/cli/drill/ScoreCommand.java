@@ -3,7 +3,6 @@ package io.lifeboat.console.cli.drill;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.files.OutputKind;
-import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.results.ScoreFormat;
 import io.lifeboat.console.application.results.ScoreTable;
 import io.lifeboat.console.application.text.Columns;
@@ -29,6 +28,7 @@ import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.ReportFile;
 import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.common.UserErrorPrinter;
+import io.lifeboat.console.cli.recording.RecordingFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -72,7 +72,7 @@ public final class ScoreCommand extends BaseCommand {
   protected int run() throws UserErrorException {
     List<Path> paths = new ArrayList<>();
     for (String file : files) {
-      paths.add(PathArgument.find(file, List.of(Recordings.SUFFIX)).orElse(PathArgument.of(file)));
+      paths.add(RecordingFile.find(file).orElse(PathArgument.of(file)));
     }
     if (paths.size() == 1
         && !Files.isDirectory(paths.getFirst())

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.console.application.recording.Recordings;
+import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -28,7 +29,7 @@ public final class RecordingFile {
 
   /** Returns the file if it is a recording. Its contents are validated later. */
   static Path require(String name) throws UserErrorException {
-    Path file = PathArgument.find(name, List.of(Recordings.SUFFIX)).orElse(null);
+    Path file = find(name).orElse(null);
     if (file != null && Files.isDirectory(file)) {
       throw new UserErrorException(CliMsg.MISTAKE_IS_DIRECTORY, name);
     }
@@ -48,6 +49,15 @@ public final class RecordingFile {
     } catch (IOException e) {
       throw UserErrorException.ofFile(RecordingMsg.MISTAKE_NO_RECORDING, name, e);
     }
+  }
+
+  /** A name alone may also be one that {@code lifeboat recordings} lists. */
+  public static Optional<Path> find(String name) throws UserErrorException {
+    Path path = PathArgument.of(name);
+    Path own = UserDirectories.ofCurrentUser().recordings().resolve(path);
+    boolean isOwn = path.getNameCount() == 1 && Files.isRegularFile(own);
+    return PathArgument.find(name, List.of(Recordings.SUFFIX))
+        .or(() -> isOwn ? Optional.of(own) : Optional.empty());
   }
 
   /**

@@ -90,6 +90,13 @@ public final class HealingController {
     }
     lookedNanos = now;
     ConsoleState state = display.latest();
+    HealingProcedure last = healing == null ? finished : healing;
+    if (last != null && last.isSuperseded(state)) {
+      healing = null;
+      finished = null;
+      report = null;
+      clearsUntilNanos = 0;
+    }
     HealingProcedure current = healing;
     if (current != null) {
       current.nextCommands(state, now).forEach(actions::submit);

@@ -54,6 +54,25 @@ class HealingProcedureTest {
   }
 
   @Test
+  void isSupersededOnlyByFaultAfterUnlocking() {
+    HealingProcedure healing = begin(false);
+    assertThat(healing.nextCommands(state(), 1)).containsExactly(new HealAll(""));
+    facts.pause(10).fault("f3", FaultKind.FREEZE, 5, FaultPhase.INJECTING, null);
+    assertThat(healing.isSuperseded(state())).as("Heal all reverts this one too").isFalse();
+
+    facts
+        .add(new Fact.FaultsBlocked(""))
+        .fault("f1", FaultKind.KILL, 4, FaultPhase.COMPLETED, null)
+        .fault("f3", FaultKind.FREEZE, 5, FaultPhase.COMPLETED, null);
+    assertThat(healing.nextCommands(state(), 2)).containsExactly(new RearmFaults());
+    facts.add(new Fact.FaultsRearmed()).pause(4_000);
+    assertThat(healing.isSuperseded(state())).isFalse();
+
+    facts.fault("f4", FaultKind.KILL, 1, FaultPhase.INJECTING, null);
+    assertThat(healing.isSuperseded(state())).isTrue();
+  }
+
+  @Test
   void healsInStagesAndReportsResult() {
     HealingProcedure healing = begin(false);
     assertThat(healing.nextCommands(state(), 1)).containsExactly(new HealAll(""));

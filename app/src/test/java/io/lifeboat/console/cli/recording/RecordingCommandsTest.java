@@ -1,6 +1,7 @@
 package io.lifeboat.console.cli.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.history.HistoryWriter;
@@ -9,6 +10,7 @@ import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.recording.archive.RecordingsController;
 import io.lifeboat.console.application.recording.report.ReportFormat;
+import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -132,6 +134,21 @@ class RecordingCommandsTest {
 
     assertThat(execute("report", file, "--lang=en", "--out=" + folder.resolve(name))).isZero();
     assertThat(err.toString().contains("holds HTML, although")).isEqualTo(warns);
+  }
+
+  @Test
+  void findsOwnRecordingByItsListedName() throws IOException {
+    String home = System.setProperty("user.home", folder.toString());
+    try {
+      Path own = UserDirectories.ofCurrentUser().recordings();
+      assumeTrue(own.startsWith(folder), "the environment names the user's real folder");
+      Files.move(write("a.lifeboat"), Files.createDirectories(own).resolve("own.lifeboat"));
+
+      assertThat(execute("report", "own.lifeboat")).isZero();
+      assertThat(execute("report", "elsewhere/own.lifeboat")).isEqualTo(ExitCode.USAGE);
+    } finally {
+      System.setProperty("user.home", home);
+    }
   }
 
   @Test

@@ -31,7 +31,7 @@ public record FailoverRow(Failover failover, List<Reading> readings, boolean run
             && failover.leader().equals(state.service().leader())
             && failover.term() == state.service().term();
     boolean mayStillWrite = last && !ended && leads && state.workload().enabled();
-    double soFar = (state.nowMicros() - failover.startedAtMicros()) / MICROS_PER_MS;
+    double soFar = state.awakeMicrosSince(failover.startedAtMicros()) / MICROS_PER_MS;
     List<Reading> readings = new ArrayList<>();
     for (Milestone milestone : Milestone.values()) {
       Double ms = milestone.ms(failover);

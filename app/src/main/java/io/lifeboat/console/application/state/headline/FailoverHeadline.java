@@ -62,7 +62,7 @@ final class FailoverHeadline {
     NodeId lost = failover.lost();
     Optional<Text> special =
         switch (failover.cause()) {
-          case KILL, STOP, RESTART, FREEZE ->
+          case KILL, EXIT, STOP, RESTART, FREEZE ->
               describeFollowerLoss(failover, state).map(what -> withoutMajority(what, lost));
           case ISOLATE ->
               faults(failover, state)
@@ -129,7 +129,7 @@ final class FailoverHeadline {
 
   private static HeadlineMsg causeMessage(Failover failover) {
     return switch (failover.cause()) {
-      case KILL -> HeadlineMsg.LOST_KILL;
+      case KILL, EXIT -> HeadlineMsg.LOST_KILL;
       case STOP -> HeadlineMsg.LOST_STOP;
       case RESTART -> HeadlineMsg.LOST_RESTART;
       case REMOVE -> HeadlineMsg.LOST_REMOVE;

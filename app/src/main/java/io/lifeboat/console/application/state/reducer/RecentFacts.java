@@ -58,7 +58,7 @@ public final class RecentFacts {
     Failover last = lastElection(state).orElse(null);
     if (last != null
         && !isRetained(last)
-        && state.nowMicros() > electedMicros(last) + AFTERMATH_MICROS) {
+        && state.nowMicros() > electedMicros(last, state) + AFTERMATH_MICROS) {
       setAside = last;
       election = List.copyOf(stretches);
     }
@@ -76,15 +76,21 @@ public final class RecentFacts {
   }
 
   /** When the winner of this failover was elected, on the fact clock. */
-  public static long electedMicros(Failover failover) {
-    return failover.startedAtMicros()
-        + Math.round(Objects.requireNonNull(failover.electedMs()) * 1_000);
+  public static long electedMicros(Failover failover, ConsoleState state) {
+    return state.timeline().afterAwakeFor(failover.startedAtMicros(), durationMicros(failover));
+  }
+
+  /** How long it took until the winner was elected, without a sleep of the machine. */
+  public static long durationMicros(Failover failover) {
+    return Math.round(Objects.requireNonNull(failover.electedMs()) * 1_000);
   }
 
   /** Whether the election that ended this failover can be replayed. */
   public synchronized boolean canReplay(Failover failover) {
     return isRetained(failover)
-        || (!stretches.isEmpty() && stretches.element().fromMicros() <= electedMicros(failover));
+        || (!stretches.isEmpty()
+            && stretches.element().fromMicros()
+                <= failover.startedAtMicros() + durationMicros(failover));
   }
 
   /** The facts around the election that ended this failover; empty when they are no longer kept. */

@@ -95,17 +95,27 @@ public final class TimelineReducer {
         before, before.clients().withValue(ClientAvailability.SERVED, atMicros, sequence));
   }
 
-  /** Marks a sleep of this machine, after which the service is as it was before. */
+  /** Marks a sleep of this machine, which interrupts an outage and a time without a leader. */
   public static TimelineView markPaused(
       TimelineView before, long fromMicros, long untilMicros, long sequence) {
-    Interval<ClientAvailability> open = before.clients().openInterval();
-    Lane<ClientAvailability> paused =
+    Interval<ClientAvailability> service = before.clients().openInterval();
+    Lane<ClientAvailability> clients =
         before.clients().withValue(ClientAvailability.PAUSED, fromMicros, sequence);
-    return withClients(
-        before,
-        open == null
-            ? paused.end(untilMicros, sequence)
-            : paused.withValue(open.value(), untilMicros, sequence));
+    Interval<LeadershipSpan> span = before.leadership().openInterval();
+    Lane<LeadershipSpan> leadership = before.leadership();
+    if (span != null && span.value().leader() == null) {
+      leadership =
+          leadership.end(fromMicros, sequence).withValue(span.value(), untilMicros, sequence);
+    }
+    return new TimelineView(
+        before.nodes(),
+        before.endedFaults(),
+        before.activeFaults(),
+        service == null
+            ? clients.end(untilMicros, sequence)
+            : clients.withValue(service.value(), untilMicros, sequence),
+        leadership,
+        before.marks());
   }
 
   private static TimelineView withClients(TimelineView before, Lane<ClientAvailability> clients) {

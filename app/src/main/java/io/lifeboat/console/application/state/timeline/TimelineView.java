@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The timeline. Every lane has its own limit, and counts the periods that were dropped. Times are
@@ -50,6 +51,30 @@ public record TimelineView(
 
   public Optional<NodeLanes> lanes(NodeId node) {
     return nodes.stream().filter(lanes -> lanes.node().equals(node)).findFirst();
+  }
+
+  /** How long this machine has slept since this moment. */
+  public long sleptMicrosSince(long fromMicros) {
+    return sleepsSince(fromMicros).mapToLong(TimelineView::length).sum();
+  }
+
+  /** The moment at which this machine had been awake for so long since this one. */
+  public long afterAwakeFor(long fromMicros, long micros) {
+    long end = fromMicros + micros;
+    for (Interval<ClientAvailability> sleep : sleepsSince(fromMicros).toList()) {
+      end += sleep.fromMicros() < end ? length(sleep) : 0;
+    }
+    return end;
+  }
+
+  private Stream<Interval<ClientAvailability>> sleepsSince(long fromMicros) {
+    return clients.within(fromMicros, Long.MAX_VALUE).stream()
+        .filter(each -> each.value() == ClientAvailability.PAUSED)
+        .filter(each -> each.fromMicros() >= fromMicros);
+  }
+
+  private static long length(Interval<?> closed) {
+    return closed.endMicros(0) - closed.fromMicros();
   }
 
   /** The faults that overlap this range, ordered by start time. */

@@ -24,7 +24,7 @@ public record DemoMetrics(@Nullable Long leaderlessMicros, @Nullable WriteCount 
       if (elected != null) {
         leaderless = Math.round(elected * 1_000);
       } else if (each.equals(state.failovers().getLast()) && state.service().leader() == null) {
-        leaderless = Math.max(0, state.nowMicros() - each.startedAtMicros());
+        leaderless = Math.max(0, state.awakeMicrosSince(each.startedAtMicros()));
       }
     }
     return new DemoMetrics(leaderless, WriteCount.of(state).orElse(null));

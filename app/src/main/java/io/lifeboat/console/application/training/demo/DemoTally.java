@@ -32,9 +32,7 @@ public final class DemoTally {
           .filter(
               each ->
                   each.startedAtMicros() > noQuorumMicros && each.cause() != FailoverCause.TRANSFER)
-          .ifPresent(
-              each ->
-                  electedAfterMicros = RecentFacts.electedMicros(each) - each.startedAtMicros());
+          .ifPresent(each -> electedAfterMicros = RecentFacts.durationMicros(each));
     }
     for (GatewaySample sample : state.degradation().gateway().since(countedMicros)) {
       countedMicros = sample.atMicros();

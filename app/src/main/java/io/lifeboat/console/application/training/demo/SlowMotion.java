@@ -56,13 +56,20 @@ public final class SlowMotion {
       ReplayPoint again, ConsoleState state, RecentFacts facts, long playMicros) {
     return RecentFacts.lastElection(state)
         .flatMap(
-            last -> facts.segmentAround(last).map(moment -> of(again, last, moment, playMicros)));
+            last ->
+                facts
+                    .segmentAround(last)
+                    .map(moment -> of(again, last, state, moment, playMicros)));
   }
 
   private static SlowMotion of(
-      ReplayPoint again, Failover failover, ReplaySegment moment, long playMicros) {
-    long won = RecentFacts.electedMicros(failover);
-    long lost = Math.max(failover.startedAtMicros(), won - LONGEST_MICROS);
+      ReplayPoint again,
+      Failover failover,
+      ConsoleState state,
+      ReplaySegment moment,
+      long playMicros) {
+    long won = RecentFacts.electedMicros(failover, state);
+    long lost = won - Math.min(RecentFacts.durationMicros(failover), LONGEST_MICROS);
     List<Long> changes = moment.times(fact -> !(fact instanceof Fact.Level));
     long gone =
         first(

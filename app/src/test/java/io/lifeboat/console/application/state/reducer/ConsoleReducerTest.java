@@ -406,6 +406,11 @@ class ConsoleReducerTest {
     assertThat(awake.trends().suspicion().value(0)).isNaN();
     assertThat(awake.trends().suspicion().atMicros(0)).isLessThan(awake.nowMicros() - 20_000_000);
 
+    assertThat(awake.awakeMicrosSince(since) / 100_000).isEqualTo(3);
+    assertThat(awake.timeline().afterAwakeFor(since, 100_000)).isEqualTo(since + 100_000);
+    assertThat(awake.timeline().afterAwakeFor(since, 400_000)).isEqualTo(since + 60_400_000);
+    assertThat(awake.timeline().leadership().at(since + 30_000_000)).isNull();
+
     ConsoleState served = facts.pause(200).add(new Fact.ServiceAvailable(500)).state();
     assertThat(served.timeline().clients().closedIntervals())
         .extracting(Interval::value, each -> (each.endMicros(0) - each.fromMicros()) / 100_000)
