@@ -53,7 +53,7 @@ public final class NodeHandle {
   // The process
 
   /**
-   * A start begins.
+   * The node is starting.
    *
    * @param result completes when the start has ended, successfully or not
    * @return the {@link #generation} of this start
@@ -177,7 +177,7 @@ public final class NodeHandle {
 
   // Operations
 
-  /** An operation such as {@link Explanation#STOPPING} begins. Others are refused until it ends. */
+  /** Starts an operation such as {@link Explanation#STOPPING}. Others are refused until it ends. */
   public void beginOperation(Explanation operation) {
     busyWith = operation;
   }
@@ -243,7 +243,7 @@ public final class NodeHandle {
     leaving = false;
   }
 
-  /** A removal or rebuild begins, or has ended without removing the node. */
+  /** A removal or rebuild starts, or has ended without removing the node. */
   public void setLeaving(boolean isLeaving) {
     leaving = isLeaving;
   }

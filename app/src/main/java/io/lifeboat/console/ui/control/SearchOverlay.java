@@ -5,7 +5,7 @@ import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An overlay that takes the focus for a search and returns it. A click beside its box closes it.
+ * An overlay that takes the focus for a search and returns it. A click outside its box closes it.
  */
 @SuppressWarnings("this-escape") // Subclasses override nothing that the constructor calls.
 public abstract class SearchOverlay extends StackPane {
