@@ -53,8 +53,12 @@ public final class RecordingFile {
 
   /** A name alone may also be one that {@code lifeboat recordings} lists. */
   public static Optional<Path> find(String name) throws UserErrorException {
+    return find(name, UserDirectories.ofCurrentUser().recordings());
+  }
+
+  static Optional<Path> find(String name, Path ownFolder) throws UserErrorException {
     Path path = PathArgument.of(name);
-    Path own = UserDirectories.ofCurrentUser().recordings().resolve(path);
+    Path own = ownFolder.resolve(path);
     boolean isOwn = path.getNameCount() == 1 && Files.isRegularFile(own);
     return PathArgument.find(name, List.of(Recordings.SUFFIX))
         .or(() -> isOwn ? Optional.of(own) : Optional.empty());

@@ -1,7 +1,6 @@
 package io.lifeboat.console.cli.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.history.HistoryWriter;
@@ -10,7 +9,6 @@ import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.recording.archive.RecordingsController;
 import io.lifeboat.console.application.recording.report.ReportFormat;
-import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -137,18 +135,12 @@ class RecordingCommandsTest {
   }
 
   @Test
-  void findsOwnRecordingByItsListedName() throws IOException {
-    String home = System.setProperty("user.home", folder.toString());
-    try {
-      Path own = UserDirectories.ofCurrentUser().recordings();
-      assumeTrue(own.startsWith(folder), "the environment names the user's real folder");
-      Files.move(write("a.lifeboat"), Files.createDirectories(own).resolve("own.lifeboat"));
+  void findsOwnRecordingByItsListedName() throws Exception {
+    Path own = write("own.lifeboat");
 
-      assertThat(execute("report", "own.lifeboat")).isZero();
-      assertThat(execute("report", "elsewhere/own.lifeboat")).isEqualTo(ExitCode.USAGE);
-    } finally {
-      System.setProperty("user.home", home);
-    }
+    assertThat(RecordingFile.find("own.lifeboat", folder)).contains(own);
+    assertThat(RecordingFile.find("./own.lifeboat", folder)).isEmpty();
+    assertThat(RecordingFile.find("other.lifeboat", folder)).isEmpty();
   }
 
   @Test
