@@ -1,6 +1,5 @@
 package io.lifeboat.console.cli.common;
 
-import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
