@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.text;
 
-import io.lifeboat.cluster.concurrent.Futures;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionException;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,7 +47,8 @@ public record Phrase(Template template, List<Object> arguments) {
 
   /** The message of an error, without the wrapper exception of a future. */
   public static Phrase of(Throwable error) {
-    Throwable cause = Futures.unwrap(error);
+    Throwable cause =
+        error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
     return cause instanceof Source source
         ? source.phrase()
         : verbatim(Objects.requireNonNullElseGet(cause.getMessage(), cause::toString));
