@@ -42,6 +42,7 @@ public final class ConsoleStore implements AutoCloseable {
   private final BlockingQueue<AlarmAction> actions = new ArrayBlockingQueue<>(MAX_ACTIONS);
   private final Queue<HistoryNote> notes = new ArrayBlockingQueue<>(MAX_NOTES);
   private final FactClock clock;
+  private final WakeDetector waking = new WakeDetector(System.nanoTime(), PAUSE_NEWS_NANOS);
   private final AutoCloseable subscription;
   private final Consumer<ConsoleState> listener;
   private final Thread thread;
@@ -162,8 +163,9 @@ public final class ConsoleStore implements AutoCloseable {
     if (due == Long.MAX_VALUE) {
       return inbox.take(Long.MAX_VALUE);
     }
-    long wait = Math.max(0, due + LATENESS_MICROS - clock.nowMicros()) * NANOS_PER_MICRO;
     long before = System.nanoTime();
+    long untilDue = Math.max(0, due + LATENESS_MICROS - clock.nowMicros()) * NANOS_PER_MICRO;
+    long wait = Math.max(untilDue, waking.remainingNanos(before));
     FactInbox.Batch batch = inbox.take(wait);
     boolean overslept = System.nanoTime() - before - wait > LATENESS_MICROS * NANOS_PER_MICRO;
     // After a pause of this machine, waits for the fact that reports it, which must come first.
@@ -178,7 +180,8 @@ public final class ConsoleStore implements AutoCloseable {
     for (AlarmAction action = actions.poll(); action != null; action = actions.poll()) {
       attended = attended.next(action, clock.nowMicros());
     }
-    return attended.next(clock.nowMicros() - LATENESS_MICROS);
+    long now = clock.nowMicros();
+    return waking.isWaking(System.nanoTime()) ? attended : attended.next(now - LATENESS_MICROS);
   }
 
   /**
