@@ -129,6 +129,12 @@ final class SegmentScanner {
     }
     long next = bytes.nextIntactOffset(behind);
     boolean isLast = bounds.next() == 0;
+    if (next >= bytes.size() && counted && trueLength == 0) {
+      // A damaged length may end past the last record, and so hide intact ones.
+      behind = bytes.nextIntactOffset(at + 1);
+      next = behind;
+      counted = false;
+    }
     if (next >= bytes.size()) {
       return isLast ? end(zero, trueLength) : finishInnerSegment(zero);
     }

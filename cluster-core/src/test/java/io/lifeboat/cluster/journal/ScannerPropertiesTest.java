@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import net.jqwik.api.AfterFailureMode;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -115,6 +116,11 @@ class ScannerPropertiesTest {
     assertThat(result.verdict())
         .isIn(ScanVerdict.DAMAGED, isLast ? ScanVerdict.TORN_TAIL : ScanVerdict.DAMAGED);
     assertThat(result.findings().getFirst().index()).isEqualTo(place.index());
+  }
+
+  @Example
+  void damagedLengthThatEndsPastTheLogIsNoTornTail() throws IOException {
+    detectsMultipleBitFlipsInAnyRecord(104_738, 2, -80);
   }
 
   @Property(tries = 200, afterFailure = AfterFailureMode.RANDOM_SEED)
