@@ -97,9 +97,9 @@ public interface NodeProcess {
   /** Ends the freeze. The node then handles all messages that arrived meanwhile. */
   void unfreeze();
 
-  /** Takes the node off the network immediately and permanently. */
-  void disconnect();
-
-  /** Ends its threads. When the future completes, a new process can use the files. */
+  /**
+   * Takes the node off the network at once, and ends its threads. When the future completes, a new
+   * process can use the files.
+   */
   CompletableFuture<Void> discard();
 }

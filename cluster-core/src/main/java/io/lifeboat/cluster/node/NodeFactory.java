@@ -22,9 +22,6 @@ public interface NodeFactory {
   /** Ends a process that stops gracefully. The future completes when its files are released. */
   CompletableFuture<Void> close(NodeId node, NodeProcess process);
 
-  /** Whether the node has a log from an earlier run. */
-  boolean hasLog(NodeId node) throws IOException;
-
   /** Sets aside the files that a node has on another machine. */
   default void setRemoteFilesAside(NodeId node) {}
 

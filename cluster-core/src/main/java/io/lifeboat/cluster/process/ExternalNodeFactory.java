@@ -43,11 +43,6 @@ public record ExternalNodeFactory(
   }
 
   @Override
-  public boolean hasLog(NodeId node) throws IOException {
-    return context.engine.files().hasLog(context.data.of(node));
-  }
-
-  @Override
   public void closeAll() {
     cluster.close();
     machine.close();

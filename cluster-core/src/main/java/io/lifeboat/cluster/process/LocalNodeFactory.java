@@ -63,9 +63,4 @@ public record LocalNodeFactory(
   public CompletableFuture<Void> close(NodeId node, NodeProcess process) {
     return engine.stop(process, context.data.of(node));
   }
-
-  @Override
-  public boolean hasLog(NodeId node) throws IOException {
-    return context.engine.files().hasLog(context.data.of(node));
-  }
 }

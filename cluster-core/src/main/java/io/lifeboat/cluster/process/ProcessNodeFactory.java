@@ -222,11 +222,6 @@ public final class ProcessNodeFactory implements NodeFactory {
   }
 
   @Override
-  public boolean hasLog(NodeId node) throws IOException {
-    return context.engine.files().hasLog(context.data.of(node));
-  }
-
-  @Override
   public void setRemoteFilesAside(NodeId node) {
     context.config.hosting().of(node).map(hosts::get).ifPresent(host -> host.delete(node));
   }

@@ -169,14 +169,9 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
   }
 
   @Override
-  public void disconnect() {
+  public CompletableFuture<Void> discard() {
     line.process.signals().accept(Machine.Signal.KILL);
     line.ignoreFurtherFacts();
-  }
-
-  @Override
-  public CompletableFuture<Void> discard() {
-    disconnect();
     return line.exit.thenRun(() -> {});
   }
 

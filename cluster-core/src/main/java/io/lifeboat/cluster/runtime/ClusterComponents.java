@@ -345,7 +345,7 @@ final class ClusterComponents {
     // If one member has a log, the others must have had one too.
     boolean ranBefore = false;
     for (NodeId node : members) {
-      ranBefore |= nodes.hasLog(node);
+      ranBefore |= context.engine.files().hasLog(data.of(node));
     }
     // Nodes of the initial configuration start as voters; added ones join again as learners.
     for (NodeId node : members) {

@@ -1,9 +1,8 @@
 package io.lifeboat.cluster.engine.atomix;
 
+import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.impl.DefaultRaftServer;
-import io.atomix.protocols.raft.partition.impl.RaftServerCommunicator;
-import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.engine.DiskMonitor;
 import io.lifeboat.cluster.engine.HeartbeatMonitor;
@@ -62,7 +61,8 @@ final class AtomixComponents {
 
   private volatile boolean ended;
 
-  AtomixComponents(NodeSetup setup, UnaryOperator<RaftServerProtocol> seam) throws IOException {
+  AtomixComponents(NodeSetup setup, UnaryOperator<ClusterCommunicationService> seam)
+      throws IOException {
     ClusterConfig config = setup.config();
     Path directory = setup.directory();
     this.self = setup.node();
@@ -79,15 +79,10 @@ final class AtomixComponents {
     this.endpoint = EndpointServices.of(self, setup.network(), setup.tcp());
     GuardedContext opened = null;
     try {
-      RaftServerCommunicator communicator =
-          new RaftServerCommunicator(
-              RaftProtocolNamespace.PREFIX,
-              RaftProtocolNamespace.SERIALIZER,
-              endpoint.communication());
       this.heartbeats = new HeartbeatMonitor(self, config.heartbeatMs(), setup.facts()::nowMicros);
       ObservedRaftProtocol protocol =
           new ObservedRaftProtocol(
-              this, config, seam.apply(communicator), setup.network().counters());
+              this, config, seam.apply(endpoint.communication()), setup.network().counters());
       LogMonitor log = new LogMonitor(self, facts);
       opened =
           new GuardedContext(

@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.cluster.MemberId;
+import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
-import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Compaction;
@@ -67,7 +67,7 @@ public final class AtomixNode
    * @param seam a hook between the node and its network, where single messages can be delayed
    * @throws IOException when the node's last vote is no longer known
    */
-  AtomixNode(NodeSetup setup, UnaryOperator<RaftServerProtocol> seam) throws IOException {
+  AtomixNode(NodeSetup setup, UnaryOperator<ClusterCommunicationService> seam) throws IOException {
     this.parts = new AtomixComponents(setup, seam);
     this.self = parts.self;
     this.context = parts.context;
@@ -335,18 +335,13 @@ public final class AtomixNode
     freezer.unfreeze();
   }
 
-  @Override
-  public void disconnect() {
-    parts.disconnect();
-  }
-
   /**
    * Ends the server's threads and closes its files, without informing other nodes. When the future
    * completes, a new process can use the directory.
    */
   @Override
   public CompletableFuture<Void> discard() {
-    disconnect();
+    parts.disconnect();
     unfreeze();
     var _ = parts.disk.setDelay(0);
     parts

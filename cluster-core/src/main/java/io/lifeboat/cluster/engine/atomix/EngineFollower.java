@@ -35,7 +35,7 @@ record EngineFollower(RaftContext context, RaftThread thread, LeaderContactTrack
           context
               .getRaftRole()
               .onAppend(
-                  LeaderReplica.heartbeat(
+                  AppendGuard.heartbeat(
                       context.getTerm(), followed.memberId(), context.getCommitIndex()));
     }
   }

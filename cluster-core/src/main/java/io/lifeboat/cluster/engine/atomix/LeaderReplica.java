@@ -1,6 +1,5 @@
 package io.lifeboat.cluster.engine.atomix;
 
-import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
@@ -12,7 +11,6 @@ import io.atomix.protocols.raft.storage.system.Configuration;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -76,7 +74,8 @@ record LeaderReplica(RaftContext context, RaftThread thread, RaftServerProtocol 
   @Override
   public CompletableFuture<Boolean> sendHeartbeat(NodeId voter, long term) {
     AppendRequest heartbeat =
-        heartbeat(term, context.getCluster().getMember().memberId(), context.getCommitIndex());
+        AppendGuard.heartbeat(
+            term, context.getCluster().getMember().memberId(), context.getCommitIndex());
     try {
       return protocol
           .append(ClusterNetwork.memberId(voter), heartbeat)
@@ -94,17 +93,5 @@ record LeaderReplica(RaftContext context, RaftThread thread, RaftServerProtocol 
   @Override
   public void schedule(Duration delay, Runnable task) {
     thread.schedule(delay, task);
-  }
-
-  /** Builds a heartbeat without a log position. */
-  static AppendRequest heartbeat(long term, MemberId leader, long commitIndex) {
-    return AppendRequest.builder()
-        .withTerm(term)
-        .withLeader(leader)
-        .withPrevLogIndex(0)
-        .withPrevLogTerm(0)
-        .withEntries(new ArrayList<>()) // the engine's serializer does not support immutable lists
-        .withCommitIndex(commitIndex)
-        .build();
   }
 }

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.cluster.MemberId;
+import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.atomix.protocols.raft.RaftError;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
@@ -22,7 +23,6 @@ import io.atomix.protocols.raft.protocol.PollResponse;
 import io.atomix.protocols.raft.protocol.QueryRequest;
 import io.atomix.protocols.raft.protocol.QueryResponse;
 import io.atomix.protocols.raft.protocol.RaftResponse;
-import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.atomix.protocols.raft.protocol.ReconfigureRequest;
 import io.atomix.protocols.raft.protocol.ReconfigureResponse;
 import io.atomix.protocols.raft.protocol.TransferRequest;
@@ -60,9 +60,9 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   ObservedRaftProtocol(
       AtomixComponents node,
       ClusterConfig config,
-      RaftServerProtocol delegate,
+      ClusterCommunicationService network,
       MessageCounters counters) {
-    super(node.self, delegate, counters);
+    super(node.self, network, counters);
     this.node = node;
     this.handlers = new RequestHandlers(node);
     this.repeated = new HeartbeatDeduplicator(config.heartbeatMs(), System::currentTimeMillis);
@@ -96,7 +96,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   @Override
   public CompletableFuture<JoinResponse> join(MemberId to, JoinRequest request) {
     count(to, MessageKind.MEMBERSHIP);
-    return delegate.join(to, request).thenCompose(this::adoptConfiguration);
+    return super.join(to, request).thenCompose(this::adoptConfiguration);
   }
 
   @Override
@@ -107,8 +107,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
       return retryResponse();
     }
     count(to, MessageKind.MEMBERSHIP);
-    return delegate
-        .reconfigure(to, request)
+    return super.reconfigure(to, request)
         .thenCompose(
             answer ->
                 // After this error the engine would never ask again.
@@ -165,11 +164,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
       return CompletableFuture.completedFuture(RequestHandlers.pollResponse(request.term(), false));
     }
     return observeRequest(
-            to,
-            MessageKind.POLL,
-            request.term(),
-            delegate.poll(to, request),
-            PollResponse::accepted)
+            to, MessageKind.POLL, request.term(), super.poll(to, request), PollResponse::accepted)
         .thenApply(
             answer ->
                 answer.accepted() && node.preVotes.shouldYield(request)
@@ -191,7 +186,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
                 to,
                 MessageKind.VOTE,
                 request.term(),
-                delegate.vote(to, request),
+                super.vote(to, request),
                 VoteResponse::voted));
   }
 
@@ -201,7 +196,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
         to,
         MessageKind.CONFIGURE,
         request.term(),
-        delegate.configure(to, node.context.configurations().prepareRequest(request)),
+        super.configure(to, node.context.configurations().prepareRequest(request)),
         ObservedRaftProtocol::isOk);
   }
 
@@ -224,8 +219,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
                 to,
                 MessageKind.INSTALL,
                 request.term(),
-                delegate
-                    .install(to, request)
+                super.install(to, request)
                     .thenApply(answer -> probeTermIfRefused(to, request, answer)),
                 ObservedRaftProtocol::isOk));
   }
@@ -250,7 +244,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
         to,
         MessageKind.TRANSFER,
         node.context.getTerm(),
-        delegate.transfer(to, request),
+        super.transfer(to, request),
         ObservedRaftProtocol::isOk);
   }
 
@@ -268,8 +262,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     if (!request.entries().isEmpty()) {
       node.acknowledged.recordAppended(request.prevLogIndex() + request.entries().size());
     }
-    CompletableFuture<AppendResponse> answer =
-        dropIfStaleTerm(request, delegate.append(to, request));
+    CompletableFuture<AppendResponse> answer = dropIfStaleTerm(request, super.append(to, request));
     return answer.whenComplete(
         (response, error) -> {
           if (error == null) {
@@ -298,18 +291,18 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   @Override
   public void registerQueryHandler(
       Function<QueryRequest, CompletableFuture<QueryResponse>> handler) {
-    delegate.registerQueryHandler(request -> node.reads.submit(() -> handler.apply(request)));
+    super.registerQueryHandler(request -> node.reads.submit(() -> handler.apply(request)));
   }
 
   @Override
   public void registerCommandHandler(
       Function<CommandRequest, CompletableFuture<CommandResponse>> handler) {
-    delegate.registerCommandHandler(request -> handlers.onCommand(() -> handler.apply(request)));
+    super.registerCommandHandler(request -> handlers.onCommand(() -> handler.apply(request)));
   }
 
   @Override
   public void registerJoinHandler(Function<JoinRequest, CompletableFuture<JoinResponse>> handler) {
-    delegate.registerJoinHandler(
+    super.registerJoinHandler(
         request ->
             handlers.onConfigurationChange(
                 () -> handler.apply(request),
@@ -319,7 +312,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   @Override
   public void registerLeaveHandler(
       Function<LeaveRequest, CompletableFuture<LeaveResponse>> handler) {
-    delegate.registerLeaveHandler(
+    super.registerLeaveHandler(
         request ->
             handlers.onConfigurationChange(
                 () -> handler.apply(request),
@@ -329,7 +322,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   @Override
   public void registerReconfigureHandler(
       Function<ReconfigureRequest, CompletableFuture<ReconfigureResponse>> handler) {
-    delegate.registerReconfigureHandler(
+    super.registerReconfigureHandler(
         request ->
             handlers.onConfigurationChange(
                 () -> handler.apply(withOwnConfiguration(request)),
@@ -339,34 +332,34 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   @Override
   public void registerTransferHandler(
       Function<TransferRequest, CompletableFuture<TransferResponse>> handler) {
-    delegate.registerTransferHandler(handlers::onTransfer);
+    super.registerTransferHandler(handlers::onTransfer);
   }
 
   @Override
   public void registerConfigureHandler(
       Function<ConfigureRequest, CompletableFuture<ConfigureResponse>> handler) {
-    delegate.registerConfigureHandler(handlers::onConfigure);
+    super.registerConfigureHandler(handlers::onConfigure);
   }
 
   @Override
   public void registerInstallHandler(
       Function<InstallRequest, CompletableFuture<InstallResponse>> handler) {
-    delegate.registerInstallHandler(handlers::onInstall);
+    super.registerInstallHandler(handlers::onInstall);
   }
 
   @Override
   public void registerPollHandler(Function<PollRequest, CompletableFuture<PollResponse>> handler) {
-    delegate.registerPollHandler(handlers::onPoll);
+    super.registerPollHandler(handlers::onPoll);
   }
 
   @Override
   public void registerVoteHandler(Function<VoteRequest, CompletableFuture<VoteResponse>> handler) {
-    delegate.registerVoteHandler(node.votes.wrapHandler(handlers::onVote));
+    super.registerVoteHandler(node.votes.wrapHandler(handlers::onVote));
   }
 
   @Override
   public void registerAppendHandler(
       Function<AppendRequest, CompletableFuture<AppendResponse>> handler) {
-    delegate.registerAppendHandler(handlers::onAppend);
+    super.registerAppendHandler(handlers::onAppend);
   }
 }

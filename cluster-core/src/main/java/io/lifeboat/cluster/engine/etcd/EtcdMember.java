@@ -319,8 +319,7 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
     process.setSuspended(on);
   }
 
-  @Override
-  public void disconnect() {
+  private void disconnect() {
     if (!ended) {
       isDismissed = true;
     }

@@ -85,16 +85,7 @@ public final class PaxosEngine implements EmbeddedEngine {
 
   @Override
   public NodeProcess open(NodeSetup setup) throws IOException {
-    return new PaxosHost(
-        setup.node(),
-        setup.config().nodes(),
-        setup.config(),
-        PeerMessaging.of(setup.node(), setup.network(), setup.tcp()),
-        setup.directory(),
-        setup.tookPart(),
-        setup.facts(),
-        setup.leaders(),
-        setup.onCrash()::accept);
+    return new PaxosHost(setup);
   }
 
   /** The term of a Paxos node is its ballot, which grows by about ten with each election. */

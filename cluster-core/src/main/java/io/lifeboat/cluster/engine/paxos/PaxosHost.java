@@ -6,9 +6,9 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.DiskMonitor;
 import io.lifeboat.cluster.engine.Freezer;
 import io.lifeboat.cluster.engine.HeartbeatMonitor;
-import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.LocalNodeProcess;
 import io.lifeboat.cluster.engine.LocalReads;
+import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.ProcessScopedFactSink;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
@@ -73,7 +73,12 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   private final BlockingQueue<Runnable> inbox = new ArrayBlockingQueue<>(INBOX);
   private final AtomicBoolean isWorkPlanned = new AtomicBoolean();
   private final ScheduledThreadPoolExecutor thread;
-  private final Consumer<IOException> whenBroken;
+
+  /**
+   * Called once, on the node's thread, when the node has stopped because it can no longer write.
+   */
+  private final Consumer<Throwable> whenBroken;
+
   private final long tickMicros;
   private long compactAt = COMPACT_AT;
   private final Freezer freezer = new Freezer();
@@ -83,42 +88,31 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   private @Nullable CompletableFuture<Void> takingOver;
 
   /**
-   * Reads the node's file. This blocks, so never call it on a thread that must not wait.
+   * Reads the node's file, which must exist if the node has run before. This blocks, so never call
+   * it on a thread that must not wait. The members are those of the configuration, and never
+   * change.
    *
-   * @param members all nodes, which never change
-   * @param tookPart whether the node has run before, so that its file must exist
-   * @param whenBroken called once, on the node's thread, when the node has stopped because it can
-   *     no longer write
    * @throws IOException when the file cannot be used; the message can be shown to the user
    */
-  public PaxosHost(
-      NodeId self,
-      List<NodeId> members,
-      ClusterConfig config,
-      PeerMessaging peers,
-      Path directory,
-      boolean tookPart,
-      FactSink facts,
-      LeaderListener leaders,
-      Consumer<IOException> whenBroken)
-      throws IOException {
-    this.self = self;
-    this.facts = new ProcessScopedFactSink(() -> !ended, facts);
-    this.peers = peers;
-    this.whenBroken = whenBroken;
-    this.disk = PaxosDisk.open(directory, self, config.flushOnCommit(), tookPart);
-    this.diskMonitor = new DiskMonitor(self, this.facts);
+  PaxosHost(NodeSetup setup) throws IOException {
+    ClusterConfig config = setup.config();
+    this.self = setup.node();
+    this.facts = new ProcessScopedFactSink(() -> !ended, setup.facts());
+    this.peers = PeerMessaging.of(self, setup.network(), setup.tcp());
+    this.whenBroken = setup.onCrash();
+    this.disk = PaxosDisk.open(setup.directory(), self, config.flushOnCommit(), setup.tookPart());
+    this.diskMonitor = new DiskMonitor(self, facts);
     this.tickMicros = 1_000L * config.heartbeatMs() / TICKS_PER_HEARTBEAT;
     this.node =
         new PaxosNode(
             self,
-            members,
+            config.nodes(),
             new Timing(
                 TICKS_PER_HEARTBEAT, (int) (1_000L * config.electionTimeoutMs() / tickMicros)),
             disk.memory(),
             new Random(config.seed() * 31 + self.number()));
-    this.watch = new PaxosNodeMonitor(self, node, this.facts, leaders);
-    this.hearing = new HeartbeatMonitor(self, config.heartbeatMs(), facts::nowMicros);
+    this.watch = new PaxosNodeMonitor(self, node, facts, setup.leaders());
+    this.hearing = new HeartbeatMonitor(self, config.heartbeatMs(), setup.facts()::nowMicros);
     this.thread =
         new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().name("paxos-" + self).daemon(true).factory());
@@ -574,8 +568,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
     freezer.unfreeze();
   }
 
-  @Override
-  public void disconnect() {
+  private void disconnect() {
     ended = true;
     peers.shutDown();
   }

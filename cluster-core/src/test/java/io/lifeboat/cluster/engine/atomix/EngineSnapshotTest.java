@@ -6,6 +6,7 @@ import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.impl.DefaultRaftServer;
 import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
+import io.atomix.protocols.raft.partition.impl.RaftServerCommunicator;
 import io.atomix.protocols.raft.protocol.AppendResponse;
 import io.atomix.protocols.raft.protocol.InstallResponse;
 import io.atomix.protocols.raft.storage.RaftStorage;
@@ -80,7 +81,8 @@ class EngineSnapshotTest {
         "n2",
         MemberId.from("n2"),
         endpoint.membership(),
-        handlers.protocol(),
+        new RaftServerCommunicator(
+            RaftProtocolNamespace.PREFIX, RaftProtocolNamespace.SERIALIZER, handlers.network()),
         RaftStorage.builder()
             .withPrefix("n2")
             .withDirectory(directory.toFile())

@@ -74,7 +74,7 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
                 this,
                 name -> !List.of(off).contains(name),
                 _ -> {}),
-            _ -> handlers.protocol());
+            _ -> handlers.network());
     node.join(CONFIG.nodes(), null);
     Awaitility.await().pollDelay(Duration.ZERO).until(() -> report().role() == Role.FOLLOWER);
   }

@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.cluster.MemberId;
-import io.atomix.protocols.raft.protocol.RaftServerProtocol;
+import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.lifeboat.cluster.model.NodeId;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -80,16 +80,16 @@ final class MessageGate {
   }
 
   /** The gate as this node meets it. */
-  RaftServerProtocol before(NodeId self, RaftServerProtocol network) {
-    return (RaftServerProtocol)
+  ClusterCommunicationService before(NodeId self, ClusterCommunicationService network) {
+    return (ClusterCommunicationService)
         Proxy.newProxyInstance(
             MessageGate.class.getClassLoader(),
-            new Class<?>[] {RaftServerProtocol.class},
+            new Class<?>[] {ClusterCommunicationService.class},
             (proxy, method, arguments) -> {
-              if (arguments != null
-                  && arguments[0] instanceof MemberId to
-                  && method.getReturnType() == CompletableFuture.class) {
-                Route route = new Route(self, method.getName(), new NodeId(to.id()));
+              if (method.getName().equals("send") && arguments[4] instanceof MemberId to) {
+                String kind =
+                    ((String) arguments[0]).replace(RaftProtocolNamespace.PREFIX + "-", "");
+                Route route = new Route(self, kind, new NodeId(to.id()));
                 return send(route, arguments[1], () -> deliver(network, method, arguments));
               }
               return call(network, method, arguments);
@@ -131,7 +131,7 @@ final class MessageGate {
 
   @SuppressWarnings("unchecked") // every request's answer is a future of some response
   private static CompletableFuture<Object> deliver(
-      RaftServerProtocol network, Method method, Object[] arguments) {
+      ClusterCommunicationService network, Method method, Object[] arguments) {
     try {
       return (CompletableFuture<Object>) method.invoke(network, arguments);
     } catch (ReflectiveOperationException e) {
@@ -139,7 +139,7 @@ final class MessageGate {
     }
   }
 
-  private static Object call(RaftServerProtocol network, Method method, Object[] arguments)
+  private static Object call(ClusterCommunicationService network, Method method, Object[] arguments)
       throws Throwable {
     try {
       return method.invoke(network, arguments);
