@@ -164,50 +164,30 @@ public final class ClusterNetwork {
   }
 
   /**
-   * Sends one message, subject to the faults on its link.
+   * Sends one message, subject to the faults on its link. In a node's process, the console first
+   * decides what happens to it.
    *
    * @param deliver delivers the message, on the caller's thread or the network timer's; may run
    *     twice
+   * @param lostLater runs when the console drops it
    * @return false when it was lost
    */
-  boolean transmit(
-      NodeId from,
-      NodeId to,
-      MessageClassifier.Classification what,
-      boolean answer,
-      int bytes,
-      Runnable deliver) {
+  public boolean transmit(MessageEnvelope message, Runnable deliver, Runnable lostLater) {
+    RemoteFaults console = remote;
+    if (console != null) {
+      console.transmit(message, deliver, lostLater);
+      return true;
+    }
+    NodeId from = message.from();
+    NodeId to = message.to();
     LinkQueue lane =
         lanes.computeIfAbsent(
             new Link(from, to),
             link -> new LinkQueue(seed * 1_000_003 + from.number() * 31L + to.number(), timer));
+    long id = messageNumber.incrementAndGet();
     DelayedMessage parcel =
-        new DelayedMessage(
-            messageNumber.incrementAndGet(),
-            from,
-            to,
-            what,
-            answer,
-            bytes,
-            System.nanoTime(),
-            clockMicros.getAsLong(),
-            deliver);
+        new DelayedMessage(id, message, System.nanoTime(), clockMicros.getAsLong(), deliver);
     return lane.send(parcel, () -> rules(from, to), this::interceptorFor);
-  }
-
-  /**
-   * Sends one message. In a node's process, the console first decides what happens to it.
-   *
-   * @param lostLater runs when the console drops it
-   */
-  public boolean transmit(MessageEnvelope message, Runnable deliver, Runnable lostLater) {
-    RemoteFaults console = remote;
-    if (console == null) {
-      return transmit(
-          message.from(), message.to(), message.what(), message.answer(), message.bytes(), deliver);
-    }
-    console.transmit(message, deliver, lostLater);
-    return true;
   }
 
   /**

@@ -37,22 +37,14 @@ final class DelayedMessage {
   private int copies = 1;
 
   DelayedMessage(
-      long id,
-      NodeId from,
-      NodeId to,
-      MessageClassifier.Classification what,
-      boolean answer,
-      int bytes,
-      long sinceNanos,
-      long sinceMicros,
-      Runnable deliver) {
+      long id, MessageEnvelope message, long sinceNanos, long sinceMicros, Runnable deliver) {
     this.id = id;
-    this.from = from;
-    this.to = to;
-    this.kind = what.kind();
-    this.term = what.term();
-    this.answer = answer;
-    this.bytes = bytes;
+    this.from = message.from();
+    this.to = message.to();
+    this.kind = message.what().kind();
+    this.term = message.what().term();
+    this.answer = message.answer();
+    this.bytes = message.bytes();
     this.sinceNanos = sinceNanos;
     this.sinceMicros = sinceMicros;
     this.deliver = deliver;

@@ -19,7 +19,7 @@ public record EndpointServices(
     ClusterCommunicationService communication) {
 
   public static EndpointServices of(NodeId self, ClusterNetwork network, TcpEndpoints tcp) {
-    FaultyMessaging messaging = new FaultyMessaging(self, network, tcp.messagingService(self));
+    FaultyMessaging messaging = new FaultyMessaging(self, network, tcp.get(self));
     StaticMembership membership = new StaticMembership(self, network);
     DefaultClusterCommunicationService communication =
         new DefaultClusterCommunicationService(membership, messaging, new NoUnicast());

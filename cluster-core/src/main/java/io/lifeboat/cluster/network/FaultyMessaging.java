@@ -25,11 +25,11 @@ public final class FaultyMessaging implements MessagingService {
 
   private final NodeId self;
   private final ClusterNetwork network;
-  private final MessagingService wire;
+  private final TcpEndpoint wire;
   private final Set<String> handlers = ConcurrentHashMap.newKeySet();
   private volatile boolean ended;
 
-  public FaultyMessaging(NodeId self, ClusterNetwork network, MessagingService wire) {
+  public FaultyMessaging(NodeId self, ClusterNetwork network, TcpEndpoint wire) {
     this.self = self;
     this.network = network;
     this.wire = wire;
@@ -62,11 +62,11 @@ public final class FaultyMessaging implements MessagingService {
       return CompletableFuture.completedFuture(null);
     }
     if (network.isFaultFree(self, to)) {
-      return wire.sendAsync(address, type, payload, keepAlive);
+      return wire.sendAsync(address, type, payload);
     }
     Runnable deliver =
         () ->
-            wire.sendAsync(address, type, payload, keepAlive)
+            wire.sendAsync(address, type, payload)
                 .whenComplete(
                     (sent, error) -> {
                       if (error != null) {
@@ -86,19 +86,19 @@ public final class FaultyMessaging implements MessagingService {
   @Override
   public CompletableFuture<byte[]> sendAndReceive(
       Address address, String type, byte[] payload, boolean keepAlive) {
-    return request(address, type, payload, keepAlive, network.requestTimeoutMs(), Runnable::run);
+    return request(address, type, payload, network.requestTimeoutMs(), Runnable::run);
   }
 
   @Override
   public CompletableFuture<byte[]> sendAndReceive(
       Address address, String type, byte[] payload, boolean keepAlive, Executor executor) {
-    return request(address, type, payload, keepAlive, network.requestTimeoutMs(), executor);
+    return request(address, type, payload, network.requestTimeoutMs(), executor);
   }
 
   @Override
   public CompletableFuture<byte[]> sendAndReceive(
       Address address, String type, byte[] payload, boolean keepAlive, Duration timeout) {
-    return request(address, type, payload, keepAlive, timeoutMs(timeout), Runnable::run);
+    return request(address, type, payload, timeoutMs(timeout), Runnable::run);
   }
 
   @Override
@@ -109,7 +109,7 @@ public final class FaultyMessaging implements MessagingService {
       boolean keepAlive,
       Duration timeout,
       Executor executor) {
-    return request(address, type, payload, keepAlive, timeoutMs(timeout), executor);
+    return request(address, type, payload, timeoutMs(timeout), executor);
   }
 
   /** The timeout to use. The engine passes null for its default, which would be five seconds. */
@@ -120,12 +120,7 @@ public final class FaultyMessaging implements MessagingService {
 
   @SuppressWarnings("FutureReturnValueIgnored") // the nested future is composed, not ignored
   private CompletableFuture<byte[]> request(
-      Address address,
-      String type,
-      byte[] payload,
-      boolean keepAlive,
-      long timeoutMs,
-      Executor executor) {
+      Address address, String type, byte[] payload, long timeoutMs, Executor executor) {
     NodeId to = network.endpointAt(address);
     if (ended || to == null) {
       return refusedFuture();
@@ -148,17 +143,12 @@ public final class FaultyMessaging implements MessagingService {
     CompletableFuture<byte[]> exchange;
     boolean plain = network.isFaultFree(self, to);
     if (plain) {
-      exchange =
-          wire.sendAndReceive(
-              address, type, payload, keepAlive, Duration.ofMillis(timeoutMs), executor);
+      exchange = wire.request(address, type, payload, timeoutMs, executor);
     } else {
       exchange = new CompletableFuture<>();
       Runnable deliver =
           () ->
-              Futures.forward(
-                  wire.sendAndReceive(
-                      address, type, payload, keepAlive, Duration.ofMillis(timeoutMs), executor),
-                  exchange);
+              Futures.forward(wire.request(address, type, payload, timeoutMs, executor), exchange);
       if (!network.transmit(
           new MessageEnvelope(self, to, call.what().get(), false, payload.length),
           deliver,

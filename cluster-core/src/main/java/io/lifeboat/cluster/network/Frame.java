@@ -8,8 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message as it travels over TCP: its length, its kind, the number of the request, the type and
  * the payload. A response has the number of its request and no type.
+ *
+ * @param payload is kept without copying it
  */
-final class Frame {
+@SuppressWarnings("ArrayRecordComponent") // Frames are never compared.
+record Frame(Kind kind, long id, String type, byte[] payload) {
   /** The largest frame that is accepted. Snapshots and batches of entries are far smaller. */
   static final int MAX_BYTES = 256 * 1024 * 1024;
 
@@ -29,35 +32,6 @@ final class Frame {
   }
 
   private static final Kind[] KINDS = Kind.values();
-
-  private final Kind kind;
-  private final long id;
-  private final String type;
-  private final byte[] payload;
-
-  /** Keeps the payload without copying it. */
-  Frame(Kind kind, long id, String type, byte[] payload) {
-    this.kind = kind;
-    this.id = id;
-    this.type = type;
-    this.payload = payload;
-  }
-
-  Kind kind() {
-    return kind;
-  }
-
-  long id() {
-    return id;
-  }
-
-  String type() {
-    return type;
-  }
-
-  byte[] payload() {
-    return payload;
-  }
 
   static Frame response(long request, byte @Nullable [] payload) {
     return new Frame(Kind.ANSWER, request, "", payload == null ? NOTHING : payload);

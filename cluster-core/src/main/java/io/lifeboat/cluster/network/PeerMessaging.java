@@ -14,8 +14,7 @@ import java.util.function.BiFunction;
 public record PeerMessaging(NodeId self, ClusterNetwork network, FaultyMessaging messaging) {
 
   public static PeerMessaging of(NodeId self, ClusterNetwork network, TcpEndpoints tcp) {
-    return new PeerMessaging(
-        self, network, new FaultyMessaging(self, network, tcp.messagingService(self)));
+    return new PeerMessaging(self, network, new FaultyMessaging(self, network, tcp.get(self)));
   }
 
   /** Counts a message that is about to be sent. */

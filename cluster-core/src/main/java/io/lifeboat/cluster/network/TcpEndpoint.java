@@ -1,7 +1,6 @@
 package io.lifeboat.cluster.network;
 
 import io.atomix.cluster.messaging.MessagingException;
-import io.atomix.cluster.messaging.MessagingService;
 import io.atomix.utils.net.Address;
 import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.security.TlsEngines;
@@ -15,7 +14,6 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * console. Here the sending thread writes, and one thread for each node reads, runs handlers and
  * checks timeouts.
  */
-final class TcpEndpoint implements MessagingService {
+public final class TcpEndpoint {
   private static final Logger log = LoggerFactory.getLogger(TcpEndpoint.class);
   private static final long SWEEP_NANOS = 250_000_000L;
   private static final int MAX_CONNECTIONS = 128;
@@ -52,7 +50,6 @@ final class TcpEndpoint implements MessagingService {
   private static final long REFUSED_NANOS = 1_000_000_000L;
 
   private static final int BACKLOG = 128;
-  private static final long DEFAULT_TIMEOUT_MS = 5_000;
   private static final long RETRY_NANOS = 20_000_000L;
 
   private final ServerSocketChannel server;
@@ -105,8 +102,7 @@ final class TcpEndpoint implements MessagingService {
     }
   }
 
-  @Override
-  public Address address() {
+  Address address() {
     return address;
   }
 
@@ -151,9 +147,7 @@ final class TcpEndpoint implements MessagingService {
 
   // Sending
 
-  @Override
-  public CompletableFuture<Void> sendAsync(
-      Address to, String type, byte[] payload, boolean keepAlive) {
+  CompletableFuture<Void> sendAsync(Address to, String type, byte[] payload) {
     try {
       send(connectionTo(to), new Frame(Frame.Kind.ONE_WAY, 0, type, payload));
       return CompletableFuture.completedFuture(null);
@@ -162,39 +156,10 @@ final class TcpEndpoint implements MessagingService {
     }
   }
 
-  @Override
-  public CompletableFuture<byte[]> sendAndReceive(
-      Address to, String type, byte[] payload, boolean keepAlive) {
-    return request(to, type, payload, null, Runnable::run);
-  }
-
-  @Override
-  public CompletableFuture<byte[]> sendAndReceive(
-      Address to, String type, byte[] payload, boolean keepAlive, Executor executor) {
-    return request(to, type, payload, null, executor);
-  }
-
-  @Override
-  public CompletableFuture<byte[]> sendAndReceive(
-      Address to, String type, byte[] payload, boolean keepAlive, Duration timeout) {
-    return request(to, type, payload, timeout, Runnable::run);
-  }
-
-  @Override
-  public CompletableFuture<byte[]> sendAndReceive(
-      Address to,
-      String type,
-      byte[] payload,
-      boolean keepAlive,
-      Duration timeout,
-      Executor executor) {
-    return request(to, type, payload, timeout, executor);
-  }
-
-  private CompletableFuture<byte[]> request(
-      Address to, String type, byte[] payload, @Nullable Duration timeout, Executor executor) {
+  /** Sends a request. The executor completes the future. */
+  public CompletableFuture<byte[]> request(
+      Address to, String type, byte[] payload, long timeoutMs, Executor executor) {
     long id = ids.incrementAndGet();
-    long timeoutMs = timeout == null ? DEFAULT_TIMEOUT_MS : timeout.toMillis();
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     try {
       TcpConnection peer = connectionTo(to);
@@ -276,24 +241,13 @@ final class TcpEndpoint implements MessagingService {
 
   // Receiving
 
-  @Override
-  public void registerHandler(String type, BiConsumer<Address, byte[]> handler, Executor executor) {
+  void registerHandler(String type, BiConsumer<Address, byte[]> handler, Executor executor) {
     handlers.put(
         type,
         (frame, from) -> executor.execute(() -> handler.accept(from.peer(), frame.payload())));
   }
 
-  @Override
-  public void registerHandler(
-      String type, BiFunction<Address, byte[], byte[]> handler, Executor executor) {
-    registerHandler(
-        type,
-        (from, payload) ->
-            CompletableFuture.supplyAsync(() -> handler.apply(from, payload), executor));
-  }
-
-  @Override
-  public void registerHandler(
+  void registerHandler(
       String type, BiFunction<Address, byte[], CompletableFuture<byte[]>> handler) {
     handlers.put(
         type,
@@ -309,8 +263,7 @@ final class TcpEndpoint implements MessagingService {
                                 : Frame.refusal(Frame.Kind.FAILED, frame.id()))));
   }
 
-  @Override
-  public void unregisterHandler(String type) {
+  void unregisterHandler(String type) {
     handlers.remove(type);
   }
 

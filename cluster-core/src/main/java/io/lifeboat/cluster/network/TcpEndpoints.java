@@ -1,7 +1,6 @@
 package io.lifeboat.cluster.network;
 
 import io.atomix.cluster.messaging.MessagingException;
-import io.atomix.cluster.messaging.MessagingService;
 import io.atomix.utils.net.Address;
 import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.model.NodeId;
@@ -10,7 +9,6 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * threads take to end.
  */
 public final class TcpEndpoints {
+  private static final long PROBE_TIMEOUT_MS = 5_000;
+
   private final Map<NodeId, TcpEndpoint> tcp;
 
   private TcpEndpoints(Map<NodeId, TcpEndpoint> tcp) {
@@ -52,12 +52,12 @@ public final class TcpEndpoints {
   }
 
   public int port(NodeId endpoint) {
-    return messagingService(endpoint).address().port();
+    return get(endpoint).address().port();
   }
 
   /** Protects the connections of an endpoint, or stops doing so. */
   public void setProtection(NodeId endpoint, @Nullable TlsProtection protection) {
-    Objects.requireNonNull(tcp.get(endpoint)).setProtection(protection);
+    get(endpoint).setProtection(protection);
   }
 
   /** Connects each endpoint to all running nodes, unless it is connected. */
@@ -89,7 +89,7 @@ public final class TcpEndpoints {
             ? null
             : new TlsProtection(NodeId.CLIENT, credentials, network::endpointAt, refusal -> {}));
     return stranger
-        .sendAndReceive(network.address(node), "knock", new byte[0], false)
+        .request(network.address(node), "knock", new byte[0], PROBE_TIMEOUT_MS, Runnable::run)
         .handle(
             (answer, error) -> {
               stranger.close();
@@ -108,7 +108,7 @@ public final class TcpEndpoints {
     return wire.address();
   }
 
-  public MessagingService messagingService(NodeId endpoint) {
+  public TcpEndpoint get(NodeId endpoint) {
     TcpEndpoint wire = tcp.get(endpoint);
     if (wire == null) {
       throw new IllegalArgumentException("no endpoint " + endpoint);

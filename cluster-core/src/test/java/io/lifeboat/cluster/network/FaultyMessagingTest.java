@@ -48,8 +48,8 @@ class FaultyMessagingTest {
             1);
     network.acceptConnections(N1);
     network.acceptConnections(N2);
-    one = new FaultyMessaging(N1, network, tcp.messagingService(N1));
-    two = new FaultyMessaging(N2, network, tcp.messagingService(N2));
+    one = new FaultyMessaging(N1, network, tcp.get(N1));
+    two = new FaultyMessaging(N2, network, tcp.get(N2));
   }
 
   private static final class EverythingIsRaft implements MessageClassifier {
@@ -72,11 +72,7 @@ class FaultyMessagingTest {
 
   private CompletableFuture<byte[]> ask(long timeoutMs) {
     return one.sendAndReceive(
-        tcp.messagingService(N2).address(),
-        TYPE,
-        new byte[] {1},
-        true,
-        Duration.ofMillis(timeoutMs));
+        tcp.get(N2).address(), TYPE, new byte[] {1}, true, Duration.ofMillis(timeoutMs));
   }
 
   private LinkFaultRule.Impact deedsOf(String fault) {

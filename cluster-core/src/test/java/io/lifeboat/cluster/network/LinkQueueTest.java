@@ -54,11 +54,8 @@ class LinkQueueTest {
     DelayedMessage parcel =
         new DelayedMessage(
             number,
-            N1,
-            N2,
-            new MessageClassifier.Classification(kind, 3L),
-            answer,
-            100,
+            new MessageEnvelope(
+                N1, N2, new MessageClassifier.Classification(kind, 3L), answer, 100),
             System.nanoTime(),
             0,
             () -> arrived.add(number));
@@ -206,11 +203,12 @@ class LinkQueueTest {
                 lane.send(
                     new DelayedMessage(
                         number,
-                        N1,
-                        N2,
-                        new MessageClassifier.Classification(MessageKind.CLIENT, null),
-                        false,
-                        10,
+                        new MessageEnvelope(
+                            N1,
+                            N2,
+                            new MessageClassifier.Classification(MessageKind.CLIENT, null),
+                            false,
+                            10),
                         System.nanoTime(),
                         0,
                         () -> {}),
@@ -285,11 +283,8 @@ class LinkQueueTest {
     DelayedMessage parcel =
         new DelayedMessage(
             1,
-            N1,
-            N2,
-            new MessageClassifier.Classification(MessageKind.APPEND, 3L),
-            false,
-            100,
+            new MessageEnvelope(
+                N1, N2, new MessageClassifier.Classification(MessageKind.APPEND, 3L), false, 100),
             System.nanoTime(),
             0,
             () -> arrived.add(1));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.security.Credentials;
 import io.lifeboat.cluster.security.Identity;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,7 +46,7 @@ class ProtectedEndpointTest {
         byte[] sent = new byte[size];
         new Random(size).nextBytes(sent);
         echoes.add(
-            one.sendAndReceive(other.address(), "echo", sent, false, Duration.ofMinutes(1))
+            one.request(other.address(), "echo", sent, 60_000, Runnable::run)
                 .thenApply(back -> Arrays.equals(back, sent)));
       }
       assertThat(echoes).allMatch(CompletableFuture::join);

@@ -48,7 +48,7 @@ class TcpEndpointTest {
   }
 
   private CompletableFuture<byte[]> ask(byte[] what) {
-    return one.sendAndReceive(two.address(), TYPE, what, true, PATIENCE);
+    return one.request(two.address(), TYPE, what, PATIENCE.toMillis(), Runnable::run);
   }
 
   private static byte[] result(CompletableFuture<byte[]> answer) throws Exception {
@@ -100,7 +100,7 @@ class TcpEndpointTest {
 
     var large = ask(snapshot);
     var small = ask(new byte[] {1});
-    var back = two.sendAndReceive(one.address(), TYPE, snapshot, true, PATIENCE);
+    var back = two.request(one.address(), TYPE, snapshot, PATIENCE.toMillis(), Runnable::run);
 
     assertThat(Arrays.equals(result(large), snapshot)).isTrue();
     assertThat(result(small)).containsExactly(1);
@@ -112,8 +112,7 @@ class TcpEndpointTest {
     two.registerHandler(TYPE, (from, asked) -> new CompletableFuture<>());
 
     assertFails(
-        one.sendAndReceive(two.address(), TYPE, new byte[0], true, Duration.ofMillis(30)),
-        TimeoutException.class);
+        one.request(two.address(), TYPE, new byte[0], 30, Runnable::run), TimeoutException.class);
   }
 
   @Test
@@ -191,7 +190,7 @@ class TcpEndpointTest {
           blocked.complete(null);
           return CompletableFuture.completedFuture(released.join());
         });
-    var _ = two.sendAndReceive(one.address(), TYPE, new byte[0], true, PATIENCE);
+    var _ = two.request(one.address(), TYPE, new byte[0], PATIENCE.toMillis(), Runnable::run);
     blocked.join();
     echo(two);
     List<ServerSocket> peers = new ArrayList<>();
@@ -203,7 +202,7 @@ class TcpEndpointTest {
       do {
         peers.add(new ServerSocket(0, 1, InetAddress.getByName(one.address().host())));
         Address peer = Address.from(one.address().host(), peers.getLast().getLocalPort());
-        sent = one.sendAsync(peer, TYPE, new byte[0], true);
+        sent = one.sendAsync(peer, TYPE, new byte[0]);
       } while (!sent.isCompletedExceptionally() && peers.size() <= TcpEndpoint.MAX_SCHEDULED);
 
       assertThat(peers).hasSize(TcpEndpoint.MAX_SCHEDULED);

@@ -180,13 +180,13 @@ class WrongCertificatesTest {
       assertThat(fromNode.take()).isInstanceOf(FromNode.Answer.class);
       long start = System.nanoTime();
       Throwable error =
-          peer.messagingService(PEER)
-              .sendAndReceive(
+          peer.get(PEER)
+              .request(
                   Address.from(Binding.LOOPBACK.host(), port),
                   "none",
                   new byte[0],
-                  false,
-                  Driven.PATIENCE)
+                  Driven.PATIENCE.toMillis(),
+                  Runnable::run)
               .handle((answer, failure) -> failure)
               .get();
       LOG.warn("{}: answered after {} ms", with, (System.nanoTime() - start) / 1_000_000);
