@@ -115,10 +115,9 @@ public final class ChecksumWriter {
   private static Outcome scanAndStore(
       Path directory, EngineState known, boolean stopped, ScanOptions options, WriteGuard permit)
       throws IOException {
-    List<ScanResult> results = new ArrayList<>();
-    JournalScanner scanner = JournalScanner.scanWithChecksums(directory, options, results);
-    ScanResult scan = results.getFirst();
-    NodeFiles files = scanner.files();
+    NodeFiles files = NodeFiles.list(directory);
+    JournalScanner scanner = new JournalScanner(files, options);
+    ScanResult scan = scanner.run();
     Long term = known.term();
     if (term != null) {
       TermFiles kept = TermFiles.read(files);

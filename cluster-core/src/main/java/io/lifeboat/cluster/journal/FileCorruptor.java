@@ -23,15 +23,6 @@ public final class FileCorruptor {
 
   private FileCorruptor() {}
 
-  /** The record to damage: the one at an index, or any. */
-  public record Choice(@Nullable Long index) {
-    public static final Choice ANY = new Choice(null);
-
-    public static Choice record(long index) {
-      return new Choice(index);
-    }
-  }
-
   /** The bytes of a snapshot to damage. */
   public enum SnapshotRegion {
     HEADER,
@@ -43,10 +34,10 @@ public final class FileCorruptor {
    *
    * @param bits the number of different bits
    */
-  public static Damage flipBits(Path directory, Choice choice, int bits, long seed)
+  public static Damage flipBits(Path directory, long index, int bits, long seed)
       throws IOException {
     Random random = new Random(seed);
-    RecordLocations.Location place = choose(directory, choice, random);
+    RecordLocations.Location place = find(recordLocations(directory), index);
     return flipBits(place.file(), place.index(), place.offset(), (int) place.bytes(), bits, random);
   }
 
@@ -69,10 +60,10 @@ public final class FileCorruptor {
     return overwrite(file, index, offset + kept, new byte[content.length - kept]);
   }
 
-  /** Writes zeros over a page of 4 KiB that holds records. */
-  public static Damage zeroPage(Path directory, Choice choice, long seed) throws IOException {
+  /** Writes zeros over the page of 4 KiB that holds the start of a record. */
+  public static Damage zeroPage(Path directory, long index) throws IOException {
     List<RecordLocations.Location> places = recordLocations(directory);
-    RecordLocations.Location place = choose(places, choice, new Random(seed));
+    RecordLocations.Location place = find(places, index);
     long from = Math.max(SegmentHeader.BYTES, place.offset() / PAGE * PAGE);
     long to = Math.min(place.offset() / PAGE * PAGE + PAGE, Files.size(place.file()));
     long first = place.index();
@@ -88,9 +79,8 @@ public final class FileCorruptor {
   /** Writes the bytes of one record over another, as in a misdirected disk write. */
   public static Damage misdirectWrite(Path directory, long from, long over) throws IOException {
     List<RecordLocations.Location> places = recordLocations(directory);
-    Random unused = new Random(0);
-    RecordLocations.Location source = choose(places, Choice.record(from), unused);
-    RecordLocations.Location target = choose(places, Choice.record(over), unused);
+    RecordLocations.Location source = find(places, from);
+    RecordLocations.Location target = find(places, over);
     byte[] bytes = read(source.file(), source.offset(), source.bytes());
     long room = Files.size(target.file()) - target.offset();
     return overwrite(
@@ -138,12 +128,6 @@ public final class FileCorruptor {
     return flipBits(NodeFiles.list(directory).metaFile(), null, 0, used, 1, new Random(seed));
   }
 
-  /** Flips a bit in Lifeboat's own file with the vote. */
-  public static Damage damageOwnVote(Path directory, long seed) throws IOException {
-    Path file = NodeFiles.list(directory).promiseFile();
-    return flipBits(file, null, 0, (int) Files.size(file), 1, new Random(seed));
-  }
-
   private static List<RecordLocations.Location> recordLocations(Path directory) throws IOException {
     List<RecordLocations.Location> places = RecordLocations.of(directory);
     if (places.isEmpty()) {
@@ -152,17 +136,8 @@ public final class FileCorruptor {
     return places;
   }
 
-  private static RecordLocations.Location choose(Path directory, Choice choice, Random random)
+  private static RecordLocations.Location find(List<RecordLocations.Location> places, long index)
       throws IOException {
-    return choose(recordLocations(directory), choice, random);
-  }
-
-  private static RecordLocations.Location choose(
-      List<RecordLocations.Location> places, Choice choice, Random random) throws IOException {
-    Long index = choice.index();
-    if (index == null) {
-      return places.get(random.nextInt(places.size()));
-    }
     for (RecordLocations.Location place : places) {
       if (place.index() == index) {
         return place;

@@ -39,7 +39,7 @@ public final class JournalScanner {
   private @Nullable Long lastTerm;
   private @Nullable AuxiliaryFileChecker side;
 
-  private JournalScanner(NodeFiles files, ScanOptions options) throws IOException {
+  JournalScanner(NodeFiles files, ScanOptions options) throws IOException {
     this.files = files;
     this.options = options;
     this.findings = new FindingCollector(options.maxFindings());
@@ -63,15 +63,8 @@ public final class JournalScanner {
     return new JournalScanner(NodeFiles.list(directory), options).run();
   }
 
-  /** Scans the files and returns the checksums to store as well. */
-  static JournalScanner scanWithChecksums(
-      Path directory, ScanOptions options, List<ScanResult> result) throws IOException {
-    JournalScanner scanner = new JournalScanner(NodeFiles.list(directory), options);
-    result.add(scanner.run());
-    return scanner;
-  }
-
-  private ScanResult run() throws IOException {
+  /** Scans the files, once. Afterwards the checksums to store are known as well. */
+  ScanResult run() throws IOException {
     boolean hasJournal = !files.segments().isEmpty();
     if (hasJournal) {
       scanJournal();
@@ -333,10 +326,6 @@ public final class JournalScanner {
 
   List<StoredChecksums.Segment> checksumsToStore() {
     return sealable;
-  }
-
-  NodeFiles files() {
-    return files;
   }
 
   @Nullable StoredChecksums storedChecksums() {

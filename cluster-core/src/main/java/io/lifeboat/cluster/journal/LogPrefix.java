@@ -17,7 +17,6 @@ import java.util.stream.Stream;
  */
 public record LogPrefix(long firstIndex, long snapshotIndex) {
   private static final int HEADER_BYTES = 64;
-  private static final int SEGMENT_INDEX_AT = 12;
   private static final int SNAPSHOT_LOCKED_AT = 20;
 
   /** Whether entries are missing between the snapshot and the start of the log. */
@@ -30,26 +29,20 @@ public record LogPrefix(long firstIndex, long snapshotIndex) {
     if (!Files.isDirectory(directory)) {
       return new LogPrefix(0, 0);
     }
-    long first = Long.MAX_VALUE;
-    for (Path segment : filesEndingIn(directory, ".log")) {
-      ByteBuffer header = SegmentFile.readHeader(segment, HEADER_BYTES);
-      if (header.limit() == HEADER_BYTES && header.getLong(SEGMENT_INDEX_AT) > 0) {
-        first = Math.min(first, header.getLong(SEGMENT_INDEX_AT));
-      }
-    }
+    List<SegmentFile.Name> segments = SegmentFile.list(directory);
     long covered = 0;
-    for (Path snapshot : filesEndingIn(directory, ".snapshot")) {
+    for (Path snapshot : snapshots(directory)) {
       ByteBuffer header = SegmentFile.readHeader(snapshot, HEADER_BYTES);
       if (header.limit() == HEADER_BYTES && header.get(SNAPSHOT_LOCKED_AT) == 1) {
         covered = Math.max(covered, header.getLong(0));
       }
     }
-    return new LogPrefix(first == Long.MAX_VALUE ? 0 : first, covered);
+    return new LogPrefix(segments.isEmpty() ? 0 : segments.getFirst().firstIndex(), covered);
   }
 
-  private static List<Path> filesEndingIn(Path directory, String ending) throws IOException {
+  private static List<Path> snapshots(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
-      return files.filter(file -> file.getFileName().toString().endsWith(ending)).toList();
+      return files.filter(file -> file.getFileName().toString().endsWith(".snapshot")).toList();
     }
   }
 }

@@ -62,7 +62,7 @@ class ChecksumWriterTest {
     TestJournal.write(node);
     ChecksumWriter.storeForStoppedNode(node, committed(442));
     byte[] before = Files.readAllBytes(node.resolve(StoredChecksums.NAME));
-    FileCorruptor.flipBits(node, FileCorruptor.Choice.record(7), 1, 1);
+    FileCorruptor.flipBits(node, 7, 1, 1);
     ChecksumWriter.Outcome outcome = ChecksumWriter.storeForStoppedNode(node, committed(442));
     assertThat(outcome.sealed()).isFalse();
     assertThat(outcome.scan().verdict()).isEqualTo(ScanVerdict.DAMAGED);

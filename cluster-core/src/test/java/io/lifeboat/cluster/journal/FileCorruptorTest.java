@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,17 +53,15 @@ class FileCorruptorTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 17})
   void flippedBitsAreDetected(int bits) throws IOException {
-    Damage damage = FileCorruptor.flipBits(node, FileCorruptor.Choice.ANY, bits, 11);
+    Damage damage = FileCorruptor.flipBits(node, 200, bits, 11);
     assertThat(damage.changedBits()).isEqualTo(bits);
     assertThat(detected(damage, FilePart.JOURNAL).index()).isEqualTo(damage.index());
   }
 
   @Test
   void sameSeedFlipsSameBits() throws IOException {
-    Damage first = FileCorruptor.flipBits(node, FileCorruptor.Choice.ANY, 3, 99);
-    Damage undone =
-        FileCorruptor.flipBits(
-            node, FileCorruptor.Choice.record(Objects.requireNonNull(first.index())), 3, 99);
+    Damage first = FileCorruptor.flipBits(node, 200, 3, 99);
+    Damage undone = FileCorruptor.flipBits(node, 200, 3, 99);
     assertThat(undone.offset()).isEqualTo(first.offset());
     assertThat(first.isPresentOnDisk()).isFalse();
   }
@@ -77,7 +75,7 @@ class FileCorruptorTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 77, 230, 442})
   void zeroedPageIsDetected(long index) throws IOException {
-    Damage damage = FileCorruptor.zeroPage(node, FileCorruptor.Choice.record(index), 1);
+    Damage damage = FileCorruptor.zeroPage(node, index);
     Finding finding = detected(damage, FilePart.JOURNAL);
     assertThat(finding.index()).isEqualTo(damage.index());
     assertThat(damage.length()).isLessThanOrEqualTo(4096);
@@ -115,9 +113,9 @@ class FileCorruptorTest {
     Damage header = FileCorruptor.damageHeader(node, seed);
     assertThat(detected(header, FilePart.JOURNAL).kind()).isEqualTo(FindingKind.BAD_SEGMENT_HEADER);
     FileCorruptor.damageHeader(node, seed);
-    Damage vote = FileCorruptor.damageOwnVote(node, seed);
+    Damage vote = damageOwnVote(seed);
     assertThat(detected(vote, FilePart.VOTE).kind()).isEqualTo(FindingKind.BAD_VOTE);
-    FileCorruptor.damageOwnVote(node, seed);
+    damageOwnVote(seed);
     Damage engine = FileCorruptor.damageEngineVote(node, seed);
     assertThat(detected(engine, FilePart.VOTE).kind()).isEqualTo(FindingKind.BAD_VOTE);
   }
@@ -126,18 +124,23 @@ class FileCorruptorTest {
   void corruptsFileMappedByEngine() throws IOException {
     try (TestJournal journal = new TestJournal(node)) {
       assertThat(journal.log().openReader(442).next().index()).isEqualTo(442);
-      FileCorruptor.flipBits(node, FileCorruptor.Choice.record(442), 1, 1);
+      FileCorruptor.flipBits(node, 442, 1, 1);
       assertThat(journal.log().openReader(442).hasNext()).as("at once").isFalse();
     }
   }
 
   @Test
   void rejectsMissingRecordAndExcessiveBitCount() {
-    assertThatThrownBy(() -> FileCorruptor.flipBits(node, FileCorruptor.Choice.record(443), 1, 1))
+    assertThatThrownBy(() -> FileCorruptor.flipBits(node, 443, 1, 1))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("443");
-    assertThatThrownBy(
-            () -> FileCorruptor.flipBits(node, FileCorruptor.Choice.record(1), 100_000, 1))
+    assertThatThrownBy(() -> FileCorruptor.flipBits(node, 1, 100_000, 1))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  /** Flips a bit in Lifeboat's own file with the vote. */
+  private Damage damageOwnVote(long seed) throws IOException {
+    Path file = NodeFiles.list(node).promiseFile();
+    return FileCorruptor.flipBits(file, null, 0, (int) Files.size(file), 1, new Random(seed));
   }
 }

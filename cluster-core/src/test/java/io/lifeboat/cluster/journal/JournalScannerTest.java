@@ -71,7 +71,7 @@ class JournalScannerTest {
   @Test
   void corruptRecordHidesLaterRecords() throws IOException {
     TestJournal.write(node);
-    FileCorruptor.flipBits(node, FileCorruptor.Choice.record(100), 1, 5);
+    FileCorruptor.flipBits(node, 100, 1, 5);
     ScanResult result = scan();
     assertThat(result.verdict()).isEqualTo(ScanVerdict.DAMAGED);
     assertThat(result.findings()).hasSize(1);
@@ -86,7 +86,7 @@ class JournalScannerTest {
   @Test
   void readableIndexMatchesEngineLastIndex() throws IOException {
     TestJournal.write(node);
-    FileCorruptor.flipBits(node, FileCorruptor.Choice.record(100), 1, 5);
+    FileCorruptor.flipBits(node, 100, 1, 5);
     ScanResult result = scan();
     try (TestJournal journal = new TestJournal(node)) {
       assertThat(journal.log().writer().getLastIndex()).isEqualTo(result.readableIndex());
@@ -262,7 +262,7 @@ class JournalScannerTest {
   void capsFindingsButCountsAll() throws IOException {
     TestJournal.write(node);
     for (int index = 10; index <= 60; index += 10) {
-      FileCorruptor.flipBits(node, FileCorruptor.Choice.record(index), 1, index);
+      FileCorruptor.flipBits(node, index, 1, index);
     }
     ScanOptions two = new ScanOptions(Long.MAX_VALUE, false, 8192, 2, ScanProgressListener.NONE);
     ScanResult result = JournalScanner.scan(node, two);
@@ -274,7 +274,7 @@ class JournalScannerTest {
   @Test
   void ignoresRecordsBeyondIndexOnRunningNode() throws IOException {
     TestJournal.write(node);
-    FileCorruptor.flipBits(node, FileCorruptor.Choice.record(300), 2, 5);
+    FileCorruptor.flipBits(node, 300, 2, 5);
     assertThat(JournalScanner.scan(node, ScanOptions.running(299)).verdict())
         .isEqualTo(ScanVerdict.SOUND);
     assertThat(JournalScanner.scan(node, ScanOptions.running(300)).verdict())

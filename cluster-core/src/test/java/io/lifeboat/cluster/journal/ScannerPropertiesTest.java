@@ -108,8 +108,7 @@ class ScannerPropertiesTest {
       throws IOException {
     TestJournal.copy(original, node);
     RecordLocations.Location place = places.get(which % places.size());
-    Damage damage =
-        FileCorruptor.flipBits(node, FileCorruptor.Choice.record(place.index()), bits, seed);
+    Damage damage = FileCorruptor.flipBits(node, place.index(), bits, seed);
     assertThat(damage.changedBits()).isEqualTo(bits);
     ScanResult result = JournalScanner.scan(node, ScanOptions.forStoppedNode());
     boolean isLast = place.index() == places.size();

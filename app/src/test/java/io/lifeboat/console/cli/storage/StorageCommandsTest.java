@@ -86,7 +86,7 @@ class StorageCommandsTest {
   void describesCorruptionAndExitsOne() throws IOException {
     node("n1", 100);
     Path n2 = node("n2", 100);
-    FileCorruptor.flipBits(n2, FileCorruptor.Choice.record(40), 1, 3);
+    FileCorruptor.flipBits(n2, 40, 1, 3);
     assertThat(execute("scrub", directory.toString(), "--lang", "en")).isEqualTo(1);
     assertThat(out.toString())
         .contains("n1: intact", "n2: damaged", "readable up to 39")
@@ -121,7 +121,7 @@ class StorageCommandsTest {
   @Test
   void jsonContainsFullReport() throws IOException {
     Path n1 = node("n1", 50);
-    FileCorruptor.flipBits(n1, FileCorruptor.Choice.record(20), 2, 3);
+    FileCorruptor.flipBits(n1, 20, 2, 3);
     assertThat(execute("scrub", n1.toString(), "--json", "--lang", "en")).isEqualTo(1);
     JsonNode report = JsonMapper.shared().readTree(out.toString());
     assertThat(report.get("sound").asBoolean()).isFalse();

@@ -24,11 +24,10 @@ final class JournalCorruptor {
     return switch (kind) {
       case FLIP_BITS ->
           FileCorruptor.flipBits(
-              directory, chooseRecord(directory, command, committed, seed), bits, seed);
+              directory, chooseIndex(directory, command, committed, seed), bits, seed);
       case TRUNCATE_TAIL -> FileCorruptor.tearTail(directory, seed);
       case ZERO_PAGE ->
-          FileCorruptor.zeroPage(
-              directory, chooseRecord(directory, command, committed, seed), seed);
+          FileCorruptor.zeroPage(directory, chooseIndex(directory, command, committed, seed));
       case MISDIRECT_RECORD -> {
         long over = chooseIndex(directory, command, committed, seed);
         yield FileCorruptor.misdirectWrite(
@@ -44,12 +43,6 @@ final class JournalCorruptor {
       case CORRUPT_HEADER -> FileCorruptor.damageHeader(directory, seed);
       case CORRUPT_VOTE -> FileCorruptor.damageEngineVote(directory, seed);
     };
-  }
-
-  private static FileCorruptor.Choice chooseRecord(
-      Path directory, NemesisCommand.DamageFiles command, long committed, long seed)
-      throws IOException {
-    return FileCorruptor.Choice.record(chooseIndex(directory, command, committed, seed));
   }
 
   private static long chooseIndex(
