@@ -13,11 +13,8 @@ import org.jspecify.annotations.Nullable;
  * never share an index. This finds a single wrong entry, which digests miss if the other replicas
  * have no command at its index or never report it. Immutable.
  */
-final class AppliedTerms {
+record AppliedTerms(NodeMap<Progress> nodes, BoundedIndexMap<AppliedRange> byTerm) {
   private static final int TERMS = 256;
-
-  private final NodeMap<Progress> nodes;
-  private final BoundedIndexMap<AppliedRange> byTerm;
 
   /**
    * How far a node has come since its start.
@@ -42,11 +39,6 @@ final class AppliedTerms {
       return (other.term < term && other.last.index >= first.index)
           || (other.term > term && other.first.index <= last.index);
     }
-  }
-
-  private AppliedTerms(NodeMap<Progress> nodes, BoundedIndexMap<AppliedRange> byTerm) {
-    this.nodes = nodes;
-    this.byTerm = byTerm;
   }
 
   static AppliedTerms none() {

@@ -7,17 +7,11 @@ import org.jspecify.annotations.Nullable;
  * The first description of each block of committed entries, for the last {@value #BLOCKS} blocks.
  * Immutable.
  */
-final class BlockReports {
+record BlockReports(BoundedIndexMap<Report> byEnd) {
   static final int BLOCKS = 8_192;
-
-  private final BoundedIndexMap<Report> byEnd;
 
   /** A block as it was first reported, and the sequence number of that report. */
   record Report(Fact.LogBlock block, long sequence) {}
-
-  private BlockReports(BoundedIndexMap<Report> byEnd) {
-    this.byEnd = byEnd;
-  }
 
   static BlockReports none() {
     return new BlockReports(BoundedIndexMap.ofCapacity(BLOCKS));

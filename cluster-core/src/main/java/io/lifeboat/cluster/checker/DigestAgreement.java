@@ -6,7 +6,7 @@ import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -29,15 +29,7 @@ public final class DigestAgreement {
   private final TreeSet<NodeId> members = new TreeSet<>();
   private final TreeSet<NodeId> running = new TreeSet<>();
   private final TreeMap<NodeId, Fact.ReplicaDigest> latest = new TreeMap<>();
-  private final Map<Long, Fact.ReplicaDigest> byIndex =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Fact.ReplicaDigest> eldest) {
-          return size() > INDICES;
-        }
-      };
+  private final SequencedMap<Long, Fact.ReplicaDigest> byIndex = new LinkedHashMap<>();
   private Fact.@Nullable ReplicasAgree agreed;
   private @Nullable Difference difference;
   private String unit = "index";
@@ -101,6 +93,9 @@ public final class DigestAgreement {
   private void compare(Fact.ReplicaDigest digest) {
     latest.put(digest.node(), digest);
     Fact.ReplicaDigest other = byIndex.putIfAbsent(digest.index(), digest);
+    if (byIndex.size() > INDICES) {
+      byIndex.pollFirstEntry();
+    }
     if (other != null && !other.digest().equals(digest.digest()) && difference == null) {
       difference = new Difference(other, digest);
     }

@@ -13,11 +13,7 @@ import org.jspecify.annotations.Nullable;
  * last index, and the terms of all entries that both reports contain. A report counts only if it
  * contains an entry of that term, because then it was certainly made after the election. Immutable.
  */
-final class LeaderAppendOnly {
-  private final LeaderTerms leading;
-  private final NodeMap<LeaderLog> own;
-  private final SafetyFinding finding;
-
+record LeaderAppendOnly(LeaderTerms leading, NodeMap<LeaderLog> own, SafetyFinding finding) {
   /**
    * The last report of a leader about its own log in a term. Parts are null until they were
    * reported.
@@ -26,17 +22,12 @@ final class LeaderAppendOnly {
 
   private record LastIndexReport(long index, long sequence) {}
 
-  private LeaderAppendOnly(LeaderTerms leading, NodeMap<LeaderLog> own, SafetyFinding finding) {
-    this.leading = leading;
-    this.own = own;
-    this.finding = finding;
-  }
-
   static LeaderAppendOnly start() {
     return new LeaderAppendOnly(
         LeaderTerms.none(), NodeMap.empty(), SafetyFinding.none(SafetyProperty.LEADER_APPEND_ONLY));
   }
 
+  @SuppressWarnings("ReferenceEquality") // The same object is returned if nothing has changed.
   LeaderAppendOnly next(FactRecord record) {
     return switch (record.fact()) {
       case Fact.NodeLevels f -> onLevels(f, record);
@@ -118,9 +109,5 @@ final class LeaderAppendOnly {
   private LeaderAppendOnly withViolation(
       NodeMap<LeaderLog> next, FactRecord record, Contradiction what) {
     return new LeaderAppendOnly(leading, next, finding.withViolation(what, record.atMicros()));
-  }
-
-  SafetyFinding finding() {
-    return finding;
   }
 }

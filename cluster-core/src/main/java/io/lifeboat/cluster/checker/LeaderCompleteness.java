@@ -17,12 +17,8 @@ import org.jspecify.annotations.Nullable;
  * facts of different nodes arrive does not matter. The last {@value #TERMS} terms are remembered.
  * Immutable.
  */
-final class LeaderCompleteness {
+record LeaderCompleteness(LeaderTerms leading, BoundedIndexMap<Term> terms, SafetyFinding finding) {
   static final int TERMS = 1_024;
-
-  private final LeaderTerms leading;
-  private final BoundedIndexMap<Term> terms;
-  private final SafetyFinding finding;
 
   /**
    * The facts about one term.
@@ -69,13 +65,6 @@ final class LeaderCompleteness {
     }
   }
 
-  private LeaderCompleteness(
-      LeaderTerms leading, BoundedIndexMap<Term> terms, SafetyFinding finding) {
-    this.leading = leading;
-    this.terms = terms;
-    this.finding = finding;
-  }
-
   static LeaderCompleteness start() {
     return new LeaderCompleteness(
         LeaderTerms.none(),
@@ -83,6 +72,7 @@ final class LeaderCompleteness {
         SafetyFinding.none(SafetyProperty.LEADER_COMPLETENESS));
   }
 
+  @SuppressWarnings("ReferenceEquality") // The same object is returned if nothing has changed.
   LeaderCompleteness next(FactRecord record) {
     return switch (record.fact()) {
       case Fact.LeaderReady f -> onLeaderReady(f, record);
@@ -220,9 +210,5 @@ final class LeaderCompleteness {
                 found,
                 List.of(earlier.committedSequence, sequence)),
             record.atMicros()));
-  }
-
-  SafetyFinding finding() {
-    return finding;
   }
 }

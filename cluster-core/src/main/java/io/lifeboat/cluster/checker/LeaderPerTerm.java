@@ -11,28 +11,20 @@ import java.util.List;
  * Fact.NodeLevels} do not count as evidence, because they are sampled: their term and their leader
  * may belong to different moments. The last {@value #TERMS} terms are kept. Immutable.
  */
-public final class LeaderPerTerm {
+record LeaderPerTerm(BoundedIndexMap<Claim> leaders, SafetyFinding finding) {
   /** How many terms are kept. Leaders of older terms are not compared. */
   static final int TERMS = 4_096;
 
-  private final BoundedIndexMap<Claim> leaders;
-  private final SafetyFinding finding;
-
   private record Claim(NodeId node, long sequence) {}
 
-  private LeaderPerTerm(BoundedIndexMap<Claim> leaders, SafetyFinding finding) {
-    this.leaders = leaders;
-    this.finding = finding;
-  }
-
   /** The state before any fact. */
-  public static LeaderPerTerm start() {
+  static LeaderPerTerm start() {
     return new LeaderPerTerm(
         BoundedIndexMap.ofCapacity(TERMS), SafetyFinding.none(SafetyProperty.ELECTION_SAFETY));
   }
 
   /** The state after another fact; the same object when the fact does not concern leaders. */
-  public LeaderPerTerm next(FactRecord record) {
+  LeaderPerTerm next(FactRecord record) {
     return switch (record.fact()) {
       case Fact.LeaderElected elected -> withClaim(record, elected.node(), elected.term());
       case Fact.LeaderReady ready -> withClaim(record, ready.node(), ready.term());
@@ -61,9 +53,5 @@ public final class LeaderPerTerm {
         new Contradiction.TwoLeaders(
             term, first.node, node, List.of(first.sequence, record.sequence()));
     return new LeaderPerTerm(leaders, finding.withViolation(two, record.atMicros()));
-  }
-
-  public SafetyFinding finding() {
-    return finding;
   }
 }

@@ -12,13 +12,7 @@ import org.jspecify.annotations.Nullable;
  * leadership is the log of a leader. After a gap in the facts, no leader is known until the next
  * election.
  */
-final class LeaderTerms {
-  private final NodeMap<Long> terms;
-
-  private LeaderTerms(NodeMap<Long> terms) {
-    this.terms = terms;
-  }
-
+record LeaderTerms(NodeMap<Long> terms) {
   static LeaderTerms none() {
     return new LeaderTerms(NodeMap.empty());
   }

@@ -12,17 +12,7 @@ import java.util.List;
  * node is kept over restarts, and each new report is compared with all of them. Terms are compared
  * in the reports, contents by the digests of committed blocks. Immutable.
  */
-final class LogMatching {
-  private final NodeMap<LogTerms> shapes;
-  private final BlockReports blocks;
-  private final SafetyFinding finding;
-
-  private LogMatching(NodeMap<LogTerms> shapes, BlockReports blocks, SafetyFinding finding) {
-    this.shapes = shapes;
-    this.blocks = blocks;
-    this.finding = finding;
-  }
-
+record LogMatching(NodeMap<LogTerms> shapes, BlockReports blocks, SafetyFinding finding) {
   /** Paxos reports blocks of decrees without terms, so the same comparison checks its property. */
   static LogMatching start(SafetyProperty property) {
     return new LogMatching(NodeMap.empty(), BlockReports.none(), SafetyFinding.none(property));
@@ -92,9 +82,5 @@ final class LogMatching {
                 block.toIndex(),
                 List.of(first.sequence(), record.sequence())),
             record.atMicros()));
-  }
-
-  SafetyFinding finding() {
-    return finding;
   }
 }

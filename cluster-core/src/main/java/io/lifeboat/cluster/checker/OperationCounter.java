@@ -5,7 +5,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 
 /** Adds up client operations from the counts of each period. */
 public final class OperationCounter {
-  private Totals totals = new Totals(0, 0, 0, 0, 0);
+  private Totals totals = new Totals(0, 0, 0, 0, 0, 0);
 
   public void accept(FactRecord record) {
     if (record.fact() instanceof Fact.ClientOperations period) {
@@ -44,12 +44,6 @@ public final class OperationCounter {
       long failed,
       long notKnown,
       long onlyRefusedMs) {
-
-    /** Counts for a run without a period in which all requests were refused. */
-    public Totals(
-        long acknowledgedReads, long acknowledgedWrites, long refused, long failed, long notKnown) {
-      this(acknowledgedReads, acknowledgedWrites, refused, failed, notKnown, 0);
-    }
 
     public long acknowledged() {
       return acknowledgedReads + acknowledgedWrites;

@@ -69,6 +69,7 @@ public final class SafetyChecker {
    * The state after another fact; the same object when the fact does not matter. A new run starts
    * from the beginning.
    */
+  @SuppressWarnings("ReferenceEquality") // The same object is returned if nothing has changed.
   public SafetyChecker next(FactRecord record) {
     if (record.fact() instanceof Fact.ClusterStarting starting) {
       return starting.runsOn() == EngineKind.ATOMIX && states.seesFaults()

@@ -12,40 +12,23 @@ import java.util.List;
  * committed entries in the journals, and the terms of the entries that each node has applied. The
  * last {@value #INDICES} indices are kept; replicas that are further apart are not compared. Memory
  * that was changed on purpose is no violation ({@link ChangedMemory}). Immutable.
+ *
+ * @param seesFaults if faults are hidden, any digest may be of changed memory, so only logs prove a
+ *     violation
+ * @param servesFromFiles whether replicas serve from their files, so that damage there changes
+ *     their state
  */
-final class StateMachineSafety {
+record StateMachineSafety(
+    BoundedIndexMap<DigestReport> digests,
+    BlockReports blocks,
+    AppliedTerms terms,
+    SafetyFinding finding,
+    ChangedMemory memory,
+    boolean seesFaults,
+    boolean servesFromFiles) {
   static final int INDICES = 8_192;
 
-  private final BoundedIndexMap<DigestReport> digests;
-  private final BlockReports blocks;
-  private final AppliedTerms terms;
-  private final SafetyFinding finding;
-  private final ChangedMemory memory;
-
-  /** If faults are hidden, any digest may be of changed memory, so only logs prove a violation. */
-  private final boolean seesFaults;
-
-  /** Whether replicas serve from their files, so that damage there changes their state. */
-  private final boolean servesFromFiles;
-
   private record DigestReport(NodeId node, String digest, long sequence) {}
-
-  private StateMachineSafety(
-      BoundedIndexMap<DigestReport> digests,
-      BlockReports blocks,
-      AppliedTerms terms,
-      SafetyFinding finding,
-      ChangedMemory memory,
-      boolean seesFaults,
-      boolean servesFromFiles) {
-    this.digests = digests;
-    this.blocks = blocks;
-    this.terms = terms;
-    this.finding = finding;
-    this.memory = memory;
-    this.seesFaults = seesFaults;
-    this.servesFromFiles = servesFromFiles;
-  }
 
   static StateMachineSafety start(boolean seesFaults, boolean servesFromFiles) {
     return new StateMachineSafety(
@@ -153,13 +136,5 @@ final class StateMachineSafety {
 
   private StateMachineSafety withViolation(FactRecord record, Contradiction what) {
     return with(digests, blocks, terms, finding.withViolation(what, record.atMicros()));
-  }
-
-  boolean seesFaults() {
-    return seesFaults;
-  }
-
-  SafetyFinding finding() {
-    return finding;
   }
 }

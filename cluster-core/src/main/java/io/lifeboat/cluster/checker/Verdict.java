@@ -6,23 +6,12 @@ import java.util.Collection;
 /** The result of a check. The names in JSON are stable: "holds", "broken", "not known". */
 public enum Verdict {
   @JsonProperty("holds")
-  HOLDS("holds"),
+  HOLDS,
   @JsonProperty("broken")
-  BROKEN("broken"),
+  BROKEN,
   /** The facts do not suffice for a verdict. This never means "holds". */
   @JsonProperty("not known")
-  NOT_KNOWN("not known");
-
-  private final String word;
-
-  Verdict(String word) {
-    this.word = word;
-  }
-
-  /** The stable name, as in JSON. */
-  public String word() {
-    return word;
-  }
+  NOT_KNOWN;
 
   /**
    * The verdict on several checks: broken if any is broken, not known if any is not known or there

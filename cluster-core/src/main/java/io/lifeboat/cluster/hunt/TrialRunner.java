@@ -19,23 +19,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Runs plans on real clusters, and records them. Several threads may use it at once. */
-final class TrialRunner implements TrialPool.Runner {
-  private final ScenarioRunner runner;
-  private final StackTraceCollector traces;
-  private final LossPreview preview;
-  private final Path folder;
-
-  /**
-   * @param folder for the recordings
-   */
-  TrialRunner(ScenarioRunner runner, StackTraceCollector traces, LossPreview preview, Path folder) {
-    this.runner = runner;
-    this.traces = traces;
-    this.preview = preview;
-    this.folder = folder;
-  }
-
+/**
+ * Runs plans on real clusters, and records them. Several threads may use it at once.
+ *
+ * @param folder for the recordings
+ */
+record TrialRunner(
+    ScenarioRunner runner, StackTraceCollector traces, LossPreview preview, Path folder)
+    implements TrialPool.Runner {
   @Override
   public Trial run(Plan plan, boolean whole) throws IOException, InterruptedException {
     Scenario scenario = plan.scenario();

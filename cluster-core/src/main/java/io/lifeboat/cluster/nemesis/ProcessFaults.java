@@ -35,7 +35,8 @@ public record ProcessFaults(
       return Outcomes.fail(FailReason.WRONG_STATE, refusal.get());
     }
     ActiveFault fault =
-        faults.register(FaultKind.KILL, List.of(handle.node()), id, durationMs, new Kill(handle));
+        faults.register(
+            FaultKind.KILL, List.of(handle.node()), id, durationMs, new Kill(processes, handle));
     endProcess(id, handle);
     faults.markRunning(fault);
     return Outcomes.ok();
@@ -47,13 +48,8 @@ public record ProcessFaults(
     context.publish(new Fact.NodeKilled(handle.node()), id);
   }
 
-  private final class Kill implements FaultLifecycle.Injection {
-    private final NodeHandle handle;
-
-    Kill(NodeHandle handle) {
-      this.handle = handle;
-    }
-
+  private record Kill(ProcessControl processes, NodeHandle handle)
+      implements FaultLifecycle.Injection {
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
       return handle.status() == NodeStatus.KILLED
@@ -89,7 +85,7 @@ public record ProcessFaults(
     }
     ActiveFault fault =
         faults.register(
-            FaultKind.FREEZE, List.of(handle.node()), id, durationMs, new Freeze(handle));
+            FaultKind.FREEZE, List.of(handle.node()), id, durationMs, new Freeze(context, handle));
     process.freeze();
     handle.setFrozen(true);
     context.publish(new Fact.NodeFrozen(handle.node()), id);
@@ -97,13 +93,8 @@ public record ProcessFaults(
     return Outcomes.ok();
   }
 
-  private final class Freeze implements FaultLifecycle.Injection {
-    private final NodeHandle handle;
-
-    Freeze(NodeHandle handle) {
-      this.handle = handle;
-    }
-
+  private record Freeze(ClusterContext context, NodeHandle handle)
+      implements FaultLifecycle.Injection {
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
       NodeProcess process = handle.process();

@@ -14,17 +14,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Reads all acknowledged writes again after the load has ended. */
-final class WriteAuditor {
+/**
+ * Reads all acknowledged writes again after the load has ended.
+ *
+ * @param quietLimitMs how long open writes may take to end
+ */
+record WriteAuditor(
+    Gateway.Sessions sessions,
+    WorkloadGenerator workload,
+    WriteLedger writes,
+    ScheduledExecutorService timer,
+    long quietLimitMs) {
   private static final int BATCH = 256;
   private static final long READ_TIMEOUT_MS = 10_000;
   private static final long QUIET_TIMEOUT_MS = 10_000;
-
-  private final Gateway.Sessions sessions;
-  private final WorkloadGenerator workload;
-  private final WriteLedger writes;
-  private final ScheduledExecutorService timer;
-  private final long quietLimitMs;
 
   WriteAuditor(
       Gateway.Sessions sessions,
@@ -32,22 +35,6 @@ final class WriteAuditor {
       WriteLedger writes,
       ScheduledExecutorService timer) {
     this(sessions, workload, writes, timer, QUIET_TIMEOUT_MS);
-  }
-
-  /**
-   * @param quietLimitMs how long open writes may take to end
-   */
-  WriteAuditor(
-      Gateway.Sessions sessions,
-      WorkloadGenerator workload,
-      WriteLedger writes,
-      ScheduledExecutorService timer,
-      long quietLimitMs) {
-    this.quietLimitMs = quietLimitMs;
-    this.sessions = sessions;
-    this.workload = workload;
-    this.writes = writes;
-    this.timer = timer;
   }
 
   /**

@@ -16,7 +16,7 @@ class OperationCounterTest {
         new Fact.ServiceAvailable(1),
         new Fact.ClientOperations(1_000, 5, 5, 10, 20, 30, 0, 1, 2, 3));
 
-    assertThat(counter.totals()).isEqualTo(new OperationCounter.Totals(25, 35, 11, 22, 33));
+    assertThat(counter.totals()).isEqualTo(new OperationCounter.Totals(25, 35, 11, 22, 33, 0));
     assertThat(counter.totals().acknowledged()).isEqualTo(60);
   }
 }

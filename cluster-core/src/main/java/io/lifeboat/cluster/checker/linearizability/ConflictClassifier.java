@@ -9,17 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the reason why a few operations contradict each other. */
-final class ConflictClassifier {
+record ConflictClassifier(List<ClientOperation> operations, ClientOperation culprit) {
   /** Above this number of operations, no single pair is reported as the reason. */
   private static final int MAX_FOR_A_PAIR = 4;
-
-  private final List<ClientOperation> operations;
-  private final ClientOperation culprit;
-
-  private ConflictClassifier(List<ClientOperation> operations, ClientOperation culprit) {
-    this.operations = operations;
-    this.culprit = culprit;
-  }
 
   static HistoryConflict classify(
       String key,

@@ -26,20 +26,14 @@ import org.slf4j.LoggerFactory;
  * its Raft thread would scan the whole segment twice. Here only the lengths of the previous entries
  * are read.
  */
-final class JournalFiles {
+record JournalFiles(SegmentFile.Source segments) {
   private static final Logger LOG = LoggerFactory.getLogger(JournalFiles.class);
 
   private static final int ENTRY_HEADER = 8;
 
-  private final SegmentFile.Source segments;
-
   /** For a stopped node. */
   JournalFiles(Path directory) {
     this(() -> SegmentFile.list(directory));
-  }
-
-  JournalFiles(SegmentFile.Source segments) {
-    this.segments = segments;
   }
 
   /**

@@ -7,13 +7,7 @@ import io.lifeboat.cluster.network.PeerMessaging;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends a client's operations to the leader. */
-public final class PaxosClientPort implements CommandPort {
-  private final PeerMessaging peers;
-
-  public PaxosClientPort(PeerMessaging peers) {
-    this.peers = peers;
-  }
-
+public record PaxosClientPort(PeerMessaging peers) implements CommandPort {
   @Override
   public CompletableFuture<byte[]> command(
       NodeId to, long session, long number, String operation, byte[] argument) {

@@ -38,14 +38,8 @@ import java.util.function.Supplier;
  * leaders, retry and give up in the same way with every algorithm, and a comparison measures only
  * the algorithms. A session needs no log entry here: it is a number that no other client has.
  */
-final class CommandPortAdapter implements RaftClientProtocol {
+record CommandPortAdapter(CommandPort port) implements RaftClientProtocol {
   private static final AtomicLong LAST = new AtomicLong(System.currentTimeMillis() << 16);
-
-  private final CommandPort port;
-
-  CommandPortAdapter(CommandPort port) {
-    this.port = port;
-  }
 
   @Override
   public CompletableFuture<OpenSessionResponse> openSession(
