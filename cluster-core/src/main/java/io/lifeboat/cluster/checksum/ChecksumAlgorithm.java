@@ -1,88 +1,38 @@
 package io.lifeboat.cluster.checksum;
 
 import com.dynatrace.hash4j.hashing.Hashing;
-import java.nio.ByteBuffer;
+import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
 import java.util.zip.Adler32;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 
 /** The checksums that are compared, from the weakest to the strongest. */
-public enum ChecksumAlgorithm implements Checksum {
+public enum ChecksumAlgorithm {
   /** One bit: whether the number of ones is odd. */
-  PARITY("even parity", 1) {
-    @Override
-    public byte[] of(byte[] data) {
-      return new byte[] {(byte) (Integer.bitCount(exclusiveOr(data) & 0xFF) & 1)};
-    }
-  },
+  PARITY("even parity", 1),
 
   /** One parity bit for each of the eight bit positions in a byte. */
-  LONGITUDINAL_PARITY("longitudinal parity", 8) {
-    @Override
-    public byte[] of(byte[] data) {
-      return new byte[] {exclusiveOr(data)};
-    }
-  },
+  LONGITUDINAL_PARITY("longitudinal parity", 8),
 
   /** The sum of all bytes modulo 256. */
-  BYTE_SUM("byte sum mod 256", 8) {
-    @Override
-    public byte[] of(byte[] data) {
-      int sum = 0;
-      for (byte b : data) {
-        sum += b;
-      }
-      return new byte[] {(byte) sum};
-    }
-  },
+  BYTE_SUM("byte sum mod 256", 8),
 
   /** Two sums modulo 65,521 (RFC 1950). */
-  ADLER_32("Adler-32", 32) {
-    @Override
-    public byte[] of(byte[] data) {
-      Adler32 adler = new Adler32();
-      adler.update(data);
-      return toBytes((int) adler.getValue());
-    }
-  },
+  ADLER_32("Adler-32", 32),
 
   /** The polynomial of Ethernet and of the engine's journal, 0x04C11DB7. */
-  CRC_32("CRC32", 32) {
-    @Override
-    public byte[] of(byte[] data) {
-      CRC32 crc = new CRC32();
-      crc.update(data);
-      return toBytes((int) crc.getValue());
-    }
-  },
+  CRC_32("CRC32", 32),
 
   /** Castagnoli's polynomial, 0x1EDC6F41. */
-  CRC_32C("CRC32C", 32) {
-    @Override
-    public byte[] of(byte[] data) {
-      CRC32C crc = new CRC32C();
-      crc.update(data);
-      return toBytes((int) crc.getValue());
-    }
-  },
+  CRC_32C("CRC32C", 32),
 
   /** A fast, non-cryptographic hash. */
-  XXH3_64("XXH3", 64) {
-    @Override
-    public byte[] of(byte[] data) {
-      return ByteBuffer.allocate(Long.BYTES)
-          .putLong(Hashing.xxh3_64().hashBytesToLong(data))
-          .array();
-    }
-  },
+  XXH3_64("XXH3", 64),
 
   /** A cryptographic hash (FIPS 180-4). */
-  SHA_256("SHA-256", 256) {
-    @Override
-    public byte[] of(byte[] data) {
-      return com.google.common.hash.Hashing.sha256().hashBytes(data).asBytes();
-    }
-  };
+  SHA_256("SHA-256", 256);
 
   private final String label;
   private final int bits;
@@ -92,14 +42,36 @@ public enum ChecksumAlgorithm implements Checksum {
     this.bits = bits;
   }
 
-  @Override
+  /** The name in the standard that defines it. */
   public String label() {
     return label;
   }
 
-  @Override
+  /** The size of the value. */
   public int bits() {
     return bits;
+  }
+
+  /** The checksum of the data, most significant byte first and no longer than its size requires. */
+  public byte[] of(byte[] data) {
+    return switch (this) {
+      case PARITY -> new byte[] {(byte) (Integer.bitCount(exclusiveOr(data) & 0xFF) & 1)};
+      case LONGITUDINAL_PARITY -> new byte[] {exclusiveOr(data)};
+      case BYTE_SUM -> new byte[] {sum(data)};
+      case ADLER_32 -> compute(new Adler32(), data);
+      case CRC_32 -> compute(new CRC32(), data);
+      case CRC_32C -> compute(new CRC32C(), data);
+      case XXH3_64 -> Longs.toByteArray(Hashing.xxh3_64().hashBytesToLong(data));
+      case SHA_256 -> com.google.common.hash.Hashing.sha256().hashBytes(data).asBytes();
+    };
+  }
+
+  private static byte sum(byte[] data) {
+    int sum = 0;
+    for (byte b : data) {
+      sum += b;
+    }
+    return (byte) sum;
   }
 
   private static byte exclusiveOr(byte[] data) {
@@ -110,7 +82,8 @@ public enum ChecksumAlgorithm implements Checksum {
     return all;
   }
 
-  private static byte[] toBytes(int value) {
-    return ByteBuffer.allocate(Integer.BYTES).putInt(value).array();
+  private static byte[] compute(Checksum checksum, byte[] data) {
+    checksum.update(data, 0, data.length);
+    return Ints.toByteArray((int) checksum.getValue());
   }
 }

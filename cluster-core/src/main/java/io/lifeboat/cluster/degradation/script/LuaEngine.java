@@ -6,7 +6,6 @@ import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import java.util.List;
-import java.util.Optional;
 
 /** Policies in Lua, run by LuaJ (Lua 5.2), each in its own sandbox. */
 final class LuaEngine implements PolicyEngine {
@@ -21,10 +20,7 @@ final class LuaEngine implements PolicyEngine {
 
   @Override
   public Policy load(PolicySource source) throws PolicyFaultException {
-    Optional<PolicyFault> fault = SourceRules.firstFault(source);
-    if (fault.isPresent()) {
-      throw new PolicyFaultException(fault.get());
-    }
+    SourceRules.check(source);
     return LuaPolicy.of(source);
   }
 }

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.degradation.script;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.luaj.vm2.Globals;
 import org.luaj.vm2.LuaError;
 import org.luaj.vm2.LuaString;
@@ -56,15 +57,17 @@ final class LuaLibrary {
     all.load(new JseMathLib());
     copyEntries(all, BASE, BASE_FUNCTIONS);
     LuaValue string = all.get("string");
-    STRING_FUNCTIONS.put("byte", new BoundedByte(string.get("byte")));
+    STRING_FUNCTIONS.put("byte", new BoundedFunction(string.get("byte"), LuaLibrary::checkByte));
     copyEntries(string, STRING, STRING_FUNCTIONS);
     copyEntries(all.get("math"), MATH, MATH_FUNCTIONS);
     LuaValue table = all.get("table");
-    TABLE_FUNCTIONS.put("concat", new BoundedConcat(table.get("concat")));
+    TABLE_FUNCTIONS.put(
+        "concat", new BoundedFunction(table.get("concat"), LuaLibrary::checkConcat));
     TABLE_FUNCTIONS.put("insert", table.get("insert"));
     TABLE_FUNCTIONS.put("remove", table.get("remove"));
-    TABLE_FUNCTIONS.put("sort", new BoundedSort(table.get("sort")));
-    TABLE_FUNCTIONS.put("unpack", new BoundedUnpack(table.get("unpack")));
+    TABLE_FUNCTIONS.put("sort", new BoundedFunction(table.get("sort"), LuaLibrary::checkSort));
+    TABLE_FUNCTIONS.put(
+        "unpack", new BoundedFunction(table.get("unpack"), LuaLibrary::checkUnpack));
     for (SealedTable each :
         List.of(BASE_FUNCTIONS, STRING_FUNCTIONS, TABLE_FUNCTIONS, MATH_FUNCTIONS)) {
       each.seal();
@@ -133,86 +136,57 @@ final class LuaLibrary {
   }
 
   /** A Lua library function that refuses arguments which would make it run too long. */
-  private abstract static class BoundedFunction extends VarArgFunction {
+  private static final class BoundedFunction extends VarArgFunction {
     private final LuaValue original;
+    private final Consumer<Varargs> check;
 
-    BoundedFunction(LuaValue original) {
+    BoundedFunction(LuaValue original, Consumer<Varargs> check) {
       this.original = original;
+      this.check = check;
     }
 
-    /** Throws if a call with these arguments would run too long. */
-    abstract void check(Varargs arguments);
-
     @Override
-    public final Varargs invoke(Varargs arguments) {
-      check(arguments);
+    public Varargs invoke(Varargs arguments) {
+      check.accept(arguments);
       return original.invoke(arguments);
     }
   }
 
-  /** {@code string.byte}, limited to a few bytes. */
-  private static final class BoundedByte extends BoundedFunction {
-    BoundedByte(LuaValue original) {
-      super(original);
-    }
-
-    @Override
-    void check(Varargs arguments) {
-      int from = arguments.optint(2, 1);
-      int to = arguments.optint(3, from);
-      int length = arguments.checkstring(1).m_length;
-      long first = from < 0 ? (long) length + from + 1 : from;
-      long last = to < 0 ? (long) length + to + 1 : Math.min(to, length);
-      if (last - Math.max(first, 1) >= MAX_RESULTS) {
-        throw new LuaError("string.byte: more than " + MAX_RESULTS + " results");
-      }
+  /** Limits {@code string.byte} to a few bytes. */
+  private static void checkByte(Varargs arguments) {
+    int from = arguments.optint(2, 1);
+    int to = arguments.optint(3, from);
+    int length = arguments.checkstring(1).m_length;
+    long first = from < 0 ? (long) length + from + 1 : from;
+    long last = to < 0 ? (long) length + to + 1 : Math.min(to, length);
+    if (last - Math.max(first, 1) >= MAX_RESULTS) {
+      throw new LuaError("string.byte: more than " + MAX_RESULTS + " results");
     }
   }
 
-  /** {@code table.concat}, limited to short texts. */
-  private static final class BoundedConcat extends BoundedFunction {
-    BoundedConcat(LuaValue original) {
-      super(original);
-    }
-
-    @Override
-    void check(Varargs arguments) {
-      LuaTable list = arguments.checktable(1);
-      long length = checkedLength(list, "table.concat");
-      length += (long) arguments.optstring(2, LuaValue.EMPTYSTRING).m_length * list.length();
-      int from = arguments.optint(3, 1);
-      int to = arguments.optint(4, list.length());
-      if (length > LuaGuard.MAX_TEXT || (long) to - from > MAX_LIST) {
-        throw new LuaError("table.concat: more than " + LuaGuard.MAX_TEXT + " bytes");
-      }
+  /** Limits {@code table.concat} to short texts. */
+  private static void checkConcat(Varargs arguments) {
+    LuaTable list = arguments.checktable(1);
+    long length = checkedLength(list, "table.concat");
+    length += (long) arguments.optstring(2, LuaValue.EMPTYSTRING).m_length * list.length();
+    int from = arguments.optint(3, 1);
+    int to = arguments.optint(4, list.length());
+    if (length > LuaGuard.MAX_TEXT || (long) to - from > MAX_LIST) {
+      throw new LuaError("table.concat: more than " + LuaGuard.MAX_TEXT + " bytes");
     }
   }
 
-  /** {@code table.sort}, limited to short lists. */
-  private static final class BoundedSort extends BoundedFunction {
-    BoundedSort(LuaValue original) {
-      super(original);
-    }
-
-    @Override
-    void check(Varargs arguments) {
-      checkedLength(arguments.checktable(1), "table.sort");
-    }
+  /** Limits {@code table.sort} to short lists. */
+  private static void checkSort(Varargs arguments) {
+    checkedLength(arguments.checktable(1), "table.sort");
   }
 
-  /** {@code table.unpack}, limited to a few values. */
-  private static final class BoundedUnpack extends BoundedFunction {
-    BoundedUnpack(LuaValue original) {
-      super(original);
-    }
-
-    @Override
-    void check(Varargs arguments) {
-      int from = arguments.optint(2, 1);
-      int to = arguments.optint(3, arguments.checktable(1).length());
-      if ((long) to - from >= MAX_RESULTS) {
-        throw new LuaError("table.unpack: more than " + MAX_RESULTS + " results");
-      }
+  /** Limits {@code table.unpack} to a few values. */
+  private static void checkUnpack(Varargs arguments) {
+    int from = arguments.optint(2, 1);
+    int to = arguments.optint(3, arguments.checktable(1).length());
+    if ((long) to - from >= MAX_RESULTS) {
+      throw new LuaError("table.unpack: more than " + MAX_RESULTS + " results");
     }
   }
 }

@@ -8,26 +8,16 @@ import io.lifeboat.cluster.degradation.policy.SampleHealth;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import java.util.List;
-import java.util.Optional;
 import org.graalvm.polyglot.Value;
 
 /**
  * Policies in Python 3, run by GraalPy. A gate checks the source, and a watchdog limits the run.
  */
-final class PythonEngine implements PolicyEngine {
-  private final PythonRuntime runtime;
-
-  PythonEngine(PythonRuntime runtime) {
-    this.runtime = runtime;
-  }
-
+record PythonEngine(PythonRuntime runtime) implements PolicyEngine {
   @Override
   public List<PolicyFault> check(PolicySource source) {
-    Optional<PolicyFault> fault = SourceRules.firstFault(source);
-    if (fault.isPresent()) {
-      return List.of(fault.get());
-    }
     try {
+      SourceRules.check(source);
       runtime.requireNotQuarantined(source);
       PythonHost host = runtime.checkerHost(source);
       PythonHost.OpenResult opened = open(source, host);
@@ -45,10 +35,7 @@ final class PythonEngine implements PolicyEngine {
 
   @Override
   public Policy load(PolicySource source) throws PolicyFaultException {
-    Optional<PolicyFault> fault = SourceRules.firstFault(source);
-    if (fault.isPresent()) {
-      throw new PolicyFaultException(fault.get());
-    }
+    SourceRules.check(source);
     runtime.requireNotQuarantined(source);
     PythonHost host = runtime.newHost(source, source.name());
     try {

@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.degradation.script;
 
+import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 
 /** Rules for sources of every language, applied before a parser reads them. */
 final class SourceRules {
@@ -16,11 +16,11 @@ final class SourceRules {
 
   private SourceRules() {}
 
-  /** The first rule that the source breaks. */
-  static Optional<PolicyFault> firstFault(PolicySource source) {
+  /** Throws for the first rule that the source breaks. */
+  static void check(PolicySource source) throws PolicyFaultException {
     String text = source.text();
     if (text.length() > PolicySource.MAX_BYTES || utf8Length(text) > PolicySource.MAX_BYTES) {
-      return rejection(source, 0, "longer than " + PolicySource.MAX_BYTES + " bytes");
+      throw rejection(source, 0, "longer than " + PolicySource.MAX_BYTES + " bytes");
     }
     int line = 1;
     int word = 0;
@@ -30,22 +30,21 @@ final class SourceRules {
       if (c == '\n') {
         line++;
       } else if (c == BYTE_ORDER_MARK || (Character.isISOControl(c) && c != '\t' && c != '\r')) {
-        return rejection(source, line, String.format("character U+%04X is not allowed", (int) c));
+        throw rejection(source, line, String.format("character U+%04X is not allowed", (int) c));
       } else if (c < 0x80 && word > MAX_WORD) {
-        return rejection(source, line, "a word or number of more than " + MAX_WORD + " characters");
+        throw rejection(source, line, "a word or number of more than " + MAX_WORD + " characters");
       }
     }
     if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-      return rejection(source, 0, "half a character: the text is no UTF-8");
+      throw rejection(source, 0, "half a character: the text is no UTF-8");
     }
-    return Optional.empty();
   }
 
   private static int utf8Length(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  private static Optional<PolicyFault> rejection(PolicySource source, int line, String why) {
-    return Optional.of(PolicyFault.of(source, line, PolicyFault.Kind.REJECTED, why));
+  private static PolicyFaultException rejection(PolicySource source, int line, String why) {
+    return new PolicyFaultException(PolicyFault.of(source, line, PolicyFault.Kind.REJECTED, why));
   }
 }
