@@ -1,12 +1,11 @@
 package io.lifeboat.cluster.degradation;
 
+import com.google.common.collect.Maps;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /**
  * The rules that apply without a script: at the start of a run, and when a script has not answered
@@ -22,15 +21,11 @@ public final class BuiltInPolicy {
 
   /** All requests are served in full. */
   public static PolicyTable fullServiceTable() {
-    Map<RequestClass, Treatment> treatments = new LinkedHashMap<>();
-    RequestClass.values().forEach(request -> treatments.put(request, Treatment.FULL));
-    return new PolicyTable(treatments);
+    return new PolicyTable(Maps.toMap(RequestClass.values(), request -> Treatment.FULL));
   }
 
   public static PolicyTable table(Health health) {
-    Map<RequestClass, Treatment> treatments = new LinkedHashMap<>();
-    RequestClass.values().forEach(request -> treatments.put(request, decide(request, health)));
-    return new PolicyTable(treatments);
+    return new PolicyTable(Maps.toMap(RequestClass.values(), request -> decide(request, health)));
   }
 
   private static Treatment decide(RequestClass request, Health health) {

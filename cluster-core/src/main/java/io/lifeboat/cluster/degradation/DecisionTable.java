@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.degradation;
 
+import com.google.common.collect.Maps;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.Treatment;
@@ -26,13 +27,9 @@ public record DecisionTable(Map<RequestClass, Decision> decisions) {
 
   /** The table as the policy returned it. */
   public static DecisionTable of(PolicyTable policy) {
-    Map<RequestClass, Decision> decisions = new LinkedHashMap<>();
-    policy
-        .treatments()
-        .forEach(
-            (request, treatment) ->
-                decisions.put(request, new Decision(treatment, TreatmentCause.POLICY)));
-    return new DecisionTable(decisions);
+    return new DecisionTable(
+        Maps.transformValues(
+            policy.treatments(), treatment -> new Decision(treatment, TreatmentCause.POLICY)));
   }
 
   public Decision decision(RequestClass request) {

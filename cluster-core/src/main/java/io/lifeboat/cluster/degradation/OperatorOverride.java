@@ -8,9 +8,6 @@ import org.jspecify.annotations.Nullable;
  */
 public interface OperatorOverride {
 
-  /** The name of the operator. */
-  String by();
-
   /** When it was set. The latest setting wins. */
   long sinceMillis();
 

@@ -336,14 +336,8 @@ public final class BackgroundScanner implements AutoCloseable {
     if (refused != null) {
       return refused;
     }
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    try {
-      thread.execute(() -> result.complete(read(id, command)));
-    } catch (RejectedExecutionException e) {
-      LOG.debug("Too many scans are waiting", e);
-      result.complete(toFailureOutcome(handle.node(), e));
-    }
-    return result;
+    return runOnScanThread(() -> read(id, command))
+        .exceptionally(error -> toFailureOutcome(handle.node(), error));
   }
 
   private Outcome read(CommandId id, OperatorCommand.InspectRecords command) {

@@ -54,7 +54,9 @@ public final class Gateway {
   private long lastReportMicros;
   private boolean idleReported;
 
-  private final Backends serving;
+  private final Sessions direct;
+  private final RequestDispatcher dispatcher;
+  private final StaleReads replicas;
   private final CapacityLimit capacity;
   private final Breaker breaker;
   private final WaitingRequests holding;
@@ -100,9 +102,6 @@ public final class Gateway {
     CompletableFuture<OperationResult> read(Operation read);
   }
 
-  /** The destination of admitted requests. */
-  private record Backends(Sessions direct, RequestDispatcher limited, StaleReads replicas) {}
-
   /**
    * @param replicas for reads that may be stale
    * @param timer runs retries
@@ -132,14 +131,17 @@ public final class Gateway {
         new Breaker(clocks.wall(), view -> facts.offer(OBSERVER, new Fact.BreakerChanged(view)));
     this.holding = new WaitingRequests(WaitingRequests.PATIENCE_MS, clocks.nanos());
     this.capacity = new CapacityLimit(sessions, timer, clocks.nanos());
-    Sessions direct = withLatencyMeasurement(capacity);
-    StaleReads stale = read -> SafeCalls.call(() -> replicas.read(read));
-    this.serving =
-        new Backends(
+    this.direct = withLatencyMeasurement(capacity);
+    this.replicas = read -> SafeCalls.call(() -> replicas.read(read));
+    this.dispatcher =
+        new RequestDispatcher(
             direct,
-            new RequestDispatcher(
-                direct, stale, this::shouldServeStale, timer, timeoutMs, breaker, clocks.nanos()),
-            stale);
+            this.replicas,
+            this::shouldServeStale,
+            timer,
+            timeoutMs,
+            breaker,
+            clocks.nanos());
     this.facts = facts;
     this.timeoutMs = timeoutMs;
     this.unavailableAfterMicros = unavailableAfterMs * 1_000;
@@ -203,7 +205,7 @@ public final class Gateway {
    * @param limits queue by priority, bulkhead and breaker
    */
   public void configureLimits(boolean limits, boolean retries) {
-    serving.limited.configure(limits, retries);
+    dispatcher.configure(limits, retries);
     limited = limits || retries;
     boolean isNew = limits && !prioritizes;
     prioritizes = limits;
@@ -293,13 +295,12 @@ public final class Gateway {
     }
     boolean stale = request.kind() == RequestKind.LOCAL_READ || shouldServeStale(request);
     if (stale && !operation.isWrite()) {
-      return serving.replicas.read(operation);
+      return replicas.read(operation);
     }
     if (limited) {
-      return serving.limited.submit(request, operation);
+      return dispatcher.submit(request, operation);
     }
-    return serving
-        .direct
+    return direct
         .submit(operation, timeoutMs)
         .thenCompose(
             result ->
@@ -314,12 +315,11 @@ public final class Gateway {
   private CompletableFuture<OperationResult> serveIfSpareCapacity(
       RequestClass request, Operation operation, Decision decision) {
     if (request.kind() == RequestKind.LOCAL_READ) {
-      return serving.limited.hasSpareCapacity()
-          ? serving.replicas.read(operation)
+      return dispatcher.hasSpareCapacity()
+          ? replicas.read(operation)
           : degrade(operation, decision);
     }
-    return serving
-        .limited
+    return dispatcher
         .submitIfSpareCapacity(request, operation)
         .thenCompose(
             result ->
@@ -330,9 +330,7 @@ public final class Gateway {
 
   private CompletableFuture<OperationResult> degrade(Operation operation, Decision decision) {
     OperationResult.Fail refusal = refusal(decision, operation);
-    return refusal == null
-        ? serving.replicas.read(operation)
-        : CompletableFuture.completedFuture(refusal);
+    return refusal == null ? replicas.read(operation) : CompletableFuture.completedFuture(refusal);
   }
 
   /**
@@ -432,13 +430,13 @@ public final class Gateway {
 
   /** Ends requests that waited too long. Call it every few tens of milliseconds. */
   public void expire() {
-    serving.limited.expire();
+    dispatcher.expire();
     holding.release(rules, this::serve);
   }
 
   /** Ends all queued requests. Call it when no more retries can come. */
   public void close() {
-    serving.limited.close();
+    dispatcher.close();
     holding.close();
     capacity.failWaiting(Reason.CLOSED);
   }
@@ -455,31 +453,30 @@ public final class Gateway {
   public int queueDepth() {
     int depth = 0;
     for (RequestPriority priority : RequestPriority.values()) {
-      depth += serving.limited.queueDepth(priority);
+      depth += dispatcher.queueDepth(priority);
     }
     return depth;
   }
 
   /** How many admitted requests have no answer yet. */
   int inFlightCount() {
-    return serving.limited.inFlight();
+    return dispatcher.inFlight();
   }
 
   private int waitingCount(RequestPriority priority) {
-    return holding.queueDepth(priority) + serving.limited.queueDepth(priority);
+    return holding.queueDepth(priority) + dispatcher.queueDepth(priority);
   }
 
   /** How the cluster answered in the last seconds, under the current leader. */
   public synchronized RecentResults recentResults() {
-    RecentRequests.Figures figures = recent.figures(facts.nowMicros());
-    return new RecentResults(figures.p99Millis(), figures.errorRate(), figures.samples());
+    return recent.figures(facts.nowMicros());
   }
 
   /**
    * How requests ended, without those that were refused.
    *
    * @param p99Millis 99th percentile of the latencies; 0 without answers
-   * @param errorRate share of requests that failed or got no answer, 0 to 1
+   * @param errorRate share of requests that failed or got no answer, 0 to 1; 0 without requests
    */
   public record RecentResults(double p99Millis, double errorRate, long samples) {}
 
@@ -559,7 +556,7 @@ public final class Gateway {
       return;
     }
     quietReported = quiet;
-    RetryBudget budget = serving.limited.budget();
+    RetryBudget budget = dispatcher.budget();
     long retried = budget.retryCount() - retriesTold;
     retriesTold += retried;
     facts.offer(
@@ -569,7 +566,7 @@ public final class Gateway {
             classes,
             priorities,
             breaker.view(),
-            prioritizes ? serving.limited.inFlight() : inFlight,
+            prioritizes ? dispatcher.inFlight() : inFlight,
             prioritizes ? RequestDispatcher.IN_FLIGHT : 0,
             retried,
             budget.remaining()));

@@ -26,14 +26,6 @@ final class RecentRequests {
     }
   }
 
-  /**
-   * The figures of the window.
-   *
-   * @param p99Millis 99th percentile of the latencies; 0 without answers
-   * @param errorRate share of requests that failed or got no answer, 0 to 1; 0 without requests
-   */
-  record Figures(double p99Millis, double errorRate, long samples) {}
-
   void recordResult(OperationResult result, long micros, long nowMicros) {
     Slice slice = slice(nowMicros);
     switch (result) {
@@ -67,7 +59,7 @@ final class RecentRequests {
     }
   }
 
-  Figures figures(long nowMicros) {
+  Gateway.RecentResults figures(long nowMicros) {
     dropOldSlices(nowMicros / SLICE_MICROS);
     Histogram all = new Histogram(1, HIGHEST_MICROS, 2);
     long inVain = 0;
@@ -76,7 +68,7 @@ final class RecentRequests {
       inVain += slice.inVain;
     }
     long samples = all.getTotalCount() + inVain;
-    return new Figures(
+    return new Gateway.RecentResults(
         all.getTotalCount() == 0 ? 0 : all.getValueAtPercentile(99) / 1_000.0,
         samples == 0 ? 0 : (double) inVain / samples,
         samples);

@@ -11,13 +11,13 @@ import org.slf4j.LoggerFactory;
  * Completes a request even when the called code throws. The effect of the request is then not
  * known.
  */
-final class SafeCalls {
+public final class SafeCalls {
   private static final Logger LOG = LoggerFactory.getLogger(SafeCalls.class);
 
   private SafeCalls() {}
 
   /** The answer of a call. Never completes exceptionally. */
-  static CompletableFuture<OperationResult> call(
+  public static CompletableFuture<OperationResult> call(
       Supplier<CompletableFuture<OperationResult>> asking) {
     CompletableFuture<OperationResult> answer;
     try {

@@ -110,12 +110,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
     return open(file, maxBytes, QUEUE_CAPACITY, InstantSource.system(), cleaned);
   }
 
-  static HistoryWriter open(Path file, long maxBytes, int queueCapacity, InstantSource clock)
-      throws IOException {
-    return open(file, maxBytes, queueCapacity, clock, UnaryOperator.identity());
-  }
-
-  private static HistoryWriter open(
+  static HistoryWriter open(
       Path file,
       long maxBytes,
       int queueCapacity,

@@ -1,11 +1,11 @@
 package io.lifeboat.cluster.model;
 
+import com.google.common.collect.Iterators;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -134,40 +134,9 @@ public final class NodeMap<V> extends AbstractMap<NodeId, V> {
 
       @Override
       public Iterator<Entry<NodeId, V>> iterator() {
-        return new Entries();
+        return Iterators.transform(
+            nodes.iterator(), node -> Map.entry(node, Objects.requireNonNull(get(node))));
       }
     };
-  }
-
-  private final class Entries implements Iterator<Entry<NodeId, V>> {
-    private int at = -1;
-
-    Entries() {
-      advance();
-    }
-
-    private void advance() {
-      at++;
-      while (at < ENDPOINTS && values[at] == null) {
-        at++;
-      }
-    }
-
-    @Override
-    public boolean hasNext() {
-      return at < ENDPOINTS;
-    }
-
-    @Override
-    @SuppressWarnings("unchecked") // Only values of this type are added.
-    public Entry<NodeId, V> next() {
-      if (at >= ENDPOINTS) {
-        throw new NoSuchElementException();
-      }
-      NodeId node = NodeId.endpoint(at);
-      V value = (V) Objects.requireNonNull(values[at]);
-      advance();
-      return Map.entry(node, value);
-    }
   }
 }

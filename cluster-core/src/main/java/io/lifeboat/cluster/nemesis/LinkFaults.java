@@ -139,28 +139,20 @@ public final class LinkFaults {
   // Effects
 
   public CompletableFuture<Outcome> disturb(CommandId id, NemesisCommand.DisturbLinks command) {
-    Optional<CompletableFuture<Outcome>> refused = validateLinks(command.links());
-    if (refused.isPresent()) {
-      return refused.get();
-    }
-    return inject(
+    return injectOnLinks(
         id,
         FaultKind.LINKS,
-        endpointsOf(command.links()),
+        command.links(),
         fault ->
             new LinkFaultRule(fault, command.links(), command.kinds(), command.effect(), false),
         command.durationMs());
   }
 
   public CompletableFuture<Outcome> hold(CommandId id, NemesisCommand.HoldMessages command) {
-    Optional<CompletableFuture<Outcome>> refused = validateLinks(command.links());
-    if (refused.isPresent()) {
-      return refused.get();
-    }
-    return inject(
+    return injectOnLinks(
         id,
         FaultKind.HOLD,
-        endpointsOf(command.links()),
+        command.links(),
         fault -> new LinkFaultRule(fault, command.links(), command.kinds(), LinkEffect.NONE, true),
         command.durationMs());
   }
@@ -185,14 +177,21 @@ public final class LinkFaults {
     return fault;
   }
 
-  private Optional<CompletableFuture<Outcome>> validateLinks(Set<Link> links) {
+  /** Injects a fault on links that the user has chosen, unless they are invalid. */
+  private CompletableFuture<Outcome> injectOnLinks(
+      CommandId id,
+      FaultKind kind,
+      Set<Link> links,
+      Function<String, LinkFaultRule> rule,
+      long durationMs) {
     if (links.isEmpty()) {
-      return Optional.of(Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.LINK_NEEDED));
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.LINK_NEEDED);
     }
     checkEndpoints(endpointsOf(links));
-    return links.stream().anyMatch(link -> link.from().equals(link.to()))
-        ? Optional.of(Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.NO_LINK_TO_ITSELF))
-        : Optional.empty();
+    if (links.stream().anyMatch(link -> link.from().equals(link.to()))) {
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.NO_LINK_TO_ITSELF);
+    }
+    return inject(id, kind, endpointsOf(links), rule, durationMs);
   }
 
   private void checkEndpoints(Collection<NodeId> endpoints) {

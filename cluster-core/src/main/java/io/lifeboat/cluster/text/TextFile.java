@@ -10,6 +10,7 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,15 +79,8 @@ public final class TextFile {
   }
 
   private static boolean startsWith(byte[] bytes, byte[] mark) {
-    if (bytes.length < mark.length) {
-      return false;
-    }
-    for (int i = 0; i < mark.length; i++) {
-      if (bytes[i] != mark[i]) {
-        return false;
-      }
-    }
-    return true;
+    return bytes.length >= mark.length
+        && Arrays.equals(bytes, 0, mark.length, mark, 0, mark.length);
   }
 
   private static String decode(byte[] bytes, int from, Charset charset) throws NotTextException {

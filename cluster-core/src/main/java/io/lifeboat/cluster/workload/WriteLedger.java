@@ -9,11 +9,12 @@ import io.lifeboat.cluster.keyvalue.Versioned;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +92,10 @@ public final class WriteLedger {
         }
         case OperationResult.NotKnown unknown -> {
           account.notKnown++;
-          account.perhaps.put(ShortValue.of(value), true);
+          account.perhaps.add(ShortValue.of(value));
+          if (account.perhaps.size() > UNANSWERED_KEPT) {
+            account.perhaps.removeFirst();
+          }
         }
         case OperationResult.Fail fail -> {}
         case OperationResult.Stale stale -> {}
@@ -118,7 +122,7 @@ public final class WriteLedger {
     @Nullable AcknowledgedWrite highest;
 
     /** The values of the last writes without an answer, which may have taken effect. */
-    final Map<String, Boolean> perhaps = new BoundedMap<>();
+    final SequencedSet<String> perhaps = new LinkedHashSet<>();
 
     Account(long firstRevision) {
       this.firstRevision = firstRevision;
@@ -167,23 +171,13 @@ public final class WriteLedger {
             : "\"" + write.value + "\" was acknowledged, \"" + found + "\" was read";
       }
       boolean allKnown = notKnown <= UNANSWERED_KEPT && entry.revision() > highestRevision;
-      return allKnown && !perhaps.containsKey(found)
+      return allKnown && !perhaps.contains(found)
           ? "\"" + found + "\" was read, which was never written"
           : null;
     }
   }
 
   private record AcknowledgedWrite(long version, String value) {}
-
-  /** A bounded map that evicts its oldest entry. */
-  private static final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-      return size() > UNANSWERED_KEPT;
-    }
-  }
 
   /**
    * Records how a write ended.
@@ -271,7 +265,7 @@ public final class WriteLedger {
           Account next = after.accountOf(key);
           // A write without an answer may still take effect.
           next.notKnown = account.notKnown;
-          next.perhaps.putAll(account.perhaps);
+          next.perhaps.addAll(account.perhaps);
           after.restoredOver += account.acknowledged;
         });
     ifRestored = after;

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,7 +133,9 @@ class HistoryFileTest {
   @Test
   void accountsForEveryFactDroppedByFullQueue() throws IOException {
     int offered = 20_000;
-    HistoryWriter writer = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES, 4, NOON);
+    HistoryWriter writer =
+        HistoryWriter.open(
+            file, HistoryWriter.DEFAULT_MAX_BYTES, 4, NOON, UnaryOperator.identity());
     try (writer) {
       for (int i = 1; i <= offered; i++) {
         writer.onFact(killed(i));
@@ -163,7 +166,8 @@ class HistoryFileTest {
       facts.add(killed(3 * i));
     }
     List<HistoryNote> announced = new CopyOnWriteArrayList<>();
-    try (HistoryWriter writer = HistoryWriter.open(file, maxBytes, 1_000, NOON)) {
+    try (HistoryWriter writer =
+        HistoryWriter.open(file, maxBytes, 1_000, NOON, UnaryOperator.identity())) {
       writer.onShortage(announced::add);
       facts.forEach(writer::onFact);
     }
@@ -327,7 +331,8 @@ class HistoryFileTest {
   }
 
   private void write(List<FactRecord> facts, long maxBytes, int queue) throws IOException {
-    try (HistoryWriter writer = HistoryWriter.open(file, maxBytes, queue, NOON)) {
+    try (HistoryWriter writer =
+        HistoryWriter.open(file, maxBytes, queue, NOON, UnaryOperator.identity())) {
       facts.forEach(writer::onFact);
     }
   }

@@ -4,9 +4,9 @@ import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.gateway.SafeCalls;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.Replica;
-import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,15 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads from replicas directly: first from the one that has applied the most entries, then from the
  * next if it refuses or does not answer. Replicas with known damage are skipped. Thread-safe.
  */
 public final class StaleReader implements Gateway.StaleReads {
-  private static final Logger LOG = LoggerFactory.getLogger(StaleReader.class);
   private static final long ATTEMPT_MS = 500;
 
   private final Supplier<List<Replica>> running;
@@ -77,18 +74,7 @@ public final class StaleReader implements Gateway.StaleReads {
 
   /** If one replica fails, the next one may still answer. */
   private CompletableFuture<OperationResult> readFrom(NodeId node, Operation read) {
-    CompletableFuture<OperationResult> answer;
-    try {
-      answer = asking.ask(node, read, ATTEMPT_MS);
-    } catch (RuntimeException e) {
-      return CompletableFuture.completedFuture(toUnknownResult(node, e));
-    }
-    return answer.exceptionally(error -> toUnknownResult(node, error));
-  }
-
-  private static OperationResult toUnknownResult(NodeId node, Throwable error) {
-    LOG.warn("Asking {} for a stale read failed", node, error);
-    return new OperationResult.NotKnown(Phrase.verbatim(error.toString()));
+    return SafeCalls.call(() -> asking.ask(node, read, ATTEMPT_MS));
   }
 
   /** Replicas with the same index take turns. */

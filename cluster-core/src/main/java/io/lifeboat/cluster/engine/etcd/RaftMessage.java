@@ -39,8 +39,8 @@ record RaftMessage(int type, long term, long index, int entries, boolean rejects
   private static final int ENTRY = 7;
   private static final int COMMIT = 8;
   private static final int REJECT = 10;
-  private static final int VARINT = 0;
-  private static final int DELIMITED = 2;
+  static final int VARINT = 0;
+  static final int DELIMITED = 2;
 
   static RaftMessage parse(byte[] bytes) throws IOException {
     long[] fields = readFields(bytes);
@@ -128,7 +128,7 @@ record RaftMessage(int type, long term, long index, int entries, boolean rejects
     throw new IOException("not a Raft message");
   }
 
-  private static void writeField(ByteArrayOutputStream out, int field, int wireType, long value) {
+  static void writeField(ByteArrayOutputStream out, int field, int wireType, long value) {
     out.write((field << 3) | wireType);
     long rest = value;
     for (; (rest & ~0x7fL) != 0; rest >>>= 7) {

@@ -69,20 +69,11 @@ final class StoreCorruptor {
     byte[] encode() {
       byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
       ByteArrayOutputStream out = new ByteArrayOutputStream();
-      writeField(out, 0x18, modRevision);
-      writeField(out, 0x20, version);
-      writeField(out, 0x2a, bytes.length);
+      RaftMessage.writeField(out, 3, RaftMessage.VARINT, modRevision);
+      RaftMessage.writeField(out, 4, RaftMessage.VARINT, version);
+      RaftMessage.writeField(out, 5, RaftMessage.DELIMITED, bytes.length);
       out.writeBytes(bytes);
       return out.toByteArray();
-    }
-
-    private static void writeField(ByteArrayOutputStream out, int tag, long number) {
-      out.write(tag);
-      long rest = number;
-      for (; rest >= 0x80; rest >>>= 7) {
-        out.write((int) (rest & 0x7f) | 0x80);
-      }
-      out.write((int) rest);
     }
   }
 

@@ -19,12 +19,6 @@ final class PaxosDurableState {
   private DiskRecord.@Nullable Wiped wiped;
   private long incarnation;
 
-  static PaxosDurableState of(Iterable<DiskRecord> records) {
-    PaxosDurableState memory = new PaxosDurableState();
-    records.forEach(memory::add);
-    return memory;
-  }
-
   /**
    * Applies the next record.
    *

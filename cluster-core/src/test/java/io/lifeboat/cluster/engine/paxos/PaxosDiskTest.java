@@ -274,7 +274,7 @@ class PaxosDiskTest {
     Bytes state = Bytes.of(new byte[] {9});
     try (PaxosDisk disk = PaxosDisk.open(directory, NODE, false, false)) {
       disk.append(RECORDS);
-      PaxosDurableState memory = PaxosDurableState.of(RECORDS);
+      PaxosDurableState memory = DiskRecords.replay(RECORDS);
       disk.replace(memory.toCompactedRecords(state));
       disk.append(List.of(new DiskRecord.DecidedUpTo(3)));
     }

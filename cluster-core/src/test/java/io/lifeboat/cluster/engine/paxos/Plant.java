@@ -96,7 +96,7 @@ enum Plant {
   /** Forgets some of the votes for slots that are not decided, and perhaps their ballots too. */
   private static List<DiskRecord> replaceOpen(
       List<DiskRecord> disk, Predicate<Ballot> forgotten, boolean keepPromises) {
-    long decided = PaxosDurableState.of(disk).decidedSlot();
+    long decided = DiskRecords.replay(disk).decidedSlot();
     List<DiskRecord> kept = new ArrayList<>();
     for (DiskRecord each : disk) {
       switch (each) {

@@ -136,8 +136,7 @@ class RejoinTest {
     cluster.beat(2);
     cluster.deliver(ofKind(PaxosMessage.RejoinRequest.class));
 
-    cluster.restart(
-        2, PaxosDurableState.of(cluster.node(2).memory().toCompactedRecords(Bytes.NONE)));
+    cluster.restart(2, DiskRecords.replay(cluster.node(2).memory().toCompactedRecords(Bytes.NONE)));
     cluster.deliver(REJOINING);
 
     assertThat(cluster.node(2).role()).isEqualTo(Role.PROMOTABLE);

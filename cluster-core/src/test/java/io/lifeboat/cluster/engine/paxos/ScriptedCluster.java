@@ -71,7 +71,7 @@ final class ScriptedCluster {
   /** Replaces a node by one that has only this record. */
   void wipe(int number, long incarnation, Integer... stopped) {
     List<NodeId> absent = Stream.of(stopped).map(NodeId::of).toList();
-    restart(number, PaxosDurableState.of(List.of(new DiskRecord.Wiped(incarnation, absent))));
+    restart(number, DiskRecords.replay(List.of(new DiskRecord.Wiped(incarnation, absent))));
   }
 
   void restart(int number, PaxosDurableState memory) {

@@ -65,7 +65,7 @@ final class SimulatedServer {
             id,
             around.members(),
             Simulation.TIMING,
-            PaxosDurableState.of(disk),
+            DiskRecords.replay(disk),
             random,
             plant.acceptors(),
             plant.takeovers());
@@ -74,7 +74,7 @@ final class SimulatedServer {
 
   /** Starts a stopped node with another disk. */
   void startWith(List<DiskRecord> records) {
-    around.referee().wiped(id, PaxosDurableState.of(records).pendingWipe() != null);
+    around.referee().wiped(id, DiskRecords.replay(records).pendingWipe() != null);
     disk = new ArrayList<>(records);
     start();
   }
