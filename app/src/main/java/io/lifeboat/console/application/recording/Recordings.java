@@ -80,14 +80,6 @@ public final class Recordings {
   }
 
   /**
-   * Records this cluster in a new file. Old recordings are deleted in the background, because each
-   * must be searched for bookmarks first, which takes seconds for a long one.
-   */
-  public Recorder startRecording(Cluster cluster) throws IOException {
-    return startRecording(cluster, _ -> {});
-  }
-
-  /**
    * Records this cluster in a new file.
    *
    * @param warnings receives the {@link #limitWarning} in the background, if there is one

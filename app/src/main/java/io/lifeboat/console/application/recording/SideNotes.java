@@ -123,12 +123,6 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
     return new SideNotes(lifeboatNotes, title, all);
   }
 
-  public SideNotes minus(SideNote note) {
-    List<SideNote> all = new ArrayList<>(notes);
-    all.remove(note);
-    return new SideNotes(lifeboatNotes, title, all);
-  }
-
   public long bookmarkCount() {
     return notes.stream().filter(SideNote::bookmark).count();
   }

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClientView(
     double acknowledgedPerSecond,
-    double readsPerSecond,
     double writesPerSecond,
     double refusedPerSecond,
     double notKnownPerSecond,
@@ -26,12 +25,11 @@ public record ClientView(
     long totalNotKnown,
     Fact.@Nullable WritesCounted writes) {
   public static final ClientView NONE =
-      new ClientView(0, 0, 0, 0, 0, 0, Double.NaN, Double.NaN, 0, 0, 0, 0, null);
+      new ClientView(0, 0, 0, 0, 0, Double.NaN, Double.NaN, 0, 0, 0, 0, null);
 
   public ClientView with(Fact.WritesCounted counted) {
     return new ClientView(
         acknowledgedPerSecond,
-        readsPerSecond,
         writesPerSecond,
         refusedPerSecond,
         notKnownPerSecond,

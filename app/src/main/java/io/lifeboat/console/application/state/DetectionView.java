@@ -3,7 +3,6 @@ package io.lifeboat.console.application.state;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.Fact.ReplicasDiffer;
 import io.lifeboat.cluster.model.BackupInfo;
-import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
@@ -109,8 +108,7 @@ public record DetectionView(
    * @param damage the problem with it, or null when it was sound at the last verification
    * @param beforeRestore whether a restore wrote it, to save the data that it replaced
    */
-  public record BackupView(
-      BackupInfo backup, long writtenMicros, @Nullable String damage, boolean beforeRestore) {}
+  public record BackupView(BackupInfo backup, @Nullable String damage, boolean beforeRestore) {}
 
   /** The results of scans for a node; empty before the first one. */
   public FilesView filesOf(NodeId node) {
@@ -119,11 +117,6 @@ public record DetectionView(
 
   public StateVerdict stateOf(NodeId node) {
     return states.getOrDefault(node, StateVerdict.NONE);
-  }
-
-  /** The verdict on one part of a node. */
-  public Integrity integrity(NodeId node, FilePart part) {
-    return part == FilePart.STATE ? stateOf(node).soundness() : filesOf(node).integrity(part);
   }
 
   /** A node with at least this φ counts as failed (Hayashibara et al. 2004). */

@@ -1,12 +1,10 @@
 package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.FindingKind.Weight;
 import io.lifeboat.cluster.model.ScanVerdict;
-import io.lifeboat.console.application.state.DetectionView.Integrity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param scannedMicros when it ended
  * @param progress the progress of the current scan, or null
  * @param findings the first problems; empty when the last scan found none
- * @param total the number of problems
  * @param foundMicros when they were found, or null
- * @param quarantine why the node is not started, in English, or null
  * @param wiped whether a visible fault has deleted the files, and the node has not run since
  */
 public record FilesView(
@@ -27,28 +23,13 @@ public record FilesView(
     long scannedMicros,
     Fact.@Nullable ScrubProgress progress,
     List<Finding> findings,
-    long total,
     @Nullable Long foundMicros,
-    @Nullable String quarantine,
     boolean wiped) {
 
-  static final FilesView NONE = new FilesView(null, 0, null, List.of(), 0, null, null, false);
+  static final FilesView NONE = new FilesView(null, 0, null, List.of(), null, false);
 
   public FilesView {
     findings = List.copyOf(findings);
-  }
-
-  /**
-   * The result is unknown before the first scan. An incomplete last record does not count as
-   * damage.
-   */
-  Integrity integrity(FilePart part) {
-    if (isDiskEmpty()
-        || findings.stream()
-            .anyMatch(f -> f.part() == part && f.kind().weight() == Weight.DAMAGE)) {
-      return Integrity.DAMAGED;
-    }
-    return scan == null ? Integrity.NOT_KNOWN : Integrity.SOUND;
   }
 
   public boolean isDamaged() {
@@ -64,35 +45,31 @@ public record FilesView(
 
   /** Forgets a scan without findings, because the files may have changed since. */
   public FilesView withoutCleanScan() {
-    return isDamaged()
-        ? this
-        : new FilesView(null, 0, null, findings, total, foundMicros, quarantine, wiped);
+    return isDamaged() ? this : new FilesView(null, 0, null, findings, foundMicros, wiped);
   }
 
   public FilesView afterWipe() {
-    return new FilesView(null, 0, null, findings, total, foundMicros, quarantine, true);
+    return new FilesView(null, 0, null, findings, foundMicros, true);
   }
 
   public FilesView withScanProgress(Fact.ScrubProgress next) {
-    return new FilesView(
-        scan, scannedMicros, next, findings, total, foundMicros, quarantine, wiped);
+    return new FilesView(scan, scannedMicros, next, findings, foundMicros, wiped);
   }
 
   /** A scan without problems clears earlier ones. */
   public FilesView withScanResult(Fact.NodeScrubbed next, long atMicros) {
     return next.findings() == 0
-        ? new FilesView(next, atMicros, null, List.of(), 0, null, quarantine, wiped)
-        : new FilesView(next, atMicros, null, findings, total, foundMicros, quarantine, wiped);
+        ? new FilesView(next, atMicros, null, List.of(), null, wiped)
+        : new FilesView(next, atMicros, null, findings, foundMicros, wiped);
   }
 
   public FilesView withDamage(Fact.DamageFound damage, long atMicros) {
     Long since = foundMicros == null ? atMicros : foundMicros;
-    return new FilesView(
-        scan, scannedMicros, null, damage.findings(), damage.total(), since, quarantine, wiped);
+    return new FilesView(scan, scannedMicros, null, damage.findings(), since, wiped);
   }
 
-  public FilesView withQuarantine(@Nullable String reason) {
-    return new FilesView(
-        scan, scannedMicros, null, findings, total, foundMicros, reason, wiped && reason != null);
+  /** A node that is no longer quarantined has run, and has files again. */
+  public FilesView withQuarantine(boolean quarantined) {
+    return new FilesView(scan, scannedMicros, null, findings, foundMicros, wiped && quarantined);
   }
 }

@@ -25,7 +25,6 @@ public record LinkView(
     MessageCounts last,
     MessageCounts total,
     long lostLast,
-    long lostTotal,
     @Nullable Long rttMicros,
     @Nullable Long rttMaxMicros) {
   public LinkView {
@@ -34,7 +33,7 @@ public record LinkView(
 
   public static LinkView empty(Link link) {
     return new LinkView(
-        link, false, List.of(), MessageCounts.NONE, MessageCounts.NONE, 0, 0, null, null);
+        link, false, List.of(), MessageCounts.NONE, MessageCounts.NONE, 0, null, null);
   }
 
   /** Whether the link has no faults. */
@@ -43,14 +42,12 @@ public record LinkView(
   }
 
   public LinkView withFaults(boolean isCut, List<LinkDisturbance> effects) {
-    return new LinkView(
-        link, isCut, effects, last, total, lostLast, lostTotal, rttMicros, rttMaxMicros);
+    return new LinkView(link, isCut, effects, last, total, lostLast, rttMicros, rttMaxMicros);
   }
 
   /** The link after another counting period. */
   public LinkView plusPeriod(
       MessageCounts sent, long lost, @Nullable Long rtt, @Nullable Long rttMax) {
-    return new LinkView(
-        link, cut, disturbances, sent, total.plus(sent), lost, lostTotal + lost, rtt, rttMax);
+    return new LinkView(link, cut, disturbances, sent, total.plus(sent), lost, rtt, rttMax);
   }
 }

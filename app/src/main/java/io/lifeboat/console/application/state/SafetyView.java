@@ -51,7 +51,6 @@ public record SafetyView(List<PropertyResult> judgements, @Nullable HistoryConfl
   /**
    * The verdict on one property.
    *
-   * @param compared the number of comparisons
    * @param evidence one sentence with the comparisons or the violation
    * @param sequences the facts that prove the violation; empty without one
    * @param brokenAtMicros when the violation was found, or null
@@ -59,7 +58,6 @@ public record SafetyView(List<PropertyResult> judgements, @Nullable HistoryConfl
   public record PropertyResult(
       Property property,
       Verdict verdict,
-      long compared,
       Text evidence,
       List<Long> sequences,
       @Nullable Long brokenAtMicros) {
@@ -69,12 +67,7 @@ public record SafetyView(List<PropertyResult> judgements, @Nullable HistoryConfl
   }
 
   /** The verdicts before any fact. */
-  public static final SafetyView NONE = new SafetyView(List.of());
-
-  /** The verdicts without a conflict between operations. */
-  public SafetyView(List<PropertyResult> judgements) {
-    this(judgements, null);
-  }
+  public static final SafetyView NONE = new SafetyView(List.of(), null);
 
   public SafetyView {
     judgements = List.copyOf(judgements);

@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli.common;
 
+import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.Messages;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -41,7 +42,7 @@ public record Terminal(PrintWriter out, PrintWriter err) {
     if (failure != null && String.valueOf(failure.getMessage()).contains("Broken pipe")) {
       return exitCode;
     }
-    Object why = failure == null ? "I/O" : UserErrorPrinter.reason(failure);
+    Object why = failure == null ? "I/O" : FileErrorText.of(failure);
     UserErrorPrinter.print(this, messages.get(CliMsg.MISTAKE_OUTPUT, why));
     return ExitCode.USAGE;
   }

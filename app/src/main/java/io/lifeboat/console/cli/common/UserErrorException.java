@@ -1,6 +1,7 @@
 package io.lifeboat.console.cli.common;
 
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -34,7 +35,7 @@ public final class UserErrorException extends Exception {
 
   /** An error whose message takes the name of a file and the reason why it cannot be used. */
   public static UserErrorException ofFile(MessageKey key, Object file, IOException cause) {
-    return new UserErrorException(key, file, UserErrorPrinter.reason(cause)).causedBy(cause);
+    return new UserErrorException(key, file, FileErrorText.of(cause)).causedBy(cause);
   }
 
   /** The input of a command cannot be read. */

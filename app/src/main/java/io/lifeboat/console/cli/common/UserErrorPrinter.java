@@ -2,11 +2,8 @@ package io.lifeboat.console.cli.common;
 
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.cluster.text.PlainLine;
-import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.text.Text;
-import java.io.IOException;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
@@ -94,10 +91,5 @@ public final class UserErrorPrinter {
 
   private static String firstLine(ParameterException e) {
     return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-  }
-
-  /** Why a file could not be used, in a few words. */
-  public static Text reason(IOException e) {
-    return FileErrorText.of(e);
   }
 }

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.checksum.ErrorKind;
 import io.lifeboat.cluster.checksum.LabReport;
 import io.lifeboat.cluster.journal.RecordLocations;
 import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -14,7 +15,6 @@ import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.UserErrorException;
-import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -141,7 +141,7 @@ final class LabCommand extends BaseCommand {
     } catch (NumberFormatException e) {
       throw invalidRecordError(asked, asked.substring(colon + 1)).causedBy(e);
     } catch (IOException e) {
-      throw invalidRecordError(asked, UserErrorPrinter.reason(e)).causedBy(e);
+      throw invalidRecordError(asked, FileErrorText.of(e)).causedBy(e);
     }
   }
 

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.linearizability.HistoryConflict;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
 import io.lifeboat.cluster.checker.linearizability.ReachedLimit;
+import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.recording.linearizability.CheckedHistory;
 import io.lifeboat.console.application.recording.linearizability.ConflictLayout;
 import io.lifeboat.console.application.recording.linearizability.ConflictText;
@@ -124,7 +125,7 @@ public final class CheckHistoryCommand extends BaseCommand {
                 String.valueOf(e.column()),
                 sanitise(why)));
       } catch (IOException e) {
-        String why = messages.get(CliMsg.MISTAKE_CANNOT_BE_READ, name, UserErrorPrinter.reason(e));
+        String why = messages.get(CliMsg.MISTAKE_CANNOT_BE_READ, name, FileErrorText.of(e));
         files.add(errorEntry(name, new ParseError(0, 0, why)));
         UserErrorPrinter.print(terminal, why);
       } catch (OutOfMemoryError e) {

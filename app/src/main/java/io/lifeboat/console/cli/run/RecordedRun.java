@@ -8,11 +8,11 @@ import io.lifeboat.cluster.scenario.RunListener;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioReport;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
+import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ReportFile;
 import io.lifeboat.console.cli.common.UserErrorException;
-import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -99,7 +99,7 @@ final class RecordedRun {
       console.println(
           writer
               .failure()
-              .map(e -> messages.get(CliMsg.HISTORY_INCOMPLETE, name, UserErrorPrinter.reason(e)))
+              .map(e -> messages.get(CliMsg.HISTORY_INCOMPLETE, name, FileErrorText.of(e)))
               .orElseGet(() -> messages.get(CliMsg.HISTORY_WRITTEN, name)));
     }
   }

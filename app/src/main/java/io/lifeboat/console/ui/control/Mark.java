@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.control;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.NodeView;
-import java.util.Locale;
+import io.lifeboat.console.application.text.EnumNames;
 
 /**
  * How a node is drawn: by shape and size, never by colour alone.
@@ -44,24 +44,7 @@ public record Mark(Shape shape, boolean cutOff, int votes, int voters, Badge bad
     UNKNOWN;
 
     public String styleClass() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    /** Its sign where there is no room for a mark. */
-    public String letter() {
-      return switch (this) {
-        case LEADER, STALE_LEADER -> "L";
-        case CANDIDATE -> "C";
-        case FOLLOWER -> "F";
-        case PASSIVE -> "P";
-        case INACTIVE -> "I";
-        case STOPPED -> "S";
-        case KILLED -> "K";
-        case QUARANTINED -> "Q";
-        case FROZEN -> "||";
-        case STARTING -> "…";
-        case UNKNOWN -> "?";
-      };
+      return EnumNames.kebabCase(this);
     }
 
     /** Whether its process does nothing. */

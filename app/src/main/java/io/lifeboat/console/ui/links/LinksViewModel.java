@@ -37,11 +37,7 @@ record LinksViewModel(
    * @param lossPercent how many of the recent messages were lost
    */
   record Cell(
-      Link link,
-      Set<LinkMark> marks,
-      @Nullable Double rttMs,
-      @Nullable Double perSecond,
-      int lossPercent) {}
+      Set<LinkMark> marks, @Nullable Double rttMs, @Nullable Double perSecond, int lossPercent) {}
 
   /**
    * A message that a fault delays or holds.
@@ -79,7 +75,6 @@ record LinksViewModel(
     long periodMs = state.traffic().periodMs();
     Long rtt = link.rttMicros();
     return new Cell(
-        link.link(),
         LinkMark.of(link),
         rtt == null ? null : rtt / MICROS_PER_MS,
         periodMs == 0 ? null : link.last().sum() * MS_PER_SECOND / periodMs,

@@ -43,7 +43,6 @@ final class ScrubTrack extends Region {
   private long at;
   private long readable;
   private long whole = 1;
-  private boolean dragged;
 
   /**
    * @param onScrub called with the moment the user points to
@@ -60,7 +59,6 @@ final class ScrubTrack extends Region {
     getChildren().addAll(marks, canvas);
     setOnMousePressed(this::scrubToPointer);
     setOnMouseDragged(this::scrubToPointer);
-    setOnMouseReleased(e -> dragged = false);
     look.themeProperty().addListener((o, was, is) -> paintAll());
     focusedProperty().addListener((o, was, is) -> paint());
   }
@@ -88,7 +86,6 @@ final class ScrubTrack extends Region {
 
   private void scrubToPointer(MouseEvent e) {
     requestFocus();
-    dragged = true;
     double part = (e.getX() - MARGIN) / Math.max(1, getWidth() - 2 * MARGIN);
     onScrub.accept((long) (Math.clamp(part, 0, 1) * whole));
     e.consume();

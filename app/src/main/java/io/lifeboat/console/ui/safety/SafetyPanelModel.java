@@ -50,7 +50,7 @@ record SafetyPanelModel(
 
   private static PropertyResult unknownResult(Property property) {
     return new PropertyResult(
-        property, Verdict.NOT_KNOWN, 0, Text.of(SafetyPanelMsg.NOTHING_COMPARED), List.of(), null);
+        property, Verdict.NOT_KNOWN, Text.of(SafetyPanelMsg.NOTHING_COMPARED), List.of(), null);
   }
 
   boolean has(Property property) {

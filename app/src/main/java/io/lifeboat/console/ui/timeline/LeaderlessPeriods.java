@@ -17,8 +17,7 @@ final class LeaderlessPeriods {
       if (last != null && isContinuation(last, next)) {
         joined.set(
             joined.size() - 1,
-            new Interval<>(
-                last.fromMicros(), next.toMicros(), next.value(), last.beganBy(), next.endedBy()));
+            new Interval<>(last.fromMicros(), next.toMicros(), next.value(), last.beganBy()));
       } else {
         joined.add(next);
       }

@@ -48,7 +48,8 @@ class RecordingPrivacyTest {
         ClusterConfig.defaults(5).withSize(3).withSegmentKb(64).withDataDirectory(data);
     Path file;
     try (EmbeddedCluster cluster = new EmbeddedCluster(config);
-        Recorder recorder = new Recordings(folder.resolve("recordings")).startRecording(cluster);
+        Recorder recorder =
+            new Recordings(folder.resolve("recordings")).startRecording(cluster, _ -> {});
         ConsoleStore store = ConsoleStore.of(cluster)) {
       file = recorder.file();
       cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);

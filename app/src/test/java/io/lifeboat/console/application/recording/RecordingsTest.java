@@ -118,7 +118,7 @@ class RecordingsTest {
         new Recordings(
             folder, used - 1, 10_000, InstantSource.fixed(NOON.plusSeconds(99_999)), Runnable::run);
 
-    small.startRecording(new FakeCluster()).close();
+    small.startRecording(new FakeCluster(), _ -> {}).close();
 
     assertThat(oldest).doesNotExist();
     assertThat(later).exists();
@@ -189,8 +189,8 @@ class RecordingsTest {
         new Recordings(
             folder, Files.size(day) + 500, 10_000, InstantSource.fixed(NOON), Runnable::run);
 
-    small.startRecording(new FakeCluster()).close();
-    small.startRecording(new FakeCluster()).close();
+    small.startRecording(new FakeCluster(), _ -> {}).close();
+    small.startRecording(new FakeCluster(), _ -> {}).close();
 
     assertThat(Files.size(marked)).isGreaterThan(500);
     assertThat(day).exists();
@@ -213,7 +213,7 @@ class RecordingsTest {
         new Recordings(
             folder, 1, 1_000, InstantSource.fixed(NOON.plusSeconds(99_999)), Runnable::run);
 
-    small.startRecording(new FakeCluster()).close();
+    small.startRecording(new FakeCluster(), _ -> {}).close();
 
     assertThat(noted).exists();
     assertThat(SideNotes.fileFor(noted)).hasBinaryContent(latin1);
@@ -252,7 +252,7 @@ class RecordingsTest {
     Files.writeString(going, String.join("\n", lines.subList(0, 8)) + "\n");
     Recordings small = new Recordings(folder, 1, 1_000, InstantSource.system(), Runnable::run);
 
-    small.startRecording(new FakeCluster()).close();
+    small.startRecording(new FakeCluster(), _ -> {}).close();
 
     assertThat(going).exists();
     assertThat(small.deleted()).isEmpty();
@@ -322,7 +322,7 @@ class RecordingsTest {
 
   private Path record(List<FactRecord> facts) throws IOException {
     FakeCluster cluster = new FakeCluster();
-    try (Recorder recorder = recordings.startRecording(cluster)) {
+    try (Recorder recorder = recordings.startRecording(cluster, _ -> {})) {
       cluster.tell(facts);
       return recorder.file();
     }

@@ -3,7 +3,6 @@ package io.lifeboat.console.application.recording.replay;
 import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
-import io.lifeboat.cluster.history.HistoryHeader;
 import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryOrder;
 import io.lifeboat.cluster.history.HistoryTape;
@@ -169,10 +168,6 @@ public final class RecordingIndex implements AutoCloseable {
       tape.close();
       throw e;
     }
-  }
-
-  public HistoryHeader header() {
-    return tape.header();
   }
 
   public Progress progress() {

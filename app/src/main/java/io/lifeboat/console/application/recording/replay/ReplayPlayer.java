@@ -65,16 +65,13 @@ public final class ReplayPlayer implements AutoCloseable {
    * The state of the player.
    *
    * @param atMicros the current moment
-   * @param endMicros the last available moment
    * @param notesProblem why notes cannot be saved, or null
    */
   public record PlaybackStatus(
       long atMicros,
-      long endMicros,
       boolean playing,
       ReplaySpeed speed,
       Progress progress,
-      String title,
       @Nullable Text notesProblem) {}
 
   private ReplayPlayer(Path file, RecordingIndex index, LongSupplier nanoTime) {
@@ -118,14 +115,7 @@ public final class ReplayPlayer implements AutoCloseable {
     Progress progress = index.progress();
     lock.lock();
     try {
-      return new PlaybackStatus(
-          shown.micros,
-          progress.endMicros(),
-          playing,
-          speed,
-          progress,
-          notes.title(),
-          notesProblem);
+      return new PlaybackStatus(shown.micros, playing, speed, progress, notesProblem);
     } finally {
       lock.unlock();
     }
@@ -305,10 +295,6 @@ public final class ReplayPlayer implements AutoCloseable {
   public void addNote(String text, boolean bookmark) {
     SideNote note = new SideNote(shown.micros, text.strip(), bookmark);
     saveNotes(notes().plus(note));
-  }
-
-  public void removeNote(SideNote note) {
-    saveNotes(notes().minus(note));
   }
 
   private void saveNotes(SideNotes next) {

@@ -11,7 +11,7 @@ import java.util.Objects;
  * @param sentences its description, by language
  * @param durationMs the length of its load and its steps
  */
-public record ScenarioSummary(String name, Map<String, String> sentences, long durationMs) {
+public record ScenarioSummary(Map<String, String> sentences, long durationMs) {
   public ScenarioSummary {
     sentences = Map.copyOf(sentences);
   }
@@ -19,7 +19,7 @@ public record ScenarioSummary(String name, Map<String, String> sentences, long d
   /** Describes the built-in scenario with this name. */
   static ScenarioSummary of(String name) {
     Scenario scenario = BuiltInScenarios.load(name);
-    return new ScenarioSummary(name, scenario.description(), scenario.durationMs());
+    return new ScenarioSummary(scenario.description(), scenario.durationMs());
   }
 
   /** The description in this language, or else in English; empty when there is none. */

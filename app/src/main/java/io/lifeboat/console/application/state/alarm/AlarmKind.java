@@ -110,15 +110,11 @@ public enum AlarmKind {
     return onDelayMs + (long) onDelayElectionTimeouts * electionTimeoutMs;
   }
 
-  /** How long the condition must be absent before the alarm counts as cleared. */
-  public long offDelayMs() {
-    return offDelayMs;
-  }
-
   long onDelayMicros(int electionTimeoutMs) {
     return onDelayMs(electionTimeoutMs) * MICROS_PER_MS;
   }
 
+  /** How long the condition must be absent before the alarm counts as cleared. */
   long offDelayMicros() {
     return offDelayMs * MICROS_PER_MS;
   }

@@ -28,10 +28,6 @@ public record DamageConditions(
     Set<NodeId> repairFailed,
     Map<NodeId, Long> scannedMicros) {
 
-  /** No damage is known. */
-  public static final DamageConditions NONE =
-      new DamageConditions(Set.of(), Set.of(), Set.of(), Set.of(), false, Set.of(), Map.of());
-
   /** An older scan is overdue. */
   static final long OVERDUE_MICROS = 10L * 60 * 1_000_000;
 

@@ -25,10 +25,6 @@ public record DegradationConditions(
     @Nullable Long refusedUntilMicros,
     boolean breakerOpen) {
 
-  /** No degradation is known. */
-  public static final DegradationConditions NONE =
-      new DegradationConditions(false, false, false, List.of(), null, false);
-
   /** An override that expires within this time is reported. */
   static final long NEAR_MICROS = 30L * 1_000_000;
 

@@ -94,7 +94,6 @@ final class ClientsReducer {
     long acknowledged = f.acknowledgedReads() + f.acknowledgedWrites();
     return new ClientView(
         acknowledged * perSecond,
-        f.acknowledgedReads() * perSecond,
         f.acknowledgedWrites() * perSecond,
         f.refused() * perSecond,
         f.notKnown() * perSecond,

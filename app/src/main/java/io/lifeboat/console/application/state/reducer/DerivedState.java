@@ -85,7 +85,7 @@ record DerivedState(StateBuilder draft) {
   private void updateTimeline() {
     draft.timeline =
         draft.run.phase() == Phase.STOPPED
-            ? TimelineReducer.onRunEnded(draft.timeline, draft.at, draft.sequence)
+            ? TimelineReducer.onRunEnded(draft.timeline, draft.at)
             : TimelineReducer.updateLanes(
                 draft.timeline,
                 LeaderResolver.moments(draft.nodes.views()),

@@ -53,8 +53,8 @@ final class DetectionReducer {
     return updateFiles(before, f.node(), view -> view.withDamage(f, at));
   }
 
-  static DetectionView withQuarantine(DetectionView before, NodeId node, @Nullable String reason) {
-    return updateFiles(before, node, view -> view.withQuarantine(reason));
+  static DetectionView withQuarantine(DetectionView before, NodeId node, boolean quarantined) {
+    return updateFiles(before, node, view -> view.withQuarantine(quarantined));
   }
 
   /** Called when a node's files were deleted, so that earlier results no longer apply. */
@@ -182,9 +182,9 @@ final class DetectionReducer {
   }
 
   static DetectionView onBackupWritten(
-      DetectionView v, Fact.BackupWritten f, long at, boolean beforeRestore) {
+      DetectionView v, Fact.BackupWritten f, boolean beforeRestore) {
     List<BackupView> backups = new ArrayList<>(v.backups());
-    backups.add(new BackupView(f.backup(), at, null, beforeRestore));
+    backups.add(new BackupView(f.backup(), null, beforeRestore));
     return with(
         v,
         draft ->
@@ -198,8 +198,7 @@ final class DetectionReducer {
             .map(
                 view ->
                     view.backup().name().equals(f.name())
-                        ? new BackupView(
-                            view.backup(), view.writtenMicros(), f.damage(), view.beforeRestore())
+                        ? new BackupView(view.backup(), f.damage(), view.beforeRestore())
                         : view)
             .toList();
     return with(v, draft -> draft.backups = backups);

@@ -114,8 +114,7 @@ final class ElectionsReducer {
   }
 
   /** Checks whether a term after the last one with a leader has a split vote. */
-  static ElectionsView detectSplitVote(
-      ElectionsView before, long electedTerm, long at, long sequence) {
+  static ElectionsView detectSplitVote(ElectionsView before, long electedTerm) {
     SplitVote known = before.splitVote();
     long after = Math.max(electedTerm, known == null ? 0 : known.term());
     List<VoteRoundView> votes = votesAfter(before, after);

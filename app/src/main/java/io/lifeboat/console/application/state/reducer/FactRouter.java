@@ -137,7 +137,7 @@ record FactRouter(StateBuilder draft) {
       }
       case Fact.BackupWritten f ->
           draft.detection =
-              DetectionReducer.onBackupWritten(draft.detection, f, draft.at, isCausedByRestore());
+              DetectionReducer.onBackupWritten(draft.detection, f, isCausedByRestore());
       case Fact.BackupChecked f ->
           draft.detection = DetectionReducer.onBackupChecked(draft.detection, f);
       case Fact.BackupRestored _, Fact.HistoryResumed _ -> {}
@@ -150,8 +150,7 @@ record FactRouter(StateBuilder draft) {
         draft.detection = DetectionReducer.onFaultChanged(draft.detection, f);
         draft.ledger = FaultLedgerReducer.onFaultChanged(draft.ledger, f, draft.at, draft.cause);
         draft.timeline =
-            TimelineReducer.onFaultChanged(
-                draft.timeline, f, draft.cause, draft.at, draft.sequence);
+            TimelineReducer.onFaultChanged(draft.timeline, f, draft.at, draft.sequence);
       }
       case Fact.FaultsBlocked f ->
           draft.ledger = FaultLedgerReducer.withLockReason(draft.ledger, f.reason());
@@ -215,7 +214,7 @@ record FactRouter(StateBuilder draft) {
 
   private void onCommandRequested(Fact.CommandRequested f) {
     draft.commands = draft.commands.plus(new CommandView(f.id(), f.command(), draft.at, null));
-    draft.members = MembersReducer.onCommandRequested(draft.members, f.id(), f.command(), draft.at);
+    draft.members = MembersReducer.onCommandRequested(draft.members, f.id(), f.command());
     if (!(f.command() instanceof LogbookCommand)) {
       draft.addMark(TimelineMark.Kind.COMMAND, null);
     } else if (f.command() instanceof LogbookCommand.WriteNote) {

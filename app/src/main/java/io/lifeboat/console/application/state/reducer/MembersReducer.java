@@ -107,8 +107,7 @@ final class MembersReducer {
    * Records a requested membership change. Only one is possible at a time, so another one will be
    * refused.
    */
-  static MembersView onCommandRequested(
-      MembersView before, CommandId id, Command command, long at) {
+  static MembersView onCommandRequested(MembersView before, CommandId id, Command command) {
     Change change =
         switch (command) {
           case OperatorCommand.AddNode c -> new Change(id, ChangeKind.ADD, c.node(), null);

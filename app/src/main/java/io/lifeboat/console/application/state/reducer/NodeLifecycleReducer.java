@@ -66,7 +66,7 @@ final class NodeLifecycleReducer {
   }
 
   static void onNodeStarted(StateBuilder draft, Fact.NodeStarted f) {
-    draft.detection = DetectionReducer.withQuarantine(draft.detection, f.node(), null);
+    draft.detection = DetectionReducer.withQuarantine(draft.detection, f.node(), false);
     draft.logs = LogsReducer.onLogOpened(draft.logs, f.node(), f.lastLogIndex());
     draft.nodes.update(
         f.node(),
@@ -89,7 +89,7 @@ final class NodeLifecycleReducer {
   }
 
   static void onNodeQuarantined(StateBuilder draft, Fact.NodeQuarantined f) {
-    draft.detection = DetectionReducer.withQuarantine(draft.detection, f.node(), f.reason());
+    draft.detection = DetectionReducer.withQuarantine(draft.detection, f.node(), true);
     draft.nodes.update(
         f.node(),
         card -> {

@@ -25,7 +25,6 @@ final class OperationsReducer {
       new PropertyResult(
           Property.LINEARIZABILITY,
           Verdict.NOT_KNOWN,
-          0,
           Text.of(SafetyMsg.NO_OPERATION),
           List.of(),
           null);
@@ -59,7 +58,6 @@ final class OperationsReducer {
         new PropertyResult(
             Property.LINEARIZABILITY,
             verdict,
-            fact.operations(),
             conflict == null
                 ? evidence(fact)
                 : Text.of(SafetyMsg.CONFLICT, conflict.culprit().key(), WORDS.describe(conflict)),

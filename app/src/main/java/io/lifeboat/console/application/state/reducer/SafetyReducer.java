@@ -84,7 +84,6 @@ final class SafetyReducer {
           case BROKEN -> Verdict.BROKEN;
           case NOT_KNOWN -> Verdict.NOT_KNOWN;
         },
-        finding.compared(),
         contradiction == null ? evidence(finding) : describe(contradiction),
         contradiction == null ? List.of() : contradiction.sequences(),
         finding.brokenAtMicros());

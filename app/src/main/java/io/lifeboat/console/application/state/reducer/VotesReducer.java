@@ -39,10 +39,7 @@ final class VotesReducer {
   private static void detectSplitVote(StateBuilder draft) {
     draft.elections =
         ElectionsReducer.detectSplitVote(
-            draft.elections,
-            draft.elected == null ? 0 : draft.elected.term(),
-            draft.at,
-            draft.sequence);
+            draft.elections, draft.elected == null ? 0 : draft.elected.term());
   }
 
   private static void updateVotes(StateBuilder draft, NodeId node) {

@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.state.timeline;
 
-import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
@@ -12,15 +11,10 @@ import org.jspecify.annotations.Nullable;
  * One fault from its injection to its end.
  *
  * @param id the id of the fault ("f3")
- * @param cause the command that injected it, when it is known
  * @param phases all phases so far, in order
  */
-public record FaultSpan(
-    String id,
-    FaultKind kind,
-    List<NodeId> targets,
-    @Nullable CommandId cause,
-    List<PhaseChange> phases) {
+public record FaultSpan(String id, FaultKind kind, List<NodeId> targets, List<PhaseChange> phases) {
+
   public FaultSpan {
     targets = List.copyOf(targets);
     phases = List.copyOf(phases);
@@ -50,6 +44,6 @@ public record FaultSpan(
   FaultSpan withPhase(PhaseChange change) {
     List<PhaseChange> next = new ArrayList<>(phases);
     next.add(change);
-    return new FaultSpan(id, kind, targets, cause, next);
+    return new FaultSpan(id, kind, targets, next);
   }
 }

@@ -7,10 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param toMicros when it ended, or null while it is open
  * @param beganBy the sequence number of the fact that started it
- * @param endedBy the sequence number of the fact that ended it, or null while it is open
  */
-public record Interval<V>(
-    long fromMicros, @Nullable Long toMicros, V value, long beganBy, @Nullable Long endedBy) {
+public record Interval<V>(long fromMicros, @Nullable Long toMicros, V value, long beganBy) {
 
   /** Whether it has not ended yet. */
   public boolean isOpen() {
@@ -22,7 +20,7 @@ public record Interval<V>(
     return toMicros == null ? Math.max(fromMicros, nowMicros) : toMicros;
   }
 
-  Interval<V> closeAt(long atMicros, long sequence) {
-    return new Interval<>(fromMicros, Math.max(fromMicros, atMicros), value, beganBy, sequence);
+  Interval<V> closeAt(long atMicros) {
+    return new Interval<>(fromMicros, Math.max(fromMicros, atMicros), value, beganBy);
   }
 }

@@ -80,9 +80,9 @@ public final class Lane<V> {
     if (open != null && open.value().equals(value)) {
       return this;
     }
-    Lane<V> ended = end(atMicros, sequence);
+    Lane<V> ended = end(atMicros);
     long from = Math.max(atMicros, ended.lastEndMicros());
-    return new Lane<>(ended.closed, new Interval<>(from, null, value, sequence, null));
+    return new Lane<>(ended.closed, new Interval<>(from, null, value, sequence));
   }
 
   /**
@@ -99,11 +99,11 @@ public final class Lane<V> {
   }
 
   /** Ends the current period. */
-  Lane<V> end(long atMicros, long sequence) {
+  Lane<V> end(long atMicros) {
     if (open == null) {
       return this;
     }
-    Interval<V> last = open.closeAt(atMicros, sequence);
+    Interval<V> last = open.closeAt(atMicros);
     boolean instant = Objects.equals(last.toMicros(), last.fromMicros());
     return new Lane<>(instant ? closed : closed.plus(last), null);
   }

@@ -30,15 +30,12 @@ public record NodeLanes(
         next(cuts, moment.cut(), atMicros, sequence));
   }
 
-  NodeLanes end(long atMicros, long sequence) {
-    return with(
-        roles.end(atMicros, sequence),
-        statuses.end(atMicros, sequence),
-        cuts.end(atMicros, sequence));
+  NodeLanes end(long atMicros) {
+    return with(roles.end(atMicros), statuses.end(atMicros), cuts.end(atMicros));
   }
 
   private static <V> Lane<V> next(Lane<V> lane, @Nullable V value, long at, long sequence) {
-    return value == null ? lane.end(at, sequence) : lane.withValue(value, at, sequence);
+    return value == null ? lane.end(at) : lane.withValue(value, at, sequence);
   }
 
   private NodeLanes with(

@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.state.timeline;
 
-import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,7 @@ public final class TimelineReducer {
     List<NodeLanes> lanes = updateLanes(before.nodes(), nodes, atMicros, sequence);
     Lane<LeadershipSpan> leaders =
         leadership == null
-            ? before.leadership().end(atMicros, sequence)
+            ? before.leadership().end(atMicros)
             : before.leadership().withValue(leadership, atMicros, sequence);
     return lanes.equals(before.nodes()) && leaders == before.leadership()
         ? before
@@ -104,15 +103,14 @@ public final class TimelineReducer {
     Interval<LeadershipSpan> span = before.leadership().openInterval();
     Lane<LeadershipSpan> leadership = before.leadership();
     if (span != null && span.value().leader() == null) {
-      leadership =
-          leadership.end(fromMicros, sequence).withValue(span.value(), untilMicros, sequence);
+      leadership = leadership.end(fromMicros).withValue(span.value(), untilMicros, sequence);
     }
     return new TimelineView(
         before.nodes(),
         before.endedFaults(),
         before.activeFaults(),
         service == null
-            ? clients.end(untilMicros, sequence)
+            ? clients.end(untilMicros)
             : clients.withValue(service.value(), untilMicros, sequence),
         leadership,
         before.marks());
@@ -132,11 +130,8 @@ public final class TimelineReducer {
 
   /** Records that a fault reached another phase. */
   public static TimelineView onFaultChanged(
-      TimelineView before,
-      Fact.FaultChanged fact,
-      @Nullable CommandId cause,
-      long atMicros,
-      long sequence) {
+      TimelineView before, Fact.FaultChanged fact, long atMicros, long sequence) {
+
     FaultSpan.PhaseChange change = new FaultSpan.PhaseChange(fact.phase(), atMicros, sequence);
     List<FaultSpan> active = new ArrayList<>(before.activeFaults());
     int place = 0;
@@ -146,7 +141,7 @@ public final class TimelineReducer {
     FaultSpan span =
         place < active.size()
             ? active.remove(place).withPhase(change)
-            : new FaultSpan(fact.id(), fact.fault(), fact.targets(), cause, List.of(change));
+            : new FaultSpan(fact.id(), fact.fault(), fact.targets(), List.of(change));
     Chronicle<FaultSpan> ended = before.endedFaults();
     if (fact.phase().isActive()) {
       active.add(place, span);
@@ -169,15 +164,14 @@ public final class TimelineReducer {
   }
 
   /** Ends all periods at the end of the run. */
-  public static TimelineView onRunEnded(TimelineView before, long atMicros, long sequence) {
-    List<NodeLanes> lanes =
-        before.nodes().stream().map(lane -> lane.end(atMicros, sequence)).toList();
+  public static TimelineView onRunEnded(TimelineView before, long atMicros) {
+    List<NodeLanes> lanes = before.nodes().stream().map(lane -> lane.end(atMicros)).toList();
     return new TimelineView(
         lanes,
         before.endedFaults(),
         before.activeFaults(),
-        before.clients().end(atMicros, sequence),
-        before.leadership().end(atMicros, sequence),
+        before.clients().end(atMicros),
+        before.leadership().end(atMicros),
         before.marks());
   }
 }

@@ -148,7 +148,7 @@ class ReplayPlayerTest {
     assertThat(player.next(Kind.BOOKMARK)).isTrue();
     at(1_234_000);
 
-    player.removeNote(player.notes().notes().getFirst());
+    SideNotes.NONE.save(file);
     await().atMost(LIMIT).until(() -> Files.notExists(SideNotes.fileFor(file)));
   }
 

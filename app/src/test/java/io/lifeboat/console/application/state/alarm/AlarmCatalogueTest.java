@@ -82,6 +82,6 @@ class AlarmCatalogueTest {
   @EnumSource(AlarmKind.class)
   void delaysAreBetweenZeroAndFiveSeconds(AlarmKind kind) {
     assertThat(kind.onDelayMs(500)).isBetween(0L, 5_000L);
-    assertThat(kind.offDelayMs()).isBetween(0L, 5_000L);
+    assertThat(kind.offDelayMicros()).isBetween(0L, 5_000_000L);
   }
 }

@@ -22,6 +22,7 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +33,7 @@ class AlarmDataExtractorTest {
 
   private static SafetyView judged(SafetyView.Property property, SafetyView.Verdict verdict) {
     return new SafetyView(
-        List.of(new SafetyView.PropertyResult(property, verdict, 1, EVIDENCE, List.of(), null)));
+        List.of(new SafetyView.PropertyResult(property, verdict, EVIDENCE, List.of(), null)), null);
   }
 
   @Test
@@ -82,8 +83,8 @@ class AlarmDataExtractorTest {
             Set.of(),
             Set.of(),
             broken,
-            DamageConditions.NONE,
-            DegradationConditions.NONE,
+            new DamageConditions(Set.of(), Set.of(), Set.of(), Set.of(), false, Set.of(), Map.of()),
+            new DegradationConditions(false, false, false, List.of(), null, false),
             Set.of(),
             Set.of(),
             false,

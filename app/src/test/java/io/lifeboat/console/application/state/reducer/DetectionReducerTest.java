@@ -43,9 +43,9 @@ class DetectionReducerTest {
   void integrityIsUnknownBeforeScan() {
     DetectionView view = after();
 
-    for (FilePart part : FilePart.values()) {
-      assertThat(view.integrity(N2, part)).isEqualTo(Integrity.NOT_KNOWN);
-    }
+    assertThat(view.filesOf(N2).scan()).isNull();
+    assertThat(view.filesOf(N2).findings()).isEmpty();
+    assertThat(view.stateOf(N2).soundness()).isEqualTo(Integrity.NOT_KNOWN);
     assertThat(view.isDamaged(N2)).isFalse();
   }
 
@@ -56,8 +56,10 @@ class DetectionReducerTest {
             DamageRun.damage(ScanOccasion.ON_DEMAND),
             DamageRun.scrubbed(2, ScanOccasion.ON_DEMAND, 1));
 
-    assertThat(view.integrity(N2, FilePart.JOURNAL)).isEqualTo(Integrity.DAMAGED);
-    assertThat(view.integrity(N2, FilePart.VOTE)).isEqualTo(Integrity.SOUND);
+    assertThat(view.filesOf(N2).scan()).isNotNull();
+    assertThat(view.filesOf(N2).findings())
+        .extracting(Finding::part)
+        .containsOnly(FilePart.JOURNAL);
     assertThat(List.of(N1, N2, N3)).filteredOn(view::isDamaged).containsExactly(N2);
     assertThat(view.filesOf(N2).foundMicros()).isNotNull();
   }
@@ -86,9 +88,9 @@ class DetectionReducerTest {
     DetectionView majority = after(DamageRun.differ(600, List.of(N3)));
     DetectionView none = after(DamageRun.differ(700, List.of()));
 
-    assertThat(majority.integrity(N3, FilePart.STATE)).isEqualTo(Integrity.DAMAGED);
-    assertThat(majority.integrity(N1, FilePart.STATE)).isEqualTo(Integrity.SOUND);
-    assertThat(none.integrity(N1, FilePart.STATE)).isEqualTo(Integrity.NOT_KNOWN);
+    assertThat(majority.stateOf(N3).soundness()).isEqualTo(Integrity.DAMAGED);
+    assertThat(majority.stateOf(N1).soundness()).isEqualTo(Integrity.SOUND);
+    assertThat(none.stateOf(N1).soundness()).isEqualTo(Integrity.NOT_KNOWN);
     assertThat(none.isDamaged(N1)).isFalse();
   }
 
@@ -109,7 +111,7 @@ class DetectionReducerTest {
     Fact.DamageFound changed = changedValue();
     DetectionView view = after(changed, new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)));
 
-    assertThat(view.integrity(N3, FilePart.STATE)).isEqualTo(Integrity.DAMAGED);
+    assertThat(view.stateOf(N3).soundness()).isEqualTo(Integrity.DAMAGED);
     assertThat(view.stateOf(N3).changedKey()).isEqualTo("k7");
     assertThat(view.filesOf(N3).findings()).as("its files are sound").isEmpty();
     assertThat(after(changed, new Fact.NodeStarting(N3)).isDamaged(N3)).isFalse();

@@ -70,7 +70,7 @@ public final class ScriptedTrainee implements TraineeClassController.WindowContr
   private void play(Drill drill, long seed) {
     Cluster cluster = new EmbeddedCluster(DrillCluster.config(drill, seed).orElseThrow());
     try {
-      Recorder recorder = recordings.startRecording(cluster);
+      Recorder recorder = recordings.startRecording(cluster, _ -> {});
       DrillSession session = DrillSession.of(cluster, drill, seed);
       attending.attach(session, recorder.file(), recorder::close);
       ModelTrainee model = new ModelTrainee(cluster, session, ModelTrainee.Order.AS_ASKED);
