@@ -3,14 +3,14 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
-import io.lifeboat.console.application.policy.ActivePolicyInfo;
 import io.lifeboat.console.application.policy.Draft;
 import io.lifeboat.console.application.policy.HealthSample;
 import io.lifeboat.console.application.policy.Measurements;
 import io.lifeboat.console.application.policy.PolicyController;
-import io.lifeboat.console.application.policy.ScriptLanguage;
-import io.lifeboat.console.application.policy.TimedHealth;
+import io.lifeboat.console.application.policy.PolicyVersion;
+import io.lifeboat.console.application.state.DegradationView.HealthSnapshot;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -32,18 +32,18 @@ class PolicyPanelTest extends GuiTest {
   private static final Instant AT = Instant.parse("2026-11-23T10:15:30Z");
 
   private final List<PolicySource> activated = new ArrayList<>();
-  private final List<TimedHealth> recorded = new ArrayList<>();
+  private final List<HealthSnapshot> recorded = new ArrayList<>();
   private final I18n i18n = new I18n(Language.ENGLISH);
-  private volatile Optional<ActivePolicyInfo> active = Optional.empty();
+  private volatile Optional<PolicyVersion> active = Optional.empty();
   private PolicyController desk;
   private AnimationTimer timer;
 
   @BeforeEach
   void openThePanel() throws Exception {
-    activateByFact(Draft.builtIn("conservative", ScriptLanguage.LUA), "alice");
+    activateByFact(Draft.builtIn("conservative", PolicyLanguage.LUA), "alice");
     for (int i = 0; i < 100; i++) {
       HealthSample sample = i % 40 == 39 ? HealthSample.WITHOUT_QUORUM : HealthSample.HEALTHY;
-      recorded.add(new TimedHealth(i * 1_000_000L, sample.health()));
+      recorded.add(new HealthSnapshot(i * 1_000_000L, sample.health()));
     }
     Measurements measurements =
         new Measurements() {
@@ -53,7 +53,7 @@ class PolicyPanelTest extends GuiTest {
           }
 
           @Override
-          public List<TimedHealth> recorded() {
+          public List<HealthSnapshot> recorded() {
             return recorded;
           }
         };
@@ -95,8 +95,7 @@ class PolicyPanelTest extends GuiTest {
   }
 
   private void activateByFact(Draft draft, String by) {
-    active =
-        Optional.of(new ActivePolicyInfo(draft.source(), AT.plusSeconds(activated.size()), by));
+    active = Optional.of(new PolicyVersion(draft, AT.plusSeconds(activated.size()), by));
   }
 
   private void chinese(Theme theme) throws Exception {
@@ -126,13 +125,13 @@ class PolicyPanelTest extends GuiTest {
 
     click("policy-activate");
     click("activation-confirm");
-    assertThat(activated).containsExactly(Draft.builtIn("cost-first", ScriptLanguage.LUA).source());
+    assertThat(activated).containsExactly(Draft.builtIn("cost-first", PolicyLanguage.LUA).source());
     await("the text again", () -> isThere("policy-code"));
   }
 
   @Test
   void comparesAndRollsBackToEarlierVersion() throws Exception {
-    activateByFact(Draft.builtIn("cost-first", ScriptLanguage.LUA), "bob");
+    activateByFact(Draft.builtIn("cost-first", PolicyLanguage.LUA), "bob");
     click("policy-page-versions");
     await("both", () -> ((ListView<?>) find("versions")).getItems().size() == 2);
     onFx(
@@ -155,7 +154,7 @@ class PolicyPanelTest extends GuiTest {
     await("known", () -> textOf("activation-summary").startsWith("It differs"));
     click("activation-confirm");
     assertThat(activated)
-        .containsExactly(Draft.builtIn("conservative", ScriptLanguage.LUA).source());
+        .containsExactly(Draft.builtIn("conservative", PolicyLanguage.LUA).source());
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.lifeboat.console.gui;
 
-import io.lifeboat.console.application.policy.ScriptLanguage;
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.console.ui.policy.FilePicker;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class ScriptedFiles implements FilePicker {
   }
 
   @Override
-  public Optional<Path> save(Window owner, String kind, ScriptLanguage language, String name) {
+  public Optional<Path> save(Window owner, String kind, PolicyLanguage language, String name) {
     suggested = name;
     return answer();
   }

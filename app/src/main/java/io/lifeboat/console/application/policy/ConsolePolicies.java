@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationView.HealthSnapshot;
 import io.lifeboat.console.application.state.DegradationView.PolicyView;
 import java.time.Instant;
 import java.util.List;
@@ -31,14 +32,12 @@ public final class ConsolePolicies implements Measurements, PolicyActivation {
   }
 
   @Override
-  public List<TimedHealth> recorded() {
-    return latest.get().degradation().health().recent().stream()
-        .map(at -> new TimedHealth(at.atMicros(), at.health()))
-        .toList();
+  public List<HealthSnapshot> recorded() {
+    return latest.get().degradation().health().recent();
   }
 
   /** The active policy according to the facts. */
-  public Optional<ActivePolicyInfo> active() {
+  public Optional<PolicyVersion> active() {
     PolicyView policy = latest.get().degradation().policy();
     PolicySource source = policy.source();
     Long since = policy.sinceMillis();
@@ -47,8 +46,8 @@ public final class ConsolePolicies implements Measurements, PolicyActivation {
     }
     String by = policy.by();
     return Optional.of(
-        new ActivePolicyInfo(
-            source, Instant.ofEpochMilli(since), by == null ? FROM_THE_START : by));
+        new PolicyVersion(
+            Draft.of(source), Instant.ofEpochMilli(since), by == null ? FROM_THE_START : by));
   }
 
   @Override

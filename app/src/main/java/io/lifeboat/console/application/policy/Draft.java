@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.policy;
 
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * @param name the name without the extension, 1 to 64 characters
  */
-public record Draft(String name, ScriptLanguage language, String text) {
+public record Draft(String name, PolicyLanguage language, String text) {
   private static final int SHORT_HASH = 8;
 
   /** Cached, because it is needed many times a second. */
@@ -17,17 +18,17 @@ public record Draft(String name, ScriptLanguage language, String text) {
 
   /** The draft of a source. */
   public static Draft of(PolicySource source) {
-    return new Draft(source.name(), ScriptLanguage.of(source.language()), source.text());
+    return new Draft(source.name(), source.language(), source.text());
   }
 
   /** One of {@link BuiltInPolicies#NAMES}. */
-  public static Draft builtIn(String name, ScriptLanguage language) {
+  public static Draft builtIn(String name, PolicyLanguage language) {
     return SHIPPED.computeIfAbsent(
-        name + language.suffix(), file -> of(BuiltInPolicies.source(name, language.language())));
+        name + language.suffix(), file -> of(BuiltInPolicies.source(name, language)));
   }
 
   /** The shortest valid policy, which serves all requests in full. */
-  public static Draft empty(ScriptLanguage language) {
+  public static Draft empty(PolicyLanguage language) {
     String text =
         switch (language) {
           case LUA -> "function decide(r, h)\n  return \"FULL\"\nend\n";
@@ -40,7 +41,7 @@ public record Draft(String name, ScriptLanguage language, String text) {
     return new Draft(name, language, next);
   }
 
-  public Draft withLanguage(ScriptLanguage next) {
+  public Draft withLanguage(PolicyLanguage next) {
     return new Draft(name, next, text);
   }
 
@@ -51,7 +52,7 @@ public record Draft(String name, ScriptLanguage language, String text) {
 
   /** The source with its hash, as Raft replicates it. */
   public PolicySource source() {
-    return PolicySource.of(name, language.language(), text);
+    return PolicySource.of(name, language, text);
   }
 
   /** The first digits of the SHA-256 of the text. */

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.policy;
 
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.cluster.text.TextFile;
@@ -41,7 +42,7 @@ final class DraftStore {
    * @param file the file in which it was saved; empty when there is none
    */
   record UnsavedDraft(
-      String name, ScriptLanguage language, String text, String kept, String file) {}
+      String name, PolicyLanguage language, String text, String kept, String file) {}
 
   /** The stored text, or the problem with it; both null when there was none. */
   record LoadResult(@Nullable UnsavedDraft unsaved, @Nullable Text problem) {}

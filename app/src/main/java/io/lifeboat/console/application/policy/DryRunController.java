@@ -1,6 +1,8 @@
 package io.lifeboat.console.application.policy;
 
 import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.console.application.state.DegradationView.HealthSnapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -98,7 +100,7 @@ public final class DryRunController {
   public Optional<Draft> baseline() {
     return yardstick == null
         ? active.get()
-        : Optional.of(Draft.builtIn(yardstick, ScriptLanguage.LUA));
+        : Optional.of(Draft.builtIn(yardstick, PolicyLanguage.LUA));
   }
 
   // The results
@@ -181,7 +183,7 @@ public final class DryRunController {
   }
 
   private void evaluateRecorded(Draft mine, @Nullable Draft other) {
-    List<TimedHealth> recorded = measurements.recorded();
+    List<HealthSnapshot> recorded = measurements.recorded();
     if (recorded.isEmpty() || other == null) {
       clear();
       return;

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.policy;
 
 import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
@@ -84,12 +85,12 @@ public final class Highlighter {
   private static final Set<String> FIELDS = fields();
   private static final Set<String> VALUES = values();
 
-  private final ScriptLanguage language;
+  private final PolicyLanguage language;
   private final String text;
   private final List<Token> tokens = new ArrayList<>();
   private int at;
 
-  private Highlighter(ScriptLanguage language, String text) {
+  private Highlighter(PolicyLanguage language, String text) {
     this.language = language;
     this.text = text;
   }
@@ -108,7 +109,7 @@ public final class Highlighter {
   public record Token(int start, int end, Kind kind) {}
 
   /** The tokens in the order of the text, without overlaps. */
-  public static List<Token> tokens(ScriptLanguage language, String text) {
+  public static List<Token> tokens(PolicyLanguage language, String text) {
     return new Highlighter(language, text).scan();
   }
 
@@ -141,7 +142,7 @@ public final class Highlighter {
         scanComment();
       } else if (c == '"' || c == '\'') {
         scanString(c);
-      } else if (language == ScriptLanguage.LUA && c == '[' && longBracketLevel(at) >= 0) {
+      } else if (language == PolicyLanguage.LUA && c == '[' && longBracketLevel(at) >= 0) {
         add(Kind.STRING, longBracketEnd(at));
       } else if (isDigit(c)) {
         add(Kind.NUMBER, numberEnd());
@@ -167,7 +168,7 @@ public final class Highlighter {
   }
 
   private void scanComment() {
-    boolean isLong = language == ScriptLanguage.LUA && longBracketLevel(at + 2) >= 0;
+    boolean isLong = language == PolicyLanguage.LUA && longBracketLevel(at + 2) >= 0;
     add(Kind.COMMENT, isLong ? longBracketEnd(at + 2) : lineEnd(at));
   }
 
@@ -198,7 +199,7 @@ public final class Highlighter {
 
   private void scanString(char quote) {
     String three = String.valueOf(quote).repeat(3);
-    if (language == ScriptLanguage.PYTHON && text.startsWith(three, at)) {
+    if (language == PolicyLanguage.PYTHON && text.startsWith(three, at)) {
       int end = text.indexOf(three, at + 3);
       add(Kind.STRING, end < 0 ? text.length() : end + 3);
       return;

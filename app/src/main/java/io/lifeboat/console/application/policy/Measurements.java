@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.policy;
 
 import io.lifeboat.cluster.model.Health;
+import io.lifeboat.console.application.state.DegradationView.HealthSnapshot;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,5 +14,5 @@ public interface Measurements {
   Optional<Health> current();
 
   /** Earlier measurements, newest last. */
-  List<TimedHealth> recorded();
+  List<HealthSnapshot> recorded();
 }

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.policy;
 import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.script.PythonRuntime;
 import io.lifeboat.cluster.degradation.script.ScriptEngines;
+import io.lifeboat.cluster.model.PolicyLanguage;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -26,7 +27,7 @@ public final class PolicyController {
   private static final int MAX_UNDER_WAY = 16;
   private static final long MAX_ENDING_SECONDS = 5;
 
-  private final Supplier<Optional<ActivePolicyInfo>> active;
+  private final Supplier<Optional<PolicyVersion>> active;
   private final PolicyEditor editor;
   private final PolicyFileController files;
   private final DryRunController dryRun;
@@ -52,13 +53,13 @@ public final class PolicyController {
       PolicyHistoryStore store,
       DraftStore drafts,
       Measurements measurements,
-      Supplier<Optional<ActivePolicyInfo>> active,
+      Supplier<Optional<PolicyVersion>> active,
       @Nullable PolicyActivation target,
       Consumer<PolicyEvaluator> whenClosed) {
     this.active = active;
     PolicyEvaluator bench = new PolicyEvaluator(engine, threads.nanos());
-    Supplier<Optional<Draft>> activeDraft = () -> active.get().map(it -> Draft.of(it.source()));
-    Draft first = Draft.builtIn(BuiltInPolicies.NAMES.getFirst(), ScriptLanguage.LUA);
+    Supplier<Optional<Draft>> activeDraft = () -> active.get().map(PolicyVersion::draft);
+    Draft first = Draft.builtIn(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA);
     editor = new PolicyEditor(first, bench, threads, new PythonStarter(warmUp, threads.home()));
     files = new PolicyFileController(editor, threads);
     dryRun = new DryRunController(editor, bench, threads, measurements, activeDraft);
@@ -79,7 +80,7 @@ public final class PolicyController {
       Executor home,
       Path file,
       Measurements measurements,
-      Supplier<Optional<ActivePolicyInfo>> active,
+      Supplier<Optional<PolicyVersion>> active,
       @Nullable PolicyActivation target) {
     return of(
         home,
@@ -99,7 +100,7 @@ public final class PolicyController {
       Executor home,
       Path unsaved,
       Measurements measurements,
-      Supplier<Optional<ActivePolicyInfo>> active) {
+      Supplier<Optional<PolicyVersion>> active) {
     return of(
         home,
         PolicyHistoryStore.withoutFile(),
@@ -114,7 +115,7 @@ public final class PolicyController {
       PolicyHistoryStore store,
       DraftStore drafts,
       Measurements measurements,
-      Supplier<Optional<ActivePolicyInfo>> active,
+      Supplier<Optional<PolicyVersion>> active,
       @Nullable PolicyActivation target) {
     // Only one request of each kind is in progress, so the queue is never full.
     ExecutorService away =

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.policy;
 
+import io.lifeboat.cluster.model.PolicyLanguage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -101,7 +102,7 @@ public final class PolicyEditor {
   }
 
   /** Changes the language. An unchanged example is replaced by the same one in the new language. */
-  public void setLanguage(ScriptLanguage language) {
+  public void setLanguage(PolicyLanguage language) {
     if (language == draft().language()) {
       return;
     }

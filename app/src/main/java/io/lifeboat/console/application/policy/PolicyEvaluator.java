@@ -6,6 +6,7 @@ import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyFault;
+import io.lifeboat.console.application.state.DegradationView.HealthSnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -43,7 +44,7 @@ final class PolicyEvaluator {
   record EvaluationRequest(Draft mine, @Nullable Draft other, Health health) {}
 
   /** Compares two texts on many measurements. */
-  record BatchRequest(Draft mine, Draft other, List<TimedHealth> healths) {
+  record BatchRequest(Draft mine, Draft other, List<HealthSnapshot> healths) {
     BatchRequest {
       healths = List.copyOf(healths);
     }
@@ -70,7 +71,7 @@ final class PolicyEvaluator {
     Map<Health, PolicyComparison> asked = new HashMap<>();
     List<RecordedTick> ticks = new ArrayList<>();
     long start = nanos.getAsLong();
-    for (TimedHealth timed : question.healths()) {
+    for (HealthSnapshot timed : question.healths()) {
       if (!ticks.isEmpty() && nanos.getAsLong() - start > MAX_RECORDED_NANOS) {
         break;
       }

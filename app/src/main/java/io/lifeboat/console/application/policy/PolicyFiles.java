@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.policy;
 
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.TextFile;
@@ -21,6 +22,14 @@ public final class PolicyFiles {
   private static final int MAX_READ = 2 * PolicySource.MAX_BYTES + 4;
 
   private PolicyFiles() {}
+
+  /** The name of a language, which is never translated. */
+  public static String nameOf(PolicyLanguage language) {
+    return switch (language) {
+      case LUA -> "Lua";
+      case PYTHON -> "Python";
+    };
+  }
 
   /** Thrown when a file is refused, with the reason. */
   public static final class RefusedException extends Exception {
@@ -46,8 +55,8 @@ public final class PolicyFiles {
   /** Reads a policy of at most 16 KiB in UTF-8. The file extension determines the language. */
   public static Draft read(Path file) throws RefusedException {
     String fileName = String.valueOf(file.getFileName());
-    ScriptLanguage language =
-        ScriptLanguage.ofFile(fileName)
+    PolicyLanguage language =
+        PolicyLanguage.ofFile(fileName)
             .orElseThrow(() -> new RefusedException(Text.of(PolicyMsg.FILE_ENDING, fileName)));
     try {
       return new Draft(
@@ -84,12 +93,12 @@ public final class PolicyFiles {
   }
 
   /** The file for a text that the user wants to save, with the extension of its language. */
-  public static Path targetFile(Path chosen, ScriptLanguage language) throws RefusedException {
+  public static Path targetFile(Path chosen, PolicyLanguage language) throws RefusedException {
     String fileName = String.valueOf(chosen.getFileName());
-    Optional<ScriptLanguage> languageOfName = ScriptLanguage.ofFile(fileName);
+    Optional<PolicyLanguage> languageOfName = PolicyLanguage.ofFile(fileName);
     if (languageOfName.isPresent() && languageOfName.get() != language) {
       throw new RefusedException(
-          Text.of(PolicyMsg.FILE_OTHER_ENDING, fileName, language.label(), language.suffix()));
+          Text.of(PolicyMsg.FILE_OTHER_ENDING, fileName, nameOf(language), language.suffix()));
     }
     if (languageOfName.isPresent()) {
       return chosen;
@@ -122,7 +131,7 @@ public final class PolicyFiles {
     return new Draft(policyName(fileName, draft.language()), draft.language(), draft.text());
   }
 
-  private static String policyName(String fileName, ScriptLanguage language) {
+  private static String policyName(String fileName, PolicyLanguage language) {
     String stem = fileName.substring(0, fileName.length() - language.suffix().length());
     String name = stem.isBlank() ? "policy" : stem;
     return name.length() > MAX_NAME ? name.substring(0, MAX_NAME) : name;

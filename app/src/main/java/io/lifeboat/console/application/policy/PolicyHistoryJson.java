@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.policy;
 
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Fields;
@@ -7,12 +8,12 @@ import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.text.EnumNames;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Reads and writes versions as JSON. A text that does not match its hash is refused. */
@@ -28,7 +29,7 @@ final class PolicyHistoryJson {
     for (PolicyVersion version : history.versions()) {
       Map<String, String> json = new LinkedHashMap<>();
       json.put("name", version.draft().name());
-      json.put("language", version.draft().language().name().toLowerCase(Locale.ROOT));
+      json.put("language", EnumNames.kebabCase(version.draft().language()));
       json.put("at", version.at().toString());
       json.put("by", version.by());
       json.put("sha256", version.draft().source().sha256());
@@ -57,7 +58,7 @@ final class PolicyHistoryJson {
       PolicySource source =
           new PolicySource(
               fields.text("name"),
-              fields.constant("language", ScriptLanguage.class).language(),
+              fields.constant("language", PolicyLanguage.class),
               fields.text("text"),
               fields.text("sha256"));
       return new PolicyVersion(

@@ -53,12 +53,11 @@ public final class PolicyVersions {
   }
 
   /** Reports the active policy, which is stored if it is new. */
-  void recordActive(ActivePolicyInfo active) {
+  void recordActive(PolicyVersion active) {
     if (!loaded) {
       return;
     }
-    PolicyHistory next =
-        history.with(new PolicyVersion(Draft.of(active.source()), active.at(), active.by()));
+    PolicyHistory next = history.with(active);
     if (!next.equals(history)) {
       history = next;
       saves.submit(next);

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.policy;
 
+import io.lifeboat.cluster.model.PolicyLanguage;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -21,8 +22,8 @@ final class PythonStarter {
     this.home = home;
   }
 
-  boolean isReadyFor(ScriptLanguage language) {
-    return language != ScriptLanguage.PYTHON || ready;
+  boolean isReadyFor(PolicyLanguage language) {
+    return language != PolicyLanguage.PYTHON || ready;
   }
 
   /** Runs this task when Python is ready, replacing any task that is already waiting. */

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.policy;
 
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.console.application.policy.Draft;
 import io.lifeboat.console.application.policy.DraftFault;
-import io.lifeboat.console.application.policy.ScriptLanguage;
 import io.lifeboat.console.ui.control.Gutter;
 import io.lifeboat.console.ui.control.Tooltips;
 import java.util.ArrayList;
@@ -141,7 +141,7 @@ final class CodeView extends BorderPane {
       return;
     }
     if (e.getCode() == KeyCode.TAB) {
-      area.replaceSelection(draft.language() == ScriptLanguage.PYTHON ? "    " : "  ");
+      area.replaceSelection(draft.language() == PolicyLanguage.PYTHON ? "    " : "  ");
       e.consume();
     } else if (e.getCode() == KeyCode.ENTER) {
       String line = area.getText(area.getCurrentParagraph());

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.policy;
 
 import static io.lifeboat.console.application.text.EnumNames.kebabCase;
 
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.console.application.policy.ActivationController;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.policy.Draft;
@@ -10,7 +11,7 @@ import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.policy.PolicyEditor;
 import io.lifeboat.console.application.policy.PolicyEditor.CheckState;
 import io.lifeboat.console.application.policy.PolicyFileController;
-import io.lifeboat.console.application.policy.ScriptLanguage;
+import io.lifeboat.console.application.policy.PolicyFiles;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;
@@ -44,7 +45,7 @@ final class EditorPage extends BorderPane {
   private final I18n i18n;
   private final FilePicker picker;
   private final CodeView code;
-  private final Map<ScriptLanguage, ToggleButton> languages = new EnumMap<>(ScriptLanguage.class);
+  private final Map<PolicyLanguage, ToggleButton> languages = new EnumMap<>(PolicyLanguage.class);
   private final MenuButton examples = new MenuButton();
   private final ActionButton open = new ActionButton("policy-open", this::open);
   private final ActionButton save = new ActionButton("policy-save", this::save);
@@ -97,8 +98,8 @@ final class EditorPage extends BorderPane {
     SegmentedButton language = new SegmentedButton();
     language.getStyleClass().add("pages");
     language.accessibleTextProperty().bind(i18n.bind(PolicyMsg.LANGUAGE));
-    for (ScriptLanguage each : ScriptLanguage.values()) {
-      ToggleButton button = new ToggleButton(each.label());
+    for (PolicyLanguage each : PolicyLanguage.values()) {
+      ToggleButton button = new ToggleButton(PolicyFiles.nameOf(each));
       button.setId("policy-language-" + kebabCase(each));
       button.setOnAction(
           e -> {
@@ -109,7 +110,7 @@ final class EditorPage extends BorderPane {
       language.getButtons().add(button);
     }
     Buttons.withText(examples, "policy-examples", i18n.bind(PolicyMsg.EXAMPLES));
-    for (ScriptLanguage each : ScriptLanguage.values()) {
+    for (PolicyLanguage each : PolicyLanguage.values()) {
       for (String shipped : BuiltInPolicies.NAMES) {
         String id = "example-" + shipped + "-" + kebabCase(each);
         Runnable show = () -> editor.open(Draft.builtIn(shipped, each), null);
@@ -117,12 +118,14 @@ final class EditorPage extends BorderPane {
       }
       examples.getItems().add(new SeparatorMenuItem());
     }
-    for (ScriptLanguage each : ScriptLanguage.values()) {
+    for (PolicyLanguage each : PolicyLanguage.values()) {
       String id = "example-empty-" + kebabCase(each);
       Runnable show = () -> editor.open(Draft.empty(each), null);
       examples
           .getItems()
-          .add(Buttons.menuItem(id, i18n.bind(PolicyMsg.EMPTY_POLICY, each.label()), show));
+          .add(
+              Buttons.menuItem(
+                  id, i18n.bind(PolicyMsg.EMPTY_POLICY, PolicyFiles.nameOf(each)), show));
     }
     FlowPane tools = new FlowPane(6, 6, language, examples, open, save, saveAs);
     if (activation.isPossible()) {

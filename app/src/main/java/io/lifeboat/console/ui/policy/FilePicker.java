@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.policy;
 
-import io.lifeboat.console.application.policy.ScriptLanguage;
+import io.lifeboat.cluster.model.PolicyLanguage;
 import java.nio.file.Path;
 import java.util.Optional;
 import javafx.stage.Window;
@@ -15,7 +15,7 @@ public interface FilePicker {
   Optional<Path> open(Window owner, String kind);
 
   /** Asks where to save; empty if cancelled. */
-  Optional<Path> save(Window owner, String kind, ScriptLanguage language, String suggested);
+  Optional<Path> save(Window owner, String kind, PolicyLanguage language, String suggested);
 
   /** Asks for a JSON report to open; empty if cancelled. */
   Optional<Path> openReport(Window owner, String kind);

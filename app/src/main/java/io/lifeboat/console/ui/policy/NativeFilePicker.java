@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.policy;
 
-import io.lifeboat.console.application.policy.ScriptLanguage;
+import io.lifeboat.cluster.model.PolicyLanguage;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -25,12 +25,12 @@ public final class NativeFilePicker implements FilePicker {
         .add(
             new ExtensionFilter(
                 kind,
-                Arrays.stream(ScriptLanguage.values()).map(each -> "*" + each.suffix()).toList()));
+                Arrays.stream(PolicyLanguage.values()).map(each -> "*" + each.suffix()).toList()));
     return rememberSelection(chooser.showOpenDialog(owner));
   }
 
   @Override
-  public Optional<Path> save(Window owner, String kind, ScriptLanguage language, String suggested) {
+  public Optional<Path> save(Window owner, String kind, PolicyLanguage language, String suggested) {
     FileChooser chooser = chooser();
     chooser.setInitialFileName(suggested);
     chooser.getExtensionFilters().add(new ExtensionFilter(kind, "*" + language.suffix()));

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.console.application.policy.Highlighter.Kind;
 import io.lifeboat.console.application.policy.Highlighter.Token;
 import java.util.List;
@@ -10,7 +11,7 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class HighlighterTest {
-  private static List<String> words(ScriptLanguage language, String text, Kind kind) {
+  private static List<String> words(PolicyLanguage language, String text, Kind kind) {
     return Highlighter.tokens(language, text).stream()
         .filter(token -> token.kind() == kind)
         .map(token -> text.substring(token.start(), token.end()))
@@ -26,14 +27,14 @@ class HighlighterTest {
         if not h.hasQuorum then return "SHED" else return 'a \\' b' end
         s = [==[ ]] long ]==]
         """;
-    assertThat(words(ScriptLanguage.LUA, text, Kind.COMMENT))
+    assertThat(words(PolicyLanguage.LUA, text, Kind.COMMENT))
         .containsExactly("--[[ two\nlines ]]", "-- rest");
-    assertThat(words(ScriptLanguage.LUA, text, Kind.NUMBER)).containsExactly("0x1F", "2.5e-3");
-    assertThat(words(ScriptLanguage.LUA, text, Kind.KNOWN))
+    assertThat(words(PolicyLanguage.LUA, text, Kind.NUMBER)).containsExactly("0x1F", "2.5e-3");
+    assertThat(words(PolicyLanguage.LUA, text, Kind.KNOWN))
         .containsExactly("hasQuorum", "\"SHED\"");
-    assertThat(words(ScriptLanguage.LUA, text, Kind.STRING))
+    assertThat(words(PolicyLanguage.LUA, text, Kind.STRING))
         .containsExactly("'a \\' b'", "[==[ ]] long ]==]");
-    assertThat(words(ScriptLanguage.LUA, text, Kind.KEYWORD))
+    assertThat(words(PolicyLanguage.LUA, text, Kind.KEYWORD))
         .containsExactly("local", "if", "not", "then", "return", "else", "return", "end");
   }
 
@@ -46,32 +47,32 @@ class HighlighterTest {
         def decide(r, h):  # why
             return "FULL" if r.kind == "WRITE" and True else "else"
         """;
-    assertThat(words(ScriptLanguage.PYTHON, text, Kind.STRING))
+    assertThat(words(PolicyLanguage.PYTHON, text, Kind.STRING))
         .containsExactly("'''a\ntext'''", "\"else\"");
-    assertThat(words(ScriptLanguage.PYTHON, text, Kind.KNOWN))
+    assertThat(words(PolicyLanguage.PYTHON, text, Kind.KNOWN))
         .containsExactly("decide", "\"FULL\"", "kind", "\"WRITE\"");
-    assertThat(words(ScriptLanguage.PYTHON, text, Kind.COMMENT)).containsExactly("# why");
-    assertThat(words(ScriptLanguage.PYTHON, text, Kind.KEYWORD))
+    assertThat(words(PolicyLanguage.PYTHON, text, Kind.COMMENT)).containsExactly("# why");
+    assertThat(words(PolicyLanguage.PYTHON, text, Kind.KEYWORD))
         .containsExactly("def", "return", "if", "and", "True", "else");
   }
 
   @Test
   void highlightsKnownWordsOnlyAsFieldsOrValues() {
-    assertThat(words(ScriptLanguage.LUA, "local kind = level", Kind.KNOWN)).isEmpty();
-    assertThat(words(ScriptLanguage.LUA, "h.queueDepth > h.queue", Kind.KNOWN))
+    assertThat(words(PolicyLanguage.LUA, "local kind = level", Kind.KNOWN)).isEmpty();
+    assertThat(words(PolicyLanguage.LUA, "h.queueDepth > h.queue", Kind.KNOWN))
         .containsExactly("queueDepth");
-    assertThat(words(ScriptLanguage.LUA, "\"FULL", Kind.KNOWN)).isEmpty();
+    assertThat(words(PolicyLanguage.LUA, "\"FULL", Kind.KNOWN)).isEmpty();
   }
 
   @Test
   void unterminatedStringEndsAtEndOfLine() {
-    assertThat(words(ScriptLanguage.LUA, "x = \"abc\nreturn", Kind.STRING))
+    assertThat(words(PolicyLanguage.LUA, "x = \"abc\nreturn", Kind.STRING))
         .containsExactly("\"abc");
-    assertThat(words(ScriptLanguage.PYTHON, "x = '\\", Kind.STRING)).containsExactly("'\\");
+    assertThat(words(PolicyLanguage.PYTHON, "x = '\\", Kind.STRING)).containsExactly("'\\");
   }
 
   @Property(tries = 300)
-  void tokensNeverOverlapOrExceedTextBounds(@ForAll ScriptLanguage language, @ForAll String text) {
+  void tokensNeverOverlapOrExceedTextBounds(@ForAll PolicyLanguage language, @ForAll String text) {
     int at = 0;
     for (Token token : Highlighter.tokens(language, text)) {
       assertThat(token.start()).isGreaterThanOrEqualTo(at);

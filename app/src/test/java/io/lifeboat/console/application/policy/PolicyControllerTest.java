@@ -15,6 +15,7 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.console.application.policy.PolicyEditor.CheckState;
+import io.lifeboat.console.application.state.DegradationView.HealthSnapshot;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,9 +46,9 @@ class PolicyControllerTest {
   private final CompletableFuture<Boolean> python = new CompletableFuture<>();
   private final List<String> checked = new ArrayList<>();
   private final List<PolicySource> activated = new ArrayList<>();
-  private final List<TimedHealth> recorded = new ArrayList<>();
+  private final List<HealthSnapshot> recorded = new ArrayList<>();
   private Optional<Health> now = Optional.empty();
-  private Optional<ActivePolicyInfo> active = Optional.empty();
+  private Optional<PolicyVersion> active = Optional.empty();
   private long nanos;
 
   private final ScriptEngines engines = new ScriptEngines();
@@ -76,7 +77,7 @@ class PolicyControllerTest {
           }
 
           @Override
-          public List<TimedHealth> recorded() {
+          public List<HealthSnapshot> recorded() {
             return recorded;
           }
         };
@@ -116,8 +117,8 @@ class PolicyControllerTest {
     due.forEach(alarm -> alarm.task().run());
   }
 
-  private static ActivePolicyInfo activeOf(Draft draft) {
-    return new ActivePolicyInfo(draft.source(), AT, "alice");
+  private static PolicyVersion activeOf(Draft draft) {
+    return new PolicyVersion(draft, AT, "alice");
   }
 
   @Test
@@ -158,14 +159,14 @@ class PolicyControllerTest {
   void pythonStartupDoesNotBlockEditor() {
     PolicyController desk = desk();
     PolicyEditor editor = desk.editor();
-    editor.open(Draft.empty(ScriptLanguage.PYTHON), null);
+    editor.open(Draft.empty(PolicyLanguage.PYTHON), null);
     work();
     assertThat(editor.state()).isEqualTo(CheckState.PYTHON_STARTS);
     assertThat(checked).isEmpty();
-    editor.open(Draft.empty(ScriptLanguage.LUA), null);
+    editor.open(Draft.empty(PolicyLanguage.LUA), null);
     work();
     assertThat(editor.state()).isEqualTo(CheckState.SOUND);
-    editor.setLanguage(ScriptLanguage.PYTHON);
+    editor.setLanguage(PolicyLanguage.PYTHON);
     work();
     assertThat(editor.state()).isEqualTo(CheckState.PYTHON_STARTS);
     python.complete(true);
@@ -179,7 +180,7 @@ class PolicyControllerTest {
     List<Draft> shown = new ArrayList<>();
     editor.setOnReplaced(shown::add);
     editor.onTextEdited("mine");
-    Draft other = Draft.builtIn("cost-first", ScriptLanguage.LUA);
+    Draft other = Draft.builtIn("cost-first", PolicyLanguage.LUA);
     editor.open(other, null);
     assertThat(editor.pending()).isEqualTo(other);
     assertThat(shown).isEmpty();
@@ -194,11 +195,11 @@ class PolicyControllerTest {
   @Test
   void languageSwitchSwapsExampleButKeepsEditedDraft() {
     PolicyEditor editor = desk().editor();
-    editor.setLanguage(ScriptLanguage.PYTHON);
-    assertThat(editor.draft()).isEqualTo(Draft.builtIn("conservative", ScriptLanguage.PYTHON));
+    editor.setLanguage(PolicyLanguage.PYTHON);
+    assertThat(editor.draft()).isEqualTo(Draft.builtIn("conservative", PolicyLanguage.PYTHON));
     editor.onTextEdited("mine");
-    editor.setLanguage(ScriptLanguage.LUA);
-    assertThat(editor.draft()).isEqualTo(new Draft("conservative", ScriptLanguage.LUA, "mine"));
+    editor.setLanguage(PolicyLanguage.LUA);
+    assertThat(editor.draft()).isEqualTo(new Draft("conservative", PolicyLanguage.LUA, "mine"));
     assertThat(editor.isChanged()).isTrue();
   }
 
@@ -206,11 +207,11 @@ class PolicyControllerTest {
   void savesDraftThenOpensPendingOne() throws Exception {
     PolicyController desk = desk();
     desk.editor().onTextEdited(SHED_ALL);
-    desk.editor().open(Draft.empty(ScriptLanguage.LUA), null);
+    desk.editor().open(Draft.empty(PolicyLanguage.LUA), null);
     desk.files().save(folder.resolve("mine.lua"));
     work();
     assertThat(Files.readString(folder.resolve("mine.lua"))).isEqualTo(SHED_ALL);
-    assertThat(desk.editor().draft()).isEqualTo(Draft.empty(ScriptLanguage.LUA));
+    assertThat(desk.editor().draft()).isEqualTo(Draft.empty(PolicyLanguage.LUA));
     desk.files().open(folder.resolve("none.lua"));
     work();
     assertThat(desk.files().refusal()).isNotNull();
@@ -223,7 +224,7 @@ class PolicyControllerTest {
   @Test
   void dryRunComparesDraftWithActivePolicy() {
     PolicyController desk = desk();
-    active = Optional.of(activeOf(Draft.builtIn("availability-first", ScriptLanguage.LUA)));
+    active = Optional.of(activeOf(Draft.builtIn("availability-first", PolicyLanguage.LUA)));
     desk.refresh();
     work();
     PolicyComparison found = desk.dryRun().comparison();
@@ -245,7 +246,7 @@ class PolicyControllerTest {
     for (int i = 0; i < 700; i++) {
       HealthSample sample =
           i == 300 || i == 500 ? HealthSample.WITHOUT_QUORUM : HealthSample.HEALTHY;
-      recorded.add(new TimedHealth(i, sample.health()));
+      recorded.add(new HealthSnapshot(i, sample.health()));
     }
     desk.refresh();
     work();
@@ -283,9 +284,9 @@ class PolicyControllerTest {
     PolicyEvaluator bench = new PolicyEvaluator(slow, () -> nanos);
     for (int i = 0; i < 10; i++) {
       Health health = HealthSample.values()[i % HealthSample.values().length].health();
-      recorded.add(new TimedHealth(i, health));
+      recorded.add(new HealthSnapshot(i, health));
     }
-    Draft draft = Draft.empty(ScriptLanguage.LUA);
+    Draft draft = Draft.empty(PolicyLanguage.LUA);
     List<RecordedTick> ticks =
         bench.compare(new PolicyEvaluator.BatchRequest(draft, draft, recorded));
     assertThat(ticks).hasSize(3);
@@ -305,10 +306,10 @@ class PolicyControllerTest {
   @Test
   void activationWaitsForDifferencePreview() {
     PolicyController desk = desk();
-    active = Optional.of(activeOf(Draft.builtIn("conservative", ScriptLanguage.LUA)));
+    active = Optional.of(activeOf(Draft.builtIn("conservative", PolicyLanguage.LUA)));
     now = Optional.of(HealthSample.OVERLOADED.health());
     ActivationController activation = desk.activation();
-    Draft wanted = Draft.builtIn("cost-first", ScriptLanguage.LUA);
+    Draft wanted = Draft.builtIn("cost-first", PolicyLanguage.LUA);
     activation.open(wanted);
     activation.confirm();
     assertThat(activated).isEmpty();
@@ -325,7 +326,7 @@ class PolicyControllerTest {
   @Test
   void doesNotActivateInvalidDraft() {
     ActivationController activation = desk().activation();
-    activation.open(new Draft("bad", ScriptLanguage.LUA, "decide = 1"));
+    activation.open(new Draft("bad", PolicyLanguage.LUA, "decide = 1"));
     work();
     assertThat(activation.isReady()).isFalse();
     assertThat(activation.preview().faults()).isNotEmpty();
@@ -335,8 +336,8 @@ class PolicyControllerTest {
 
   @Test
   void persistsActivatedPolicyVersions() {
-    Draft first = Draft.builtIn("conservative", ScriptLanguage.LUA);
-    Draft second = Draft.builtIn("cost-first", ScriptLanguage.LUA);
+    Draft first = Draft.builtIn("conservative", PolicyLanguage.LUA);
+    Draft second = Draft.builtIn("cost-first", PolicyLanguage.LUA);
     PolicyController desk = desk();
     active = Optional.of(activeOf(first));
     desk.recordActivePolicy();

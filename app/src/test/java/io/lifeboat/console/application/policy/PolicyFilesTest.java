@@ -3,6 +3,7 @@ package io.lifeboat.console.application.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.console.application.policy.PolicyFiles.RefusedException;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -23,7 +24,7 @@ class PolicyFilesTest {
   @Test
   void roundTripsPolicyFile() throws Exception {
     Path file = folder.resolve("mine.py");
-    Draft written = PolicyFiles.write(Draft.empty(ScriptLanguage.PYTHON), file);
+    Draft written = PolicyFiles.write(Draft.empty(PolicyLanguage.PYTHON), file);
     assertThat(written.name()).isEqualTo("mine");
     assertThat(PolicyFiles.read(file)).isEqualTo(written);
     Files.writeString(file, "a\r\nb\r\n");
@@ -40,21 +41,21 @@ class PolicyFilesTest {
     assertThat(refusal(() -> PolicyFiles.read(bytes))).contains("not UTF-8");
     assertThat(refusal(() -> PolicyFiles.read(folder.resolve("none.lua"))))
         .contains("cannot be read");
-    Draft long16 = Draft.empty(ScriptLanguage.LUA).withText("-".repeat(16 * 1024 + 1));
+    Draft long16 = Draft.empty(PolicyLanguage.LUA).withText("-".repeat(16 * 1024 + 1));
     assertThat(refusal(() -> PolicyFiles.write(long16, large)))
         .contains("must not exceed 16,384 bytes");
   }
 
   @Test
   void appendsLanguageExtensionWithoutSilentOverwrite() throws Exception {
-    assertThat(PolicyFiles.targetFile(folder.resolve("a"), ScriptLanguage.LUA))
+    assertThat(PolicyFiles.targetFile(folder.resolve("a"), PolicyLanguage.LUA))
         .isEqualTo(folder.resolve("a.lua"));
-    assertThat(PolicyFiles.targetFile(folder.resolve("a.lua"), ScriptLanguage.LUA))
+    assertThat(PolicyFiles.targetFile(folder.resolve("a.lua"), PolicyLanguage.LUA))
         .isEqualTo(folder.resolve("a.lua"));
-    assertThat(refusal(() -> PolicyFiles.targetFile(folder.resolve("a.py"), ScriptLanguage.LUA)))
+    assertThat(refusal(() -> PolicyFiles.targetFile(folder.resolve("a.py"), PolicyLanguage.LUA)))
         .contains("in Lua, so the file name must end in .lua");
     Files.createFile(folder.resolve("a.lua"));
-    assertThat(refusal(() -> PolicyFiles.targetFile(folder.resolve("a"), ScriptLanguage.LUA)))
+    assertThat(refusal(() -> PolicyFiles.targetFile(folder.resolve("a"), PolicyLanguage.LUA)))
         .contains("a.lua already exists");
   }
 }

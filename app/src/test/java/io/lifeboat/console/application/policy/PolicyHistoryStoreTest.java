@@ -2,6 +2,7 @@ package io.lifeboat.console.application.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.io.IOException;
@@ -29,7 +30,7 @@ class PolicyHistoryStoreTest {
   }
 
   private static PolicyVersion version(int number) {
-    Draft draft = new Draft("p" + number, ScriptLanguage.LUA, "-- 策略 \"" + number + "\"\n");
+    Draft draft = new Draft("p" + number, PolicyLanguage.LUA, "-- 策略 \"" + number + "\"\n");
     return new PolicyVersion(draft, AT.plusSeconds(number), "alice");
   }
 
@@ -44,7 +45,7 @@ class PolicyHistoryStoreTest {
     PolicyHistory history =
         PolicyHistory.none()
             .with(version(1))
-            .with(new PolicyVersion(Draft.builtIn("cost-first", ScriptLanguage.PYTHON), AT, "bob"));
+            .with(new PolicyVersion(Draft.builtIn("cost-first", PolicyLanguage.PYTHON), AT, "bob"));
     store.save(history);
     PolicyHistoryStore.LoadResult loaded = store.load();
     assertThat(loaded.problem()).isNull();

@@ -2,8 +2,8 @@ package io.lifeboat.console.ui.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.console.application.policy.Draft;
-import io.lifeboat.console.application.policy.ScriptLanguage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -20,7 +20,7 @@ class CodeStylesTest {
     List<String> parts = new ArrayList<>();
     int at = 0;
     for (StyleSpan<Collection<String>> span :
-        CodeStyles.of(new Draft("p", ScriptLanguage.LUA, text), faulty)) {
+        CodeStyles.of(new Draft("p", PolicyLanguage.LUA, text), faulty)) {
       String part = text.substring(at, at + span.getLength());
       at += span.getLength();
       if (!span.getStyle().isEmpty()) {
@@ -51,7 +51,7 @@ class CodeStylesTest {
   @Property(tries = 300)
   void spansCoverWholeText(
       @ForAll @NotEmpty String text, @ForAll @IntRange(min = 1, max = 4) int faulty) {
-    Draft draft = new Draft("p", ScriptLanguage.PYTHON, text);
+    Draft draft = new Draft("p", PolicyLanguage.PYTHON, text);
     assertThat(CodeStyles.of(draft, Set.of(faulty)).length()).isEqualTo(text.length());
   }
 }
