@@ -231,8 +231,7 @@ public final class RecordingWindows implements AutoCloseable {
       RecordingsController desk, Path file, ReportFormat format, Stage owner, I18n i18n) {
     String name = String.valueOf(file.getFileName()).replace(Recordings.SUFFIX, "");
     files
-        .saveWithExtension(
-            owner, i18n.text(RecordingMsg.REPORT), format.suffix(), name + format.suffix())
+        .save(owner, i18n.text(RecordingMsg.REPORT), format.suffix(), name + format.suffix())
         .ifPresent(to -> desk.writeReport(file, format, i18n.language(), to));
   }
 

@@ -1,8 +1,8 @@
 package io.lifeboat.console.gui;
 
-import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.console.ui.policy.FilePicker;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -19,34 +19,12 @@ final class ScriptedFiles implements FilePicker {
   }
 
   @Override
-  public Optional<Path> open(Window owner, String kind) {
+  public Optional<Path> open(Window owner, String kind, List<String> suffixes) {
     return answer();
   }
 
   @Override
-  public Optional<Path> save(Window owner, String kind, PolicyLanguage language, String name) {
-    suggested = name;
-    return answer();
-  }
-
-  @Override
-  public Optional<Path> openReport(Window owner, String kind) {
-    return answer();
-  }
-
-  @Override
-  public Optional<Path> openWithExtension(Window owner, String kind, String suffix) {
-    return answer();
-  }
-
-  @Override
-  public Optional<Path> saveWithExtension(Window owner, String kind, String suffix, String name) {
-    suggested = name;
-    return answer();
-  }
-
-  @Override
-  public Optional<Path> saveReport(Window owner, String kind, String name) {
+  public Optional<Path> save(Window owner, String kind, String suffix, String name) {
     suggested = name;
     return answer();
   }

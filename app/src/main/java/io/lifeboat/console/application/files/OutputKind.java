@@ -59,6 +59,10 @@ public enum OutputKind {
     this.start = Pattern.compile("\\s*" + start);
   }
 
+  String format() {
+    return format;
+  }
+
   /**
    * Whether a file of this kind may be written here. The target must be missing, empty, a device, a
    * pipe or a file of the same kind.

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.policy;
 
+import io.lifeboat.console.application.files.RefusedFileException;
 import io.lifeboat.console.application.text.Text;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
@@ -44,7 +45,7 @@ public final class PolicyFileController {
                   showError(null);
                   editor.open(draft, file);
                 });
-          } catch (PolicyFiles.RefusedException e) {
+          } catch (RefusedFileException e) {
             home.execute(() -> showError(e.refusalReason()));
           }
         });
@@ -63,7 +64,7 @@ public final class PolicyFileController {
                   showError(null);
                   editor.markSaved(written, target);
                 });
-          } catch (PolicyFiles.RefusedException e) {
+          } catch (RefusedFileException e) {
             home.execute(() -> showError(e.refusalReason()));
           }
         });

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.cluster.text.TextTooLongException;
 import io.lifeboat.console.application.files.AtomicFile;
+import io.lifeboat.console.application.files.RefusedFileException;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
@@ -31,45 +32,22 @@ public final class PolicyFiles {
     };
   }
 
-  /** Thrown when a file is refused, with the reason. */
-  public static final class RefusedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    private final transient Text why;
-
-    RefusedException(Text why) {
-      super(why.toString());
-      this.why = why;
-    }
-
-    RefusedException(Text why, Throwable cause) {
-      super(why.toString(), cause);
-      this.why = why;
-    }
-
-    public Text refusalReason() {
-      return why;
-    }
-  }
-
   /** Reads a policy of at most 16 KiB in UTF-8. The file extension determines the language. */
-  public static Draft read(Path file) throws RefusedException {
+  public static Draft read(Path file) throws RefusedFileException {
     String fileName = String.valueOf(file.getFileName());
     PolicyLanguage language =
         PolicyLanguage.ofFile(fileName)
-            .orElseThrow(() -> new RefusedException(Text.of(PolicyMsg.FILE_ENDING, fileName)));
+            .orElseThrow(() -> new RefusedFileException(Text.of(PolicyMsg.FILE_ENDING, fileName)));
     try {
       return new Draft(
           policyName(fileName, language), language, readText(file).replace("\r\n", "\n"));
     } catch (TextTooLongException e) {
-      RefusedException refused = tooLargeError(fileName);
-      refused.initCause(e);
-      throw refused;
+      throw new RefusedFileException(tooLarge(fileName), e);
     } catch (NotTextException e) {
-      throw new RefusedException(
+      throw new RefusedFileException(
           Text.of(PolicyMsg.FILE_NO_UTF8, fileName, e.line(), e.column()), e);
     } catch (IOException e) {
-      throw new RefusedException(Text.of(PolicyMsg.FILE_UNREADABLE, fileName, reason(e)), e);
+      throw new RefusedFileException(Text.of(PolicyMsg.FILE_UNREADABLE, fileName, reason(e)), e);
     }
   }
 
@@ -87,17 +65,16 @@ public final class PolicyFiles {
     return text;
   }
 
-  private static RefusedException tooLargeError(String fileName) {
-    return new RefusedException(
-        Text.of(PolicyMsg.FILE_TOO_LARGE, fileName, PolicySource.MAX_BYTES));
+  private static Text tooLarge(String fileName) {
+    return Text.of(PolicyMsg.FILE_TOO_LARGE, fileName, PolicySource.MAX_BYTES);
   }
 
   /** The file for a text that the user wants to save, with the extension of its language. */
-  public static Path targetFile(Path chosen, PolicyLanguage language) throws RefusedException {
+  public static Path targetFile(Path chosen, PolicyLanguage language) throws RefusedFileException {
     String fileName = String.valueOf(chosen.getFileName());
     Optional<PolicyLanguage> languageOfName = PolicyLanguage.ofFile(fileName);
     if (languageOfName.isPresent() && languageOfName.get() != language) {
-      throw new RefusedException(
+      throw new RefusedFileException(
           Text.of(PolicyMsg.FILE_OTHER_ENDING, fileName, nameOf(language), language.suffix()));
     }
     if (languageOfName.isPresent()) {
@@ -106,7 +83,7 @@ public final class PolicyFiles {
     Path target = chosen.resolveSibling(fileName + language.suffix());
     if (Files.exists(target)) {
       // The dialog did not ask whether this file may be replaced.
-      throw new RefusedException(
+      throw new RefusedFileException(
           Text.of(PolicyMsg.FILE_EXISTS, String.valueOf(target.getFileName())));
     }
     return target;
@@ -117,16 +94,16 @@ public final class PolicyFiles {
    *
    * @return the draft with the name of the file
    */
-  public static Draft write(Draft draft, Path file) throws RefusedException {
+  public static Draft write(Draft draft, Path file) throws RefusedFileException {
     String fileName = String.valueOf(file.getFileName());
     byte[] bytes = draft.text().getBytes(StandardCharsets.UTF_8);
     if (bytes.length > PolicySource.MAX_BYTES) {
-      throw tooLargeError(fileName);
+      throw new RefusedFileException(tooLarge(fileName));
     }
     try {
       AtomicFile.write(file, draft.text());
     } catch (IOException e) {
-      throw new RefusedException(Text.of(PolicyMsg.FILE_NOT_WRITTEN, fileName, reason(e)), e);
+      throw new RefusedFileException(Text.of(PolicyMsg.FILE_NOT_WRITTEN, fileName, reason(e)), e);
     }
     return new Draft(policyName(fileName, draft.language()), draft.language(), draft.text());
   }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.results;
 
+import io.lifeboat.console.application.files.OutputFormat;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.CsvSeparator;
@@ -10,26 +11,19 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** The formats of a table of scores. */
-public enum ScoreFormat {
-  TEXT(".txt", OutputKind.TEXT_SCORES),
-  CSV(".csv", OutputKind.CSV_SCORES),
-  JSON(".json", OutputKind.JSON_REPORT),
-  HTML(".html", OutputKind.HTML_REPORT);
+public enum ScoreFormat implements OutputFormat {
+  TEXT(OutputKind.TEXT_SCORES),
+  CSV(OutputKind.CSV_SCORES),
+  JSON(OutputKind.JSON_REPORT),
+  HTML(OutputKind.HTML_REPORT);
 
-  private final String suffix;
   private final OutputKind kind;
 
-  ScoreFormat(String suffix, OutputKind kind) {
-    this.suffix = suffix;
+  ScoreFormat(OutputKind kind) {
     this.kind = kind;
   }
 
-  /** The file extension. */
-  public String suffix() {
-    return suffix;
-  }
-
-  /** The kind of file that it may replace. */
+  @Override
   public OutputKind kind() {
     return kind;
   }

@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.drill;
 
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.files.OutputFormat;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.results.ScoreFormat;
 import io.lifeboat.console.application.results.ScoreTable;
@@ -34,9 +35,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -88,7 +87,10 @@ public final class ScoreCommand extends BaseCommand {
   }
 
   private int scoreAll(List<Path> paths, String destination) throws UserErrorException {
-    ScoreFormat format = askedFormat == null ? formatBySuffix(destination) : askedFormat;
+    ScoreFormat format =
+        askedFormat == null
+            ? OutputFormat.ofFile(ScoreFormat.class, destination).orElse(ScoreFormat.TEXT)
+            : askedFormat;
     CsvSeparator separator = csv.separator(format == ScoreFormat.CSV);
     ReportFile target = ReportFile.of(destination, format.kind(), paths, terminal);
     if (paths.stream().noneMatch(Files::exists)) {
@@ -105,14 +107,6 @@ public final class ScoreCommand extends BaseCommand {
       table.notes(messages).forEach(note -> UserErrorPrinter.print(terminal, note));
     }
     return table.isComplete() ? ExitCode.HOLDS : ExitCode.NOT_KNOWN;
-  }
-
-  private static ScoreFormat formatBySuffix(String destination) {
-    String name = destination.strip().toLowerCase(Locale.ROOT);
-    return Arrays.stream(ScoreFormat.values())
-        .filter(format -> name.endsWith(format.suffix()))
-        .findFirst()
-        .orElse(ScoreFormat.TEXT);
   }
 
   private int scoreOne(String file, Path path) throws UserErrorException {

@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.recording;
 
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.files.OutputFormat;
 import io.lifeboat.console.application.recording.SideNotes;
 import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.recording.report.RunReader;
@@ -19,9 +20,7 @@ import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,7 +50,10 @@ public final class ReportCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException {
-    ReportFormat format = askedFormat == null ? formatBySuffix() : askedFormat;
+    ReportFormat format =
+        askedFormat == null
+            ? OutputFormat.ofFile(ReportFormat.class, out).orElse(ReportFormat.HTML)
+            : askedFormat;
     CsvSeparator separator = csv.separator(format == ReportFormat.CSV);
     Path file = RecordingFile.require(asked);
     ReportFile target = ReportFile.of(out, format.kind(), List.of(file), terminal);
@@ -85,13 +87,5 @@ public final class ReportCommand extends BaseCommand {
             damage.column(),
             Phrases.toText(PlainLine.abbreviate(damage.phrase()))));
     return ExitCode.NOT_KNOWN;
-  }
-
-  private ReportFormat formatBySuffix() {
-    String name = out.strip().toLowerCase(Locale.ROOT);
-    return Arrays.stream(ReportFormat.values())
-        .filter(format -> name.endsWith(format.suffix()))
-        .findFirst()
-        .orElse(ReportFormat.HTML);
   }
 }

@@ -11,6 +11,7 @@ import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.theme.Appearance;
+import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
@@ -102,13 +103,13 @@ public final class ComparisonPanel extends BorderPane {
 
   private void open() {
     picker
-        .openReport(getScene().getWindow(), i18n.text(ComparisonMsg.FILE_KIND))
+        .open(getScene().getWindow(), i18n.text(ComparisonMsg.FILE_KIND), List.of(".json"))
         .ifPresent(desk::open);
   }
 
   private void save() {
     picker
-        .saveReport(getScene().getWindow(), i18n.text(ComparisonMsg.FILE_KIND), model.fileName())
+        .save(getScene().getWindow(), i18n.text(ComparisonMsg.FILE_KIND), ".json", model.fileName())
         .ifPresent(desk::save);
   }
 

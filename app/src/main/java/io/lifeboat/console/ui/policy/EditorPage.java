@@ -22,8 +22,10 @@ import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.geometry.VPos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -139,7 +141,10 @@ final class EditorPage extends BorderPane {
   // Actions
 
   private void open() {
-    picker.open(getScene().getWindow(), i18n.text(PolicyMsg.FILES_NAME)).ifPresent(files::open);
+    List<String> suffixes = Stream.of(PolicyLanguage.values()).map(PolicyLanguage::suffix).toList();
+    picker
+        .open(getScene().getWindow(), i18n.text(PolicyMsg.FILES_NAME), suffixes)
+        .ifPresent(files::open);
   }
 
   private void save() {
@@ -157,7 +162,7 @@ final class EditorPage extends BorderPane {
         picker.save(
             getScene().getWindow(),
             i18n.text(PolicyMsg.FILES_NAME),
-            draft.language(),
+            draft.language().suffix(),
             draft.fileName());
     chosen.ifPresent(files::save);
   }

@@ -1,9 +1,8 @@
 package io.lifeboat.console.ui.policy;
 
-import io.lifeboat.cluster.model.PolicyLanguage;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import javafx.stage.DirectoryChooser;
 import javafx.stage.FileChooser;
@@ -13,58 +12,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The platform's file dialogs, which remember the last folder. */
 public final class NativeFilePicker implements FilePicker {
-  private static final String REPORTS = "*.json";
-
   private @Nullable File directory;
 
   @Override
-  public Optional<Path> open(Window owner, String kind) {
-    FileChooser chooser = chooser();
-    chooser
-        .getExtensionFilters()
-        .add(
-            new ExtensionFilter(
-                kind,
-                Arrays.stream(PolicyLanguage.values()).map(each -> "*" + each.suffix()).toList()));
-    return rememberSelection(chooser.showOpenDialog(owner));
+  public Optional<Path> open(Window owner, String kind, List<String> suffixes) {
+    return rememberSelection(chooser(kind, suffixes).showOpenDialog(owner));
   }
 
   @Override
-  public Optional<Path> save(Window owner, String kind, PolicyLanguage language, String suggested) {
-    FileChooser chooser = chooser();
+  public Optional<Path> save(Window owner, String kind, String suffix, String suggested) {
+    FileChooser chooser = chooser(kind, List.of(suffix));
     chooser.setInitialFileName(suggested);
-    chooser.getExtensionFilters().add(new ExtensionFilter(kind, "*" + language.suffix()));
-    return rememberSelection(chooser.showSaveDialog(owner));
-  }
-
-  @Override
-  public Optional<Path> openReport(Window owner, String kind) {
-    FileChooser chooser = chooser();
-    chooser.getExtensionFilters().add(new ExtensionFilter(kind, REPORTS));
-    return rememberSelection(chooser.showOpenDialog(owner));
-  }
-
-  @Override
-  public Optional<Path> saveReport(Window owner, String kind, String suggested) {
-    FileChooser chooser = chooser();
-    chooser.setInitialFileName(suggested);
-    chooser.getExtensionFilters().add(new ExtensionFilter(kind, REPORTS));
-    return rememberSelection(chooser.showSaveDialog(owner));
-  }
-
-  @Override
-  public Optional<Path> openWithExtension(Window owner, String kind, String suffix) {
-    FileChooser chooser = chooser();
-    chooser.getExtensionFilters().add(new ExtensionFilter(kind, "*" + suffix, "*.*"));
-    return rememberSelection(chooser.showOpenDialog(owner));
-  }
-
-  @Override
-  public Optional<Path> saveWithExtension(
-      Window owner, String kind, String suffix, String suggested) {
-    FileChooser chooser = chooser();
-    chooser.setInitialFileName(suggested);
-    chooser.getExtensionFilters().add(new ExtensionFilter(kind, "*" + suffix));
     return rememberSelection(chooser.showSaveDialog(owner));
   }
 
@@ -73,8 +31,10 @@ public final class NativeFilePicker implements FilePicker {
     return rememberSelection(new DirectoryChooser().showDialog(owner));
   }
 
-  private FileChooser chooser() {
+  private FileChooser chooser(String kind, List<String> suffixes) {
     FileChooser chooser = new FileChooser();
+    List<String> patterns = suffixes.stream().map(suffix -> "*" + suffix).toList();
+    chooser.getExtensionFilters().add(new ExtensionFilter(kind, patterns));
     if (directory != null && directory.isDirectory()) {
       chooser.setInitialDirectory(directory);
     }

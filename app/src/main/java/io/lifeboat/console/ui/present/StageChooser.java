@@ -118,8 +118,9 @@ public final class StageChooser extends StackPane {
   }
 
   private void openFile(FilePicker files) {
+    List<String> suffixes = List.of(".json", FilePicker.ANY_SUFFIX);
     files
-        .openWithExtension(getScene().getWindow(), i18n.text(PresentMsg.DEMONSTRATIONS), ".json")
+        .open(getScene().getWindow(), i18n.text(PresentMsg.DEMONSTRATIONS), suffixes)
         .ifPresent(file -> DemoFiles.open(file, this::start, this::showProblem));
   }
 

@@ -17,6 +17,7 @@ import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.theme.Fonts;
 import java.nio.file.Path;
 import java.time.format.FormatStyle;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -195,9 +196,8 @@ public final class RecordingsView extends BorderPane {
   }
 
   private void openFile() {
-    files
-        .openWithExtension(getScene().getWindow(), i18n.text(RecordingMsg.FILES), Recordings.SUFFIX)
-        .ifPresent(open);
+    List<String> suffixes = List.of(Recordings.SUFFIX, FilePicker.ANY_SUFFIX);
+    files.open(getScene().getWindow(), i18n.text(RecordingMsg.FILES), suffixes).ifPresent(open);
   }
 
   private void withSelected(Consumer<RecordingSummary> act) {
@@ -220,8 +220,7 @@ public final class RecordingsView extends BorderPane {
 
   private void export(RecordingSummary one) {
     files
-        .saveWithExtension(
-            getScene().getWindow(), i18n.text(RecordingMsg.FILES), Recordings.SUFFIX, one.name())
+        .save(getScene().getWindow(), i18n.text(RecordingMsg.FILES), Recordings.SUFFIX, one.name())
         .ifPresent(to -> desk.export(one.file(), to));
   }
 
@@ -229,7 +228,7 @@ public final class RecordingsView extends BorderPane {
     withSelected(
         one ->
             files
-                .saveWithExtension(
+                .save(
                     getScene().getWindow(),
                     i18n.text(RecordingMsg.REPORT),
                     format.suffix(),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.lifeboat.cluster.model.PolicyLanguage;
-import io.lifeboat.console.application.policy.PolicyFiles.RefusedException;
+import io.lifeboat.console.application.files.RefusedFileException;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ class PolicyFilesTest {
   @TempDir Path folder;
 
   private static String refusal(ThrowingCallable call) {
-    RefusedException refused = catchThrowableOfType(RefusedException.class, call);
+    RefusedFileException refused = catchThrowableOfType(RefusedFileException.class, call);
     return Messages.strict(Language.ENGLISH).format(refused.refusalReason());
   }
 

@@ -1,21 +1,20 @@
 package io.lifeboat.console.application.recording.report;
 
+import io.lifeboat.console.application.files.OutputFormat;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.CsvWriter;
 import io.lifeboat.console.application.text.Messages;
 
 /** The formats of a report. */
-public enum ReportFormat {
-  HTML(".html", OutputKind.HTML_REPORT),
-  JSON(".json", OutputKind.JSON_REPORT),
-  CSV(".csv", OutputKind.CSV_REPORT);
+public enum ReportFormat implements OutputFormat {
+  HTML(OutputKind.HTML_REPORT),
+  JSON(OutputKind.JSON_REPORT),
+  CSV(OutputKind.CSV_REPORT);
 
-  private final String suffix;
   private final OutputKind kind;
 
-  ReportFormat(String suffix, OutputKind kind) {
-    this.suffix = suffix;
+  ReportFormat(OutputKind kind) {
     this.kind = kind;
   }
 
@@ -24,14 +23,9 @@ public enum ReportFormat {
     return this == CSV ? CsvWriter.BYTE_ORDER_MARK : "";
   }
 
-  /** The kind of file that it may replace. */
+  @Override
   public OutputKind kind() {
     return kind;
-  }
-
-  /** The file extension. */
-  public String suffix() {
-    return suffix;
   }
 
   /** Creates the report in this format and the language of these messages. */

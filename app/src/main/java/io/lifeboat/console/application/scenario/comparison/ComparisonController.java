@@ -8,6 +8,7 @@ import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.ComparisonReport;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.console.application.command.ScenarioCompatibility;
+import io.lifeboat.console.application.files.RefusedFileException;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.text.ComparisonMsg;
@@ -245,7 +246,7 @@ public final class ComparisonController {
             ComparisonView view = ComparisonView.of(read);
             home.execute(() -> publishResult(read, view));
             return new Note(Text.of(ComparisonMsg.NOTE_OPENED, ReportFiles.name(file)), false);
-          } catch (ReportFiles.RefusedException e) {
+          } catch (RefusedFileException e) {
             log.debug("Refused: {}", file, e);
             return new Note(e.refusalReason(), true);
           }
@@ -263,7 +264,7 @@ public final class ComparisonController {
           try {
             Path written = ReportFiles.write(saved, file);
             return new Note(Text.of(ComparisonMsg.NOTE_SAVED, ReportFiles.name(written)), false);
-          } catch (ReportFiles.RefusedException e) {
+          } catch (RefusedFileException e) {
             log.debug("Not written: {}", file, e);
             return new Note(e.refusalReason(), true);
           }

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.scenario.ComparisonReader;
 import io.lifeboat.cluster.scenario.ComparisonReport;
 import io.lifeboat.console.application.files.AtomicFile;
 import io.lifeboat.console.application.files.OutputKind;
+import io.lifeboat.console.application.files.RefusedFileException;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
@@ -21,60 +22,41 @@ final class ReportFiles {
 
   private ReportFiles() {}
 
-  /** Thrown when a file is refused, with the reason. */
-  static final class RefusedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    private final transient Text why;
-
-    RefusedException(Text why, Throwable cause) {
-      super(why.toString(), cause);
-      this.why = why;
-    }
-
-    RefusedException(Text why) {
-      super(why.toString());
-      this.why = why;
-    }
-
-    Text refusalReason() {
-      return why;
-    }
-  }
-
-  static ComparisonReport read(Path file) throws RefusedException {
+  static ComparisonReport read(Path file) throws RefusedFileException {
     try (InputStream in = Files.newInputStream(file)) {
       return ComparisonReader.read(in);
     } catch (BadReportException e) {
-      throw new RefusedException(
+      throw new RefusedFileException(
           Text.of(ComparisonMsg.FILE_NO_REPORT, name(file), Phrases.toText(e.phrase())), e);
     } catch (IOException e) {
-      throw new RefusedException(Text.of(ComparisonMsg.FILE_UNREADABLE, name(file), reason(e)), e);
+      throw new RefusedFileException(
+          Text.of(ComparisonMsg.FILE_UNREADABLE, name(file), reason(e)), e);
     }
   }
 
   /** Writes the report atomically, with the usual file extension. */
-  static Path write(ComparisonReport report, Path chosen) throws RefusedException {
+  static Path write(ComparisonReport report, Path chosen) throws RefusedFileException {
     Path file = targetFile(chosen);
     try {
       if (!OutputKind.JSON_REPORT.canOverwrite(file)) {
-        throw new RefusedException(Text.of(ComparisonMsg.FILE_EXISTS, name(file)));
+        throw new RefusedFileException(Text.of(ComparisonMsg.FILE_EXISTS, name(file)));
       }
       AtomicFile.write(file, report.toJson());
       return file;
     } catch (IOException e) {
-      throw new RefusedException(Text.of(ComparisonMsg.FILE_NOT_WRITTEN, name(file), reason(e)), e);
+      throw new RefusedFileException(
+          Text.of(ComparisonMsg.FILE_NOT_WRITTEN, name(file), reason(e)), e);
     }
   }
 
-  private static Path targetFile(Path chosen) throws RefusedException {
+  private static Path targetFile(Path chosen) throws RefusedFileException {
     if (name(chosen).toLowerCase(Locale.ROOT).endsWith(SUFFIX)) {
       return chosen;
     }
     Path file = chosen.resolveSibling(name(chosen) + SUFFIX);
     if (Files.exists(file)) {
       // The dialog did not ask whether this file may be replaced.
-      throw new RefusedException(Text.of(ComparisonMsg.FILE_EXISTS, name(file)));
+      throw new RefusedFileException(Text.of(ComparisonMsg.FILE_EXISTS, name(file)));
     }
     return file;
   }
