@@ -2,9 +2,9 @@ package io.lifeboat.console.application.policy;
 
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.text.JsonMappers;
-import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.console.application.files.AtomicFile;
+import io.lifeboat.console.application.files.UserFile;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
@@ -57,16 +57,8 @@ final class DraftStore {
     } catch (IOException | JacksonException | IllegalArgumentException e) {
       log.warn("What was not saved cannot be read: {}: {}", file, e.getMessage());
       log.debug("Not read", e);
-      return new LoadResult(null, Text.of(PolicyMsg.UNSAVED_REFUSED, moveAside().toString()));
-    }
-  }
-
-  private Path moveAside() {
-    try {
-      return RejectedFile.moveAside(file);
-    } catch (IOException e) {
-      log.warn("It cannot be put aside either: {}", file, e);
-      return file;
+      return new LoadResult(
+          null, Text.of(PolicyMsg.UNSAVED_REFUSED, UserFile.moveAside(file).toString()));
     }
   }
 

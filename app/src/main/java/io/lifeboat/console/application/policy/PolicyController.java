@@ -102,12 +102,7 @@ public final class PolicyController {
       Measurements measurements,
       Supplier<Optional<PolicyVersion>> active) {
     return of(
-        home,
-        PolicyHistoryStore.withoutFile(),
-        new DraftStore(unsaved),
-        measurements,
-        active,
-        null);
+        home, new PolicyHistoryStore(null), new DraftStore(unsaved), measurements, active, null);
   }
 
   private static PolicyController of(

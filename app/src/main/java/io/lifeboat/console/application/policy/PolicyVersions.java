@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.policy;
 
+import io.lifeboat.console.application.files.UserFile;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
@@ -41,11 +42,11 @@ public final class PolicyVersions {
   void load() {
     away.execute(
         () -> {
-          PolicyHistoryStore.LoadResult read = store.load();
+          UserFile.Loaded<PolicyHistory> read = store.load();
           home.execute(
               () -> {
                 loaded = true;
-                history = read.history();
+                history = read.content();
                 problem = read.problem();
                 onChange.run();
               });

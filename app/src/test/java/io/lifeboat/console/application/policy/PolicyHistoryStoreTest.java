@@ -3,6 +3,7 @@ package io.lifeboat.console.application.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.console.application.files.UserFile;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.io.IOException;
@@ -35,8 +36,8 @@ class PolicyHistoryStoreTest {
   }
 
   private String problem() {
-    PolicyHistoryStore.LoadResult loaded = store.load();
-    assertThat(loaded.history().versions()).isEmpty();
+    UserFile.Loaded<PolicyHistory> loaded = store.load();
+    assertThat(loaded.content().versions()).isEmpty();
     return Messages.strict(Language.ENGLISH).format(Objects.requireNonNull(loaded.problem()));
   }
 
@@ -47,9 +48,9 @@ class PolicyHistoryStoreTest {
             .with(version(1))
             .with(new PolicyVersion(Draft.builtIn("cost-first", PolicyLanguage.PYTHON), AT, "bob"));
     store.save(history);
-    PolicyHistoryStore.LoadResult loaded = store.load();
+    UserFile.Loaded<PolicyHistory> loaded = store.load();
     assertThat(loaded.problem()).isNull();
-    assertThat(loaded.history()).isEqualTo(history);
+    assertThat(loaded.content()).isEqualTo(history);
     try (var files = Files.list(file.getParent())) {
       assertThat(files.map(Path::getFileName).map(Path::toString).toList())
           .containsExactly("policies.json");
@@ -58,8 +59,7 @@ class PolicyHistoryStoreTest {
 
   @Test
   void missingFileLoadsAsEmptyHistory() {
-    assertThat(store.load())
-        .isEqualTo(new PolicyHistoryStore.LoadResult(PolicyHistory.none(), null));
+    assertThat(store.load()).isEqualTo(new UserFile.Loaded<>(PolicyHistory.none(), null));
   }
 
   @Test
@@ -95,9 +95,9 @@ class PolicyHistoryStoreTest {
 
   @Test
   void noOpStorePersistsNothing() throws IOException {
-    PolicyHistoryStore nowhere = PolicyHistoryStore.withoutFile();
+    PolicyHistoryStore nowhere = new PolicyHistoryStore(null);
     nowhere.save(PolicyHistory.none().with(version(1)));
-    assertThat(nowhere.load().history().versions()).isEmpty();
+    assertThat(nowhere.load().content().versions()).isEmpty();
     assertThat(nowhere.load().problem()).isNull();
   }
 
