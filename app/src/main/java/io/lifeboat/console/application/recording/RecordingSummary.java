@@ -54,6 +54,11 @@ public record RecordingSummary(
     return String.valueOf(file.getFileName());
   }
 
+  /** The size of one or more recordings, in megabytes. */
+  public static Text formatSize(long bytes) {
+    return Text.of(RecordingMsg.MEGABYTES, bytes / 1_048_576.0);
+  }
+
   /** A short description of the run: its drill, or else its faults, or else its leaders. */
   public Text description() {
     if (facts == 0) {

@@ -159,11 +159,11 @@ public final class Recordings {
       return Optional.empty();
     }
     long used = files.stream().mapToLong(file -> file.toFile().length()).sum();
-    return Optional.of(Text.of(RecordingMsg.OVER_LIMIT, megabytes(used), megabytes(mostBytes)));
-  }
-
-  private static Text megabytes(long bytes) {
-    return Text.of(RecordingMsg.MEGABYTES, bytes / 1_048_576.0);
+    return Optional.of(
+        Text.of(
+            RecordingMsg.OVER_LIMIT,
+            RecordingSummary.formatSize(used),
+            RecordingSummary.formatSize(mostBytes)));
   }
 
   private boolean isDeletable(Path file) {

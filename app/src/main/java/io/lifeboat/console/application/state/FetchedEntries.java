@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.model.LogEntry;
+import io.lifeboat.console.application.state.timeline.BinarySearch;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,19 +41,9 @@ public final class FetchedEntries {
   /** The entry in its latest version, or null. */
   @Nullable LogEntry get(long index) {
     for (List<LogEntry> page : pages) {
-      int low = 0;
-      int high = page.size() - 1;
-      while (low <= high) {
-        int middle = (low + high) >>> 1;
-        LogEntry entry = page.get(middle);
-        if (entry.index() == index) {
-          return entry;
-        }
-        if (entry.index() < index) {
-          low = middle + 1;
-        } else {
-          high = middle - 1;
-        }
+      int at = BinarySearch.first(0, page.size(), i -> page.get(i).index() >= index);
+      if (at < page.size() && page.get(at).index() == index) {
+        return page.get(at);
       }
     }
     return null;

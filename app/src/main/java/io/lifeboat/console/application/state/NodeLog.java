@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state;
 import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TermRun;
+import io.lifeboat.console.application.state.timeline.BinarySearch;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -75,17 +76,12 @@ public record NodeLog(
     if (runs.isEmpty() || index > lastIndex || index < Math.max(firstIndex, firstKnownIndex())) {
       return OptionalLong.empty();
     }
-    int low = 0;
-    int high = runs.size() - 1;
-    while (low < high) {
-      int middle = (low + high + 1) >>> 1;
-      if (runs.get(middle).fromIndex() <= index) {
-        low = middle;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return OptionalLong.of(runs.get(low).term());
+    return OptionalLong.of(runs.get(runAt(index)).term());
+  }
+
+  /** The position in {@link #runs} of the run with this index. */
+  public int runAt(long index) {
+    return BinarySearch.first(1, runs.size(), i -> runs.get(i).fromIndex() > index) - 1;
   }
 
   /** The first index whose term is known. */

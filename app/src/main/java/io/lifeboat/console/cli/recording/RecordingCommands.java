@@ -1,12 +1,15 @@
 package io.lifeboat.console.cli.recording;
 
+import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.recording.RecordingSummary;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.RecordingMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
@@ -20,7 +23,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,8 +32,6 @@ import picocli.CommandLine.Option;
 public final class RecordingCommands extends BaseCommand {
   private static final DateTimeFormatter STARTED =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
-  private static final long MICROS_PER_SECOND = 1_000_000;
-  private static final double BYTES_PER_MEGABYTE = 1_048_576;
 
   @Option(names = "--folder", paramLabel = "DIR", description = "${recordings.option-folder}")
   private @Nullable String asked;
@@ -70,8 +70,8 @@ public final class RecordingCommands extends BaseCommand {
           messages.get(
               RecordingMsg.ROOM,
               recordings.folder().toString(),
-              formatMegabytes(bytes),
-              formatMegabytes(Recordings.MAX_BYTES)));
+              RecordingSummary.formatSize(bytes),
+              RecordingSummary.formatSize(Recordings.MAX_BYTES)));
     }
     List<String> deleted = recordings.deleted();
     if (!deleted.isEmpty()) {
@@ -107,12 +107,12 @@ public final class RecordingCommands extends BaseCommand {
             List.of(
                 PlainLine.of(one.name()),
                 formatStartTime(one.startedAt()),
-                formatDuration(one.lengthMicros()),
+                ElapsedTimeFormatter.hours(one.lengthMicros()),
                 String.valueOf(one.nodes()),
                 String.valueOf(one.leaderChanges()),
                 String.valueOf(one.faults()),
                 String.valueOf(one.bookmarks()),
-                formatMegabytes(one.bytes()),
+                messages.format(RecordingSummary.formatSize(one.bytes())),
                 state(one) + (one.title().isEmpty() ? "" : "  " + PlainLine.of(one.title()))));
     if (hasDrills) {
       BilingualText drill = one.drill();
@@ -126,27 +126,8 @@ public final class RecordingCommands extends BaseCommand {
     return at == null ? "–" : STARTED.format(at);
   }
 
-  private static String formatDuration(long micros) {
-    long seconds = micros / MICROS_PER_SECOND;
-    return String.format(
-        Locale.ROOT, "%d:%02d:%02d", seconds / 3_600, seconds / 60 % 60, seconds % 60);
-  }
-
-  private String formatMegabytes(long bytes) {
-    return messages.get(RecordingMsg.MEGABYTES, bytes / BYTES_PER_MEGABYTE);
-  }
-
   private String state(RecordingSummary one) {
-    return switch (one.end()) {
-      case CLOSED -> messages.get(RecordingMsg.STATE_CLOSED);
-      case OPEN, TORN ->
-          messages.get(
-              one.mayBeInProgress() ? RecordingMsg.STATE_GOES_ON : RecordingMsg.STATE_TORN);
-      case DAMAGED ->
-          one.damage() == null
-              ? messages.get(RecordingMsg.STATE_TORN)
-              : messages.get(
-                  RecordingMsg.STATE_DAMAGED, one.damage().line(), one.damage().column());
-    };
+    return messages.format(
+        one.end() == History.End.CLOSED ? Text.of(RecordingMsg.STATE_CLOSED) : one.state());
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.comparison;
 
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.RequestSample;
+import io.lifeboat.console.application.state.trend.AxisScale;
 
 /**
  * The scales that all charts of a comparison share.
@@ -13,7 +14,7 @@ record ServiceChartScale(double seconds, double top) {
   /** The maximum number of ticks, which leaves room for their labels. */
   private static final int MAX_TICKS = 8;
 
-  private static final double[] STEPS = {1, 2, 5};
+  ;
 
   /** Headroom above the usual rate, because queued requests are answered in bursts. */
   private static final double ABOVE_USUAL = 2;
@@ -37,23 +38,12 @@ record ServiceChartScale(double seconds, double top) {
             .mapToDouble(moment -> Math.max(moment.refused(), moment.inVain()))
             .reduce(1, Math::max);
     double wanted = Math.max(others, Math.min(view.maxRate(), usual * ABOVE_USUAL));
-    return new ServiceChartScale(view.maxSeconds(), roundUp(wanted));
-  }
-
-  /** Rounds up to 1, 2, 5, 10, 20, 50 … */
-  static double roundUp(double value) {
-    for (double decade = 1; ; decade *= 10) {
-      for (double step : STEPS) {
-        if (step * decade >= value * 0.999_999) {
-          return step * decade;
-        }
-      }
-    }
+    return new ServiceChartScale(view.maxSeconds(), AxisScale.roundUp(wanted));
   }
 
   /** How far apart the ticks of the time axis are, in whole seconds. */
   double tickInterval() {
-    return Math.max(1, roundUp(seconds / MAX_TICKS));
+    return Math.max(1, AxisScale.roundUp(seconds / MAX_TICKS));
   }
 
   /** The position, from 0 at the left edge to 1 at the right. */

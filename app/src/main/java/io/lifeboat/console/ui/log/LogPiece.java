@@ -73,7 +73,7 @@ record LogPiece(Kind kind, long from, long to, long term, boolean committed) {
       List<TermRun> runs = log.runs();
       long at = begin;
       while (at <= to) {
-        int run = runAt(at);
+        int run = log.runAt(at);
         long runEnd = run + 1 < runs.size() ? runs.get(run + 1).fromIndex() - 1 : to;
         long end = Math.min(runEnd, to);
         boolean narrow = end < to && end - at + 1 < step;
@@ -85,21 +85,6 @@ record LogPiece(Kind kind, long from, long to, long term, boolean committed) {
         }
         at = end + 1;
       }
-    }
-
-    private int runAt(long index) {
-      List<TermRun> runs = log.runs();
-      int low = 0;
-      int high = runs.size() - 1;
-      while (low < high) {
-        int middle = (low + high + 1) >>> 1;
-        if (runs.get(middle).fromIndex() <= index) {
-          low = middle;
-        } else {
-          high = middle - 1;
-        }
-      }
-      return low;
     }
 
     private void addSplit(Kind kind, long begin, long end, long term) {

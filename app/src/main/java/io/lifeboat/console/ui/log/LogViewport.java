@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.log;
 
+import io.lifeboat.console.application.state.trend.AxisScale;
+
 /**
  * The viewport on the logs. It stays within the given bounds, with room for one more entry at the
  * end.
@@ -61,11 +63,7 @@ record LogViewport(double left, double cell, double width) {
 
   /** The interval between axis labels of this width: 1, 2, 5, 10, 20, 50 … */
   long labelStep(double labelWidth) {
-    long step = 1;
-    for (int i = 0; step * cell < labelWidth && step < Long.MAX_VALUE / 20; i++) {
-      step = i % 3 == 1 ? step * 5 / 2 : step * 2;
-    }
-    return step;
+    return (long) AxisScale.roundUp(Math.max(1, labelWidth / cell));
   }
 
   /** Whether the other viewport moves an edge of this one by a pixel or more. */

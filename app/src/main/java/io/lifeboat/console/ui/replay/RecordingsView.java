@@ -4,6 +4,7 @@ import io.lifeboat.console.application.recording.RecordingSummary;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.recording.archive.RecordingsController;
 import io.lifeboat.console.application.recording.report.ReportFormat;
+import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.Text;
@@ -18,7 +19,6 @@ import io.lifeboat.console.ui.theme.Fonts;
 import java.nio.file.Path;
 import java.time.format.FormatStyle;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.beans.binding.Bindings;
@@ -40,8 +40,6 @@ import javafx.scene.layout.VBox;
 /** Lists the recordings and their actions. */
 public final class RecordingsView extends BorderPane {
   private static final double DETAILS_FROM_EMS = 85;
-  private static final long MICROS_PER_SECOND = 1_000_000;
-  private static final double BYTES_PER_MEGABYTE = 1_048_576;
 
   private final I18n i18n;
   private final RecordingsController desk;
@@ -72,9 +70,7 @@ public final class RecordingsView extends BorderPane {
     room.setWrapText(true);
     room.textProperty()
         .bind(
-            i18n.bind(
-                RecordingMsg.KEPT_WITHIN,
-                Text.of(RecordingMsg.MEGABYTES, Recordings.MAX_BYTES / BYTES_PER_MEGABYTE)));
+            i18n.bind(RecordingMsg.KEPT_WITHIN, RecordingSummary.formatSize(Recordings.MAX_BYTES)));
     VBox below = Boxes.column("recordings-below", buttons(), asking, note, room);
     setCenter(table);
     setBottom(below);
@@ -95,7 +91,8 @@ public final class RecordingsView extends BorderPane {
     table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
     addColumn(RecordingMsg.COLUMN_ABOUT, 330, this::describe);
     addColumn(RecordingMsg.COLUMN_STARTED, 200, this::formatStartTime);
-    addColumn(RecordingMsg.COLUMN_LENGTH, 70, RecordingsView::formatDuration);
+    addColumn(
+        RecordingMsg.COLUMN_LENGTH, 70, one -> ElapsedTimeFormatter.hours(one.lengthMicros()));
     addDetail(RecordingMsg.COLUMN_NODES, 60, one -> String.valueOf(one.nodes()));
     addDetail(
         RecordingMsg.COLUMN_LEADER_CHANGES,
@@ -103,8 +100,9 @@ public final class RecordingsView extends BorderPane {
         one -> i18n.number((double) one.leaderChanges(), 0));
     addDetail(RecordingMsg.COLUMN_FAULTS, 60, one -> i18n.number((double) one.faults(), 0));
     addColumn(RecordingMsg.COLUMN_BOOKMARKS, 85, one -> i18n.number((double) one.bookmarks(), 0));
-    addColumn(RecordingMsg.COLUMN_SIZE, 80, one -> formatMegabytes(one.bytes()));
-    addColumn(RecordingMsg.COLUMN_STATE, 100, this::formatState);
+    addColumn(
+        RecordingMsg.COLUMN_SIZE, 80, one -> i18n.text(RecordingSummary.formatSize(one.bytes())));
+    addColumn(RecordingMsg.COLUMN_STATE, 100, one -> i18n.text(one.state()));
     addColumn(RecordingMsg.COLUMN_NAME, 150, RecordingSummary::name);
     Label empty = Labels.plain("empty-words");
     empty.textProperty().bind(note.textProperty());
@@ -271,19 +269,5 @@ public final class RecordingsView extends BorderPane {
 
   private String formatStartTime(RecordingSummary one) {
     return one.startedAt() == null ? "–" : i18n.dateTime(one.startedAt(), FormatStyle.MEDIUM);
-  }
-
-  private static String formatDuration(RecordingSummary one) {
-    long seconds = one.lengthMicros() / MICROS_PER_SECOND;
-    return String.format(
-        Locale.ROOT, "%d:%02d:%02d", seconds / 3_600, seconds / 60 % 60, seconds % 60);
-  }
-
-  private String formatMegabytes(long bytes) {
-    return i18n.text(RecordingMsg.MEGABYTES, bytes / BYTES_PER_MEGABYTE);
-  }
-
-  private String formatState(RecordingSummary one) {
-    return i18n.text(one.state());
   }
 }

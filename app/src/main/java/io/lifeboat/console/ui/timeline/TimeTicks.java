@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.timeline;
 
+import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.TimelineMsg;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,9 +76,7 @@ record TimeTicks(long stepMicros) {
     String sign = offset == 0 ? "" : offset < 0 ? "−" : "+";
     long size = Math.abs(offset);
     if (size >= MINUTES_FROM && stepMicros >= SECOND) {
-      long seconds = size / SECOND;
-      String clock = String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
-      return i18n.text(TimelineMsg.TICK_MINUTES, sign + clock);
+      return i18n.text(TimelineMsg.TICK_MINUTES, sign + ElapsedTimeFormatter.minutes(size));
     }
     return i18n.text(TimelineMsg.TICK_SECONDS, sign + i18n.number(size / 1e6, decimals()));
   }

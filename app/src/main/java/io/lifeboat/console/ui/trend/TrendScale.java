@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.trend;
 
+import io.lifeboat.console.application.state.trend.AxisScale;
 import io.lifeboat.console.application.state.trend.Series;
 
 /** Computes a chart's axis range and last value. */
@@ -18,13 +19,7 @@ final class TrendScale {
         }
       }
     }
-    double decade = Math.pow(10, Math.floor(Math.log10(most)));
-    for (double step : new double[] {1, 2, 5, 10}) {
-      if (most <= step * decade * 1.000001) {
-        return step * decade;
-      }
-    }
-    return 10 * decade;
+    return AxisScale.roundUp(most);
   }
 
   /** The last value, NaN when there is none or when it is not known. */

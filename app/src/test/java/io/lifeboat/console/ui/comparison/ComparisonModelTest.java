@@ -8,6 +8,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.RequestSample;
+import io.lifeboat.console.application.state.trend.AxisScale;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
@@ -105,7 +106,7 @@ class ComparisonModelTest {
     assertThat(plot.x(7.5)).isEqualTo(0.5);
     assertThat(plot.x(99)).isEqualTo(1);
     assertThat(plot.y(50)).isEqualTo(0.25);
-    assertThat(ServiceChartScale.roundUp(201)).isEqualTo(500);
-    assertThat(ServiceChartScale.roundUp(1)).isEqualTo(1);
+    assertThat(AxisScale.roundUp(201)).isEqualTo(500);
+    assertThat(AxisScale.roundUp(1)).isEqualTo(1);
   }
 }

@@ -86,7 +86,7 @@ public final class RecordingsController {
 
   private Text totalSize() throws IOException {
     long bytes = recordings.list().stream().mapToLong(RecordingSummary::bytes).sum();
-    return Text.of(RecordingMsg.MEGABYTES, bytes / 1_048_576.0);
+    return RecordingSummary.formatSize(bytes);
   }
 
   public void setTitle(Path recording, String title) {

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.recording.replay;
 
+import io.lifeboat.console.application.state.timeline.BinarySearch;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -37,16 +38,6 @@ final class LongColumn {
 
   /** How many of the first numbers are at most this value. The numbers must be sorted. */
   int countUpTo(long value, int among) {
-    int low = 0;
-    int high = among;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (get(middle) <= value) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return BinarySearch.first(0, among, i -> get(i) > value);
   }
 }

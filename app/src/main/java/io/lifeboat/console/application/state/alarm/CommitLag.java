@@ -5,6 +5,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.console.application.state.timeline.BinarySearch;
 import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.Objects;
 import java.util.Set;
@@ -108,15 +109,7 @@ record CommitLag(Chronicle<Point> highest, NodeMap<Long> reported, NodeMap<Long>
     // A replica is usually behind by one point.
     int high = points.size();
     int low = high > 1 && points.get(high - 2).index <= index ? high - 1 : 0;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (points.get(middle).index > index) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+    return BinarySearch.first(low, high, i -> points.get(i).index > index);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.scenario.Spread;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.failover.Reading.Known;
+import io.lifeboat.console.application.state.trend.AxisScale;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -87,17 +88,6 @@ public record FailoverTable(
     List<Double> lengths = rows.stream().map(FailoverRow::durationMs).toList();
     Spread spread = new Spread(lengths);
     double limit = Math.max(least, spread.median().orElse(0) * OUTLIER_MEDIANS);
-    return roundUpToScale(Math.clamp(spread.max().orElse(0), least, limit));
-  }
-
-  /** Rounds up to 1, 2, 5, 10, 20, 50 … */
-  static double roundUpToScale(double ms) {
-    double decade = Math.pow(10, Math.floor(Math.log10(ms)));
-    for (double step : new double[] {1, 2, 5}) {
-      if (ms <= step * decade * 1.000001) {
-        return step * decade;
-      }
-    }
-    return 10 * decade;
+    return AxisScale.roundUp(Math.clamp(spread.max().orElse(0), least, limit));
   }
 }

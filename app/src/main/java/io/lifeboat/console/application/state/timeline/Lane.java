@@ -58,17 +58,7 @@ public final class Lane<V> {
   }
 
   private int firstEndingFrom(long micros) {
-    int low = 0;
-    int high = closed.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (closed.get(middle).endMicros(micros) < micros) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return BinarySearch.first(0, closed.size(), i -> closed.get(i).endMicros(micros) >= micros);
   }
 
   /**

@@ -10,6 +10,7 @@ import io.lifeboat.console.application.state.failover.Reading.Known;
 import io.lifeboat.console.application.state.failover.Reading.Pending;
 import io.lifeboat.console.application.state.failover.Reading.Unknown;
 import io.lifeboat.console.application.state.failover.Reading.UnknownReason;
+import io.lifeboat.console.application.state.trend.AxisScale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,6 +112,6 @@ class FailoverTableTest {
   @ParameterizedTest
   @CsvSource({"1000, 1000", "1001, 2000", "640, 1000", "2100, 5000", "5100, 10000"})
   void roundsAxisScale(double ms, double rounded) {
-    assertThat(FailoverTable.roundUpToScale(ms)).isEqualTo(rounded);
+    assertThat(AxisScale.roundUp(ms)).isEqualTo(rounded);
   }
 }
