@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.failover.FailoverRow;
-import io.lifeboat.console.application.state.narration.FailoverCauseFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Language;
 import java.util.List;
 import java.util.Locale;
@@ -108,7 +108,7 @@ class FailoverTest extends GuiTest {
   }
 
   private String cause() {
-    return console().i18n().text(FailoverCauseFormatter.cause(FailoverCause.KILL));
+    return console().i18n().text(Wording.of(FailoverCause.KILL));
   }
 
   private Stream<Labeled> labels(String selector) {

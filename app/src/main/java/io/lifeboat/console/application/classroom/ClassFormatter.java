@@ -4,6 +4,7 @@ import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.results.CourseNumbers;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.ClassMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;
@@ -17,23 +18,13 @@ import java.util.stream.Stream;
 
 /** Describes the state of a class. */
 public final class ClassFormatter {
+  private static final KeysByName<ClassStatus> STATUSES =
+      KeysByName.of(ClassStatus.class, ClassMsg.class, "status-*");
+
   private ClassFormatter() {}
 
   public static Text status(ClassClient client) {
-    ClassMsg message =
-        switch (client.status()) {
-          case CONNECTING -> ClassMsg.STATUS_CONNECTING;
-          case CONNECTED -> ClassMsg.STATUS_CONNECTED;
-          case UNREACHABLE -> ClassMsg.STATUS_UNREACHABLE;
-          case LOST -> ClassMsg.STATUS_LOST;
-          case ENDED -> ClassMsg.STATUS_ENDED;
-          case WRONG_SECRET -> ClassMsg.STATUS_WRONG_SECRET;
-          case WRONG_FINGERPRINT -> ClassMsg.STATUS_WRONG_FINGERPRINT;
-          case OTHER_VERSION -> ClassMsg.STATUS_OTHER_VERSION;
-          case FULL -> ClassMsg.STATUS_FULL;
-          case REPLACED -> ClassMsg.STATUS_REPLACED;
-        };
-    return Text.of(message, client.line().address(), client.name());
+    return STATUSES.text(client.status(), client.line().address(), client.name());
   }
 
   /** The title, after the drill's number if it is part of the course. */

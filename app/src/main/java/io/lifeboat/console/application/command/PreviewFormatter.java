@@ -15,6 +15,7 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
+import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -30,6 +31,7 @@ import io.lifeboat.console.application.state.narration.SwitchFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes what a command does, without its effect on the quorum. */
 final class PreviewFormatter {
+  private static final KeysByName<MessageAction> MESSAGE_ACTIONS =
+      KeysByName.of(MessageAction.class, CommandMsg.class, "preview-act-*");
+
   private PreviewFormatter() {}
 
   /** One or two sentences for commands that do the same to different nodes. */
@@ -250,13 +255,7 @@ final class PreviewFormatter {
 
   private static Text describeMessageAction(
       NemesisCommand.ActOnMessage command, ConsoleState state) {
-    CommandMsg key =
-        switch (command.action()) {
-          case DROP -> CommandMsg.PREVIEW_ACT_DROP;
-          case HOLD -> CommandMsg.PREVIEW_ACT_HOLD;
-          case RELEASE -> CommandMsg.PREVIEW_ACT_RELEASE;
-          case DUPLICATE -> CommandMsg.PREVIEW_ACT_DUPLICATE;
-        };
+
     String id = Long.toString(command.message());
     Object named =
         state
@@ -265,7 +264,7 @@ final class PreviewFormatter {
             .<Object>map(
                 message -> Text.of(CommandMsg.PREVIEW_MESSAGE, id, LinkFormatter.of(message)))
             .orElse(id);
-    return Text.of(key, named);
+    return MESSAGE_ACTIONS.text(command.action(), named);
   }
 
   private static Text describeSplitVote(Topology now, @Nullable NodeId leader) {

@@ -1,16 +1,21 @@
 package io.lifeboat.console.application.etcd;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmMsg;
 import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.EtcdMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 
 /** Describes what only an etcd cluster reports. */
 public final class EtcdEvents {
+  private static final KeysByName<HistoryOrigin> ORIGINS =
+      KeysByName.of(HistoryOrigin.class, EtcdMsg.class, "from-*");
+
   private EtcdEvents() {}
 
   static EventText spaceAlarm(Fact.SpaceAlarm f) {
@@ -57,17 +62,10 @@ public final class EtcdEvents {
   }
 
   static EventText historyRestarted(Fact.HistoryRestarted f) {
-    EtcdMsg title =
-        switch (f.origin()) {
-          case SNAPSHOT -> EtcdMsg.FROM_SNAPSHOT;
-          case SURVIVOR -> EtcdMsg.FROM_SURVIVOR;
-          case NOTHING -> EtcdMsg.FROM_NOTHING;
-          case EARLIER_FILES -> EtcdMsg.FROM_EARLIER_FILES;
-        };
     return EventText.process(
         f.node(),
         ClusterEvent.Severity.NOTICE,
-        Text.of(title, f.node()),
+        ORIGINS.text(f.origin(), f.node()),
         Text.of(EtcdMsg.HISTORY_RESTARTED_WHY));
   }
 }

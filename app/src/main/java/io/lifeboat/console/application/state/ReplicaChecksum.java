@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.Arrays;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReplicaChecksum(Standing standing, @Nullable String digits, long behind) {
   private static final int MIN_DIGITS = 4;
+  private static final KeysByName<Standing> VERDICTS =
+      KeysByName.of(Standing.class, ReplicasMsg.class, "*");
 
   /** How a replica compares with the others. */
   public enum Standing {
@@ -135,17 +138,7 @@ public record ReplicaChecksum(Standing standing, @Nullable String digits, long b
 
   /** The standing in a word or two. */
   public Text verdict() {
-    return switch (standing) {
-      case AGREES -> Text.of(ReplicasMsg.AGREES);
-      case DIFFERS -> Text.of(ReplicasMsg.DIFFERS);
-      case DISPUTED -> Text.of(ReplicasMsg.DISPUTED);
-      case CHANGED -> Text.of(ReplicasMsg.CHANGED);
-      case FILE_DAMAGED -> Text.of(ReplicasMsg.FILE_DAMAGED);
-      case MISSING -> Text.of(ReplicasMsg.MISSING);
-      case BEHIND -> Text.of(ReplicasMsg.BEHIND, behind);
-      case NOT_RUNNING -> Text.of(ReplicasMsg.NOT_RUNNING);
-      case NOT_COMPARED -> Text.of(ReplicasMsg.NOT_COMPARED);
-    };
+    return standing == Standing.BEHIND ? VERDICTS.text(standing, behind) : VERDICTS.text(standing);
   }
 
   /** "= 3fa9", "≠ 3fa9" or "212 behind", for a narrow place. */

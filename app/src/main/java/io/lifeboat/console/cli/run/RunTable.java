@@ -5,8 +5,10 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.ScenarioReport;
-import io.lifeboat.console.application.state.narration.FailoverCauseFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * the report.
  */
 final class RunTable {
+  private static final KeysByName<Verdict> VERDICTS =
+      KeysByName.of(Verdict.class, CliMsg.class, "verdict-*");
+
   private final PrintWriter out;
   private final Messages messages;
 
@@ -74,7 +79,7 @@ final class RunTable {
 
   private void printFailover(Failover failover) {
     NodeId leader = failover.leader();
-    Text cause = Text.of(FailoverCauseFormatter.cause(failover.cause()));
+    Text cause = Wording.of(failover.cause());
     out.println(
         leader == null
             ? messages.get(
@@ -142,11 +147,7 @@ final class RunTable {
     }
   }
 
-  static CliMsg label(Verdict verdict) {
-    return switch (verdict) {
-      case HOLDS -> CliMsg.VERDICT_HOLDS;
-      case BROKEN -> CliMsg.VERDICT_BROKEN;
-      case NOT_KNOWN -> CliMsg.VERDICT_NOT_KNOWN;
-    };
+  static MessageKey label(Verdict verdict) {
+    return VERDICTS.key(verdict);
   }
 }

@@ -1,29 +1,28 @@
 package io.lifeboat.console.ui.data;
 
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import java.util.List;
 import java.util.Locale;
 
 /** The tabs of the Data page, in their order. */
 public enum DataTab {
-  REPLICAS(DetectionPanelMsg.TAB_REPLICAS),
-  FILES(DetectionPanelMsg.TAB_FILES),
-  LOG(DetectionPanelMsg.TAB_LOG),
-  BACKUPS(DetectionPanelMsg.TAB_BACKUPS),
-  LAB(DetectionPanelMsg.TAB_LAB);
+  REPLICAS,
+  FILES,
+  LOG,
+  BACKUPS,
+  LAB;
 
-  private final DetectionPanelMsg title;
-
-  DataTab(DetectionPanelMsg title) {
-    this.title = title;
-  }
+  private static final KeysByName<DataTab> TITLES =
+      KeysByName.of(DataTab.class, DetectionPanelMsg.class, "tab-*");
 
   public String id() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  public DetectionPanelMsg title() {
-    return title;
+  public MessageKey title() {
+    return TITLES.key(this);
   }
 
   /** Its names in preferences and demonstrations, with those of the pages of older versions. */

@@ -6,7 +6,6 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.ui.control.Boxes;
-import io.lifeboat.console.ui.control.BreakerFormatter;
 import io.lifeboat.console.ui.control.FillBar;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
@@ -144,7 +143,7 @@ final class GatewayDetails extends VBox {
   }
 
   private void showBreaker(@Nullable BreakerView reported) {
-    breaker.setText(i18n.text(BreakerFormatter.state(reported)));
+    breaker.setText(i18n.text(DegradationFormatter.breakerState(reported)));
     breaker.setGraphic(new FontIcon(breakerIcon(reported)));
     Labels.setTroubled(breaker, reported != null && reported.state() != BreakerState.CLOSED);
     window.setText(

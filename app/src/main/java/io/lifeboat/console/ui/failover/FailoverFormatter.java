@@ -12,7 +12,7 @@ import io.lifeboat.console.application.state.failover.Reading.Known;
 import io.lifeboat.console.application.state.failover.Reading.Pending;
 import io.lifeboat.console.application.state.failover.Reading.Unknown;
 import io.lifeboat.console.application.state.failover.Reading.UnknownReason;
-import io.lifeboat.console.application.state.narration.FailoverCauseFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.ui.i18n.FailoverMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -50,7 +50,7 @@ final class FailoverFormatter {
   }
 
   String cause(FailoverRow row) {
-    return i18n.text(FailoverCauseFormatter.cause(row.failover().cause()));
+    return i18n.text(Wording.of(row.failover().cause()));
   }
 
   /** "640 ms", "≥ 1.2 s" while still running, or "–" if unknown. */

@@ -16,7 +16,6 @@ import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.control.BreakerFormatter;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -215,7 +214,7 @@ record TrafficModel(
             ? Text.of(
                 DegradationPanelMsg.NOTE_LIMITS,
                 now.retriesPerSecond(),
-                BreakerFormatter.state(breaker))
+                DegradationFormatter.breakerState(breaker))
             : Text.of(DegradationPanelMsg.NOTE_NO_LIMITS);
     if (state.service().marginKnown() && state.service().margin() < 0) {
       return Wording.joinSentences(Text.of(DegradationPanelMsg.NOTE_NO_QUORUM), means);

@@ -14,7 +14,7 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.SafetyView.PropertyResult;
 import io.lifeboat.console.application.state.narration.ConflictFormatter;
-import io.lifeboat.console.application.state.narration.FailoverCauseFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.HtmlPage;
 import io.lifeboat.console.application.text.HtmlTable;
 import io.lifeboat.console.application.text.Language;
@@ -114,7 +114,7 @@ public final class HtmlReport {
       table.addRow(
           "",
           timestamp(one.startedAtMicros()),
-          FailoverCauseFormatter.cause(one.cause()),
+          Wording.of(one.cause()),
           words.leaders(one),
           words.ms(one.detectedMs()),
           words.ms(one.electedMs()),

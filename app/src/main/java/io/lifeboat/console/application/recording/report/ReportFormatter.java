@@ -9,7 +9,6 @@ import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.console.application.recording.report.RunReport.ServiceStatistics;
 import io.lifeboat.console.application.recording.report.RunReport.SubmittedCommand;
-import io.lifeboat.console.application.state.SafetyMsg;
 import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.SafetyView.PropertyResult;
 import io.lifeboat.console.application.state.SafetyView.Verdict;
@@ -18,6 +17,7 @@ import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Phrases;
@@ -38,6 +38,12 @@ final class ReportFormatter {
   private static final double MICROS_PER_MS = 1_000;
   private static final double MS_PER_SECOND = 1_000;
   private static final String NONE = "–";
+  private static final KeysByName<Actor> ACTORS =
+      KeysByName.of(Actor.class, ReportMsg.class, "by-*");
+  private static final KeysByName<RepairKind> REPAIRS =
+      KeysByName.of(RepairKind.class, ReportMsg.class, "repair-*");
+  private static final KeysByName<Verdict> VERDICTS =
+      KeysByName.of(Verdict.class, ReportMsg.class, "*");
 
   private final Messages messages;
 
@@ -233,12 +239,7 @@ final class ReportFormatter {
   }
 
   String actorName(Actor actor) {
-    return get(
-        switch (actor) {
-          case OPERATOR -> ReportMsg.BY_OPERATOR;
-          case INSTRUCTOR -> ReportMsg.BY_INSTRUCTOR;
-          case SCRIPT -> ReportMsg.BY_SCRIPT;
-        });
+    return get(ACTORS.key(actor));
   }
 
   String describeCommand(SubmittedCommand deed) {
@@ -265,11 +266,7 @@ final class ReportFormatter {
   }
 
   String repair(RepairKind kind) {
-    return get(
-        switch (kind) {
-          case REBUILD -> ReportMsg.REPAIR_REBUILD;
-          case RECORDS -> ReportMsg.REPAIR_RECORDS;
-        });
+    return get(REPAIRS.key(kind));
   }
 
   String result(RepairPhase phase) {
@@ -278,15 +275,10 @@ final class ReportFormatter {
   }
 
   String property(PropertyResult judgement) {
-    return messages.get(SafetyMsg.valueOf(judgement.property().name()));
+    return format(Wording.of(judgement.property()));
   }
 
   String verdict(PropertyResult judgement) {
-    return get(
-        switch (judgement.verdict()) {
-          case HOLDS -> ReportMsg.HOLDS;
-          case BROKEN -> ReportMsg.BROKEN;
-          case NOT_KNOWN -> ReportMsg.NOT_KNOWN;
-        });
+    return get(VERDICTS.key(judgement.verdict()));
   }
 }

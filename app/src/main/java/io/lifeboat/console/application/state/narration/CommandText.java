@@ -15,6 +15,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
@@ -28,6 +29,8 @@ import java.util.List;
  * @param request for a sentence in the event log: "kill n2"
  */
 public record CommandText(Text name, Text request) {
+  private static final KeysByName<MessageAction> MESSAGE_ACTIONS =
+      KeysByName.of(MessageAction.class, CommandMsg.class, "action-message-*");
 
   /** Lists only the commands whose texts depend on their values, or need them formatted. */
   public static CommandText of(Command command) {
@@ -76,7 +79,7 @@ public record CommandText(Text name, Text request) {
       case NemesisCommand.ActOnMessage c -> {
         String message = Long.toString(c.message());
         yield new CommandText(
-            Text.of(actionMessageKey(c.action()), message),
+            MESSAGE_ACTIONS.text(c.action(), message),
             Text.of(CommandMsg.DO_ACT, KindNames.verb(c.action()), message));
       }
       case NemesisCommand.FlapLeader c -> of(kind, Duration.ofMillis(c.periodMs()));
@@ -128,15 +131,6 @@ public record CommandText(Text name, Text request) {
       case DROP -> CommandMsg.ACTION_CATCH_DROP;
       case HOLD, RELEASE -> CommandMsg.ACTION_CATCH_HOLD;
       case DUPLICATE -> CommandMsg.ACTION_CATCH_DUPLICATE;
-    };
-  }
-
-  private static CommandMsg actionMessageKey(MessageAction action) {
-    return switch (action) {
-      case DROP -> CommandMsg.ACTION_MESSAGE_DROP;
-      case HOLD -> CommandMsg.ACTION_MESSAGE_HOLD;
-      case RELEASE -> CommandMsg.ACTION_MESSAGE_RELEASE;
-      case DUPLICATE -> CommandMsg.ACTION_MESSAGE_DUPLICATE;
     };
   }
 

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.checker.linearizability.HistoryConflict;
 import io.lifeboat.cluster.checker.linearizability.ReachedLimit;
 import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.OperationEnding;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.Locale;
@@ -14,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 public final class ConflictFormatter {
   private static final double MICROS_PER_SECOND = 1e6;
   private static final int LONGEST_VALUE = 24;
+  private static final KeysByName<Verdict> VERDICTS =
+      KeysByName.of(Verdict.class, LinearizabilityMsg.class, "verdict-*");
+  private static final KeysByName<ReachedLimit.Bound> LIMITS =
+      KeysByName.of(ReachedLimit.Bound.class, LinearizabilityMsg.class, "limit-*");
 
   private final boolean timed;
 
@@ -25,25 +30,14 @@ public final class ConflictFormatter {
   }
 
   public static Text verdict(Verdict verdict) {
-    return Text.of(
-        switch (verdict) {
-          case HOLDS -> LinearizabilityMsg.VERDICT_HOLDS;
-          case BROKEN -> LinearizabilityMsg.VERDICT_BROKEN;
-          case NOT_KNOWN -> LinearizabilityMsg.VERDICT_NOT_KNOWN;
-        });
+    return VERDICTS.text(verdict);
   }
 
   /** Why the verdict is not known. */
   public static Text describeLimit(@Nullable ReachedLimit limit) {
     return limit == null
         ? Text.of(LinearizabilityMsg.NO_OPERATIONS)
-        : Text.of(
-            switch (limit.bound()) {
-              case CONFIGURATIONS -> LinearizabilityMsg.LIMIT_CONFIGURATIONS;
-              case TIME -> LinearizabilityMsg.LIMIT_TIME;
-              case OPERATIONS -> LinearizabilityMsg.LIMIT_OPERATIONS;
-            },
-            limit.key());
+        : LIMITS.text(limit.bound(), limit.key());
   }
 
   /** The conflict in one sentence. */

@@ -1,8 +1,10 @@
 package io.lifeboat.console.application.state.narration;
 
+import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.PolicyConsequence;
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
@@ -16,10 +18,12 @@ import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Names and explanations for degradation. */
 public final class DegradationFormatter {
@@ -53,6 +57,12 @@ public final class DegradationFormatter {
       KeysByName.of(RequestKind.class, PolicyMsg.class, "kind-*");
   private static final KeysByName<RequestPriority> COLUMN_HEADINGS =
       KeysByName.of(RequestPriority.class, PolicyMsg.class, "priority-*");
+  private static final KeysByName<PolicyLanguage> LANGUAGES =
+      KeysByName.of(PolicyLanguage.class, DegradationMsg.class, "language-*");
+  private static final KeysByName<PolicyConsequence> CONSEQUENCES =
+      KeysByName.of(PolicyConsequence.class, DegradationMsg.class, "policy-*");
+  private static final KeysByName<BreakerState> BREAKER_STATES =
+      KeysByName.of(BreakerState.class, DegradationPanelMsg.class, "breaker-*");
 
   private DegradationFormatter() {}
 
@@ -112,14 +122,7 @@ public final class DegradationFormatter {
 
   /** "conservative (Lua)". */
   public static Text of(PolicySource policy) {
-    return Text.of(
-        DegradationMsg.POLICY_NAMED,
-        policy.name(),
-        Text.of(
-            switch (policy.language()) {
-              case LUA -> DegradationMsg.LANGUAGE_LUA;
-              case PYTHON -> DegradationMsg.LANGUAGE_PYTHON;
-            }));
+    return Text.of(DegradationMsg.POLICY_NAMED, policy.name(), LANGUAGES.text(policy.language()));
   }
 
   /** The start of its hash, to distinguish versions. */
@@ -140,11 +143,14 @@ public final class DegradationFormatter {
 
   /** Which rules the gateway applies after a fault of the policy, in one sentence. */
   public static Text of(PolicyConsequence consequence) {
-    return Text.of(
-        switch (consequence) {
-          case LAST_GOOD -> DegradationMsg.POLICY_LAST_GOOD;
-          case BUILT_IN -> DegradationMsg.POLICY_BUILT_IN;
-        });
+    return CONSEQUENCES.text(consequence);
+  }
+
+  /** The state of the circuit breaker, which is unknown while the gateway reports none. */
+  public static Text breakerState(@Nullable BreakerView breaker) {
+    return breaker == null
+        ? Text.of(DegradationPanelMsg.BREAKER_UNKNOWN)
+        : BREAKER_STATES.text(breaker.state());
   }
 
   /** The rules of a circuit breaker, in sentences. */

@@ -17,6 +17,8 @@ public final class RecoveryFormatter {
       KeysByName.of(FilePart.class, DetectionMsg.class, "part-*");
   private static final KeysByName<FileDamage> DAMAGES =
       KeysByName.of(FileDamage.class, DetectionMsg.class, "damage-*");
+  private static final KeysByName<RepairKind> REPAIRS =
+      KeysByName.of(RepairKind.class, DetectionMsg.class, "repair-*");
 
   private RecoveryFormatter() {}
 
@@ -75,10 +77,6 @@ public final class RecoveryFormatter {
   }
 
   public static Text of(RepairKind repair) {
-    return Text.of(
-        switch (repair) {
-          case REBUILD -> DetectionMsg.REPAIR_REBUILD;
-          case RECORDS -> DetectionMsg.REPAIR_RECORDS;
-        });
+    return REPAIRS.text(repair);
   }
 }

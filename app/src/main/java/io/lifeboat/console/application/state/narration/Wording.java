@@ -1,7 +1,9 @@
 package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.Member;
+import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
@@ -27,6 +29,10 @@ public final class Wording {
   private static final KeysByName<Role> ROLES = KeysByName.of(Role.class, FactsMsg.class, "role-*");
   private static final KeysByName<Property> PROPERTIES =
       KeysByName.of(Property.class, SafetyMsg.class, "*");
+  private static final KeysByName<MemberType> MEMBERS =
+      KeysByName.of(MemberType.class, FactsMsg.class, "member-*");
+  private static final KeysByName<FailoverCause> CAUSES =
+      KeysByName.of(FailoverCause.class, FactsMsg.class, "lost-by-*");
 
   private Wording() {}
 
@@ -46,13 +52,7 @@ public final class Wording {
 
   /** A member of the configuration, with its type unless it votes. */
   public static Text of(Member member) {
-    return Text.of(
-        switch (member.type()) {
-          case VOTER -> FactsMsg.MEMBER_VOTER;
-          case PROMOTABLE -> FactsMsg.MEMBER_PROMOTABLE;
-          case PASSIVE -> FactsMsg.MEMBER_PASSIVE;
-        },
-        member.node());
+    return MEMBERS.text(member.type(), member.node());
   }
 
   /** A requested change of members. */
@@ -87,6 +87,11 @@ public final class Wording {
 
   public static Text of(Property property) {
     return PROPERTIES.text(property);
+  }
+
+  /** Why the leader was lost, in a few words. */
+  public static Text of(FailoverCause cause) {
+    return CAUSES.text(cause);
   }
 
   public static Text of(MessageKind kind) {

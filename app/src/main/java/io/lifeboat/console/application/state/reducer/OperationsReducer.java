@@ -11,6 +11,7 @@ import io.lifeboat.console.application.state.SafetyView.Property;
 import io.lifeboat.console.application.state.SafetyView.PropertyResult;
 import io.lifeboat.console.application.state.SafetyView.Verdict;
 import io.lifeboat.console.application.state.narration.ConflictFormatter;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,9 @@ final class OperationsReducer {
           Text.of(SafetyMsg.NO_OPERATION),
           List.of(),
           null);
+
+  private static final KeysByName<JudgementLimit> LIMITS =
+      KeysByName.of(JudgementLimit.class, SafetyMsg.class, "limit-*");
 
   private OperationsReducer() {}
 
@@ -78,12 +82,7 @@ final class OperationsReducer {
     JudgementLimit limit = fact.limit();
     Text seen =
         limit != null
-            ? Text.of(
-                switch (limit) {
-                  case ORDERS -> SafetyMsg.LIMIT_ORDERS;
-                  case TIME -> SafetyMsg.LIMIT_TIME;
-                  case OPERATIONS -> SafetyMsg.LIMIT_OPERATIONS;
-                })
+            ? LIMITS.text(limit)
             : fact.operations() == 0
                 ? Text.of(SafetyMsg.NO_OPERATION)
                 : Text.of(SafetyMsg.LEGAL_ORDER, fact.operations(), fact.keys());

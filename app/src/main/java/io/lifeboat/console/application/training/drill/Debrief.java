@@ -13,6 +13,7 @@ import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.state.timeline.LeadershipSpan;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.Text;
@@ -48,6 +49,11 @@ public record Debrief(
 
   /** The maximum number of consequences shown for an action. */
   private static final int CONSEQUENCES = 8;
+
+  private static final KeysByName<ClientAvailability> SERVICE_SPANS =
+      KeysByName.of(ClientAvailability.class, DrillMsg.class, "span-*");
+  private static final KeysByName<TraineeAction.Rating> RATINGS =
+      KeysByName.of(TraineeAction.Rating.class, DrillMsg.class, "worth-*");
 
   public Debrief {
     seen = List.copyOf(seen);
@@ -241,14 +247,7 @@ public record Debrief(
               Math.max(course.begunMicros(), each.fromMicros()),
               Math.min(to, each.endMicros(to)),
               Lane.SERVICE,
-              Text.of(
-                  switch (each.value()) {
-                    case SERVED -> DrillMsg.SPAN_SERVED;
-                    case REFUSED -> DrillMsg.SPAN_REFUSED;
-                    case UNAVAILABLE -> DrillMsg.SPAN_UNAVAILABLE;
-                    case IDLE -> DrillMsg.SPAN_IDLE;
-                    case PAUSED -> DrillMsg.SPAN_PAUSED;
-                  }),
+              SERVICE_SPANS.text(each.value()),
               bad));
     }
     return spans;
@@ -320,13 +319,6 @@ public record Debrief(
     if (action.endangered()) {
       return Text.of(DrillMsg.WORTH_ENDANGERED);
     }
-    return Text.of(
-        switch (action.worth()) {
-          case LOOKED -> DrillMsg.WORTH_LOOKED;
-          case REFUSED -> DrillMsg.WORTH_REFUSED;
-          case NEEDED -> DrillMsg.WORTH_NEEDED;
-          case UNNECESSARY -> DrillMsg.WORTH_UNNECESSARY;
-          case SAFETY_LEVER -> DrillMsg.WORTH_SAFETY_LEVER;
-        });
+    return RATINGS.text(action.worth());
   }
 }

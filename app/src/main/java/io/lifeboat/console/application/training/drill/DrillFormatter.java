@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,20 +14,16 @@ import org.jspecify.annotations.Nullable;
 public final class DrillFormatter {
   private static final double MICROS_PER_SECOND = 1e6;
   private static final double MS_PER_SECOND = 1e3;
+  private static final KeysByName<DrillEnd> ENDS =
+      KeysByName.of(DrillEnd.class, DrillMsg.class, "end-*");
+  private static final KeysByName<Diagnosis.Verdict> VERDICTS =
+      KeysByName.of(Diagnosis.Verdict.class, DrillMsg.class, "said-*");
 
   private DrillFormatter() {}
 
   /** Why a drill ended; null while it runs. */
   public static Text endReason(@Nullable DrillEnd end) {
-    return Text.of(
-        switch (end) {
-          case null -> DrillMsg.END_NOT_YET;
-          case DONE -> DrillMsg.END_DONE;
-          case TIME_OVER -> DrillMsg.END_TIME_OVER;
-          case DATA_AT_RISK -> DrillMsg.END_DATA_AT_RISK;
-          case GIVEN_UP -> DrillMsg.END_GIVEN_UP;
-          case NO_FAULT -> DrillMsg.END_NO_FAULT;
-        });
+    return end == null ? Text.of(DrillMsg.END_NOT_YET) : ENDS.text(end);
   }
 
   /** Whether the drill is passed, and why. */
@@ -44,14 +41,7 @@ public final class DrillFormatter {
 
   /** A diagnosis with its verdict, and with what speaks against it. */
   public static Text verdict(Diagnosis diagnosis) {
-    DrillMsg verdict =
-        switch (diagnosis.verdict()) {
-          case RIGHT -> DrillMsg.SAID_RIGHT;
-          case INCOMPLETE -> DrillMsg.SAID_INCOMPLETE;
-          case NEAR -> DrillMsg.SAID_NEAR;
-          case WRONG -> DrillMsg.SAID_WRONG;
-        };
-    Text said = Text.of(verdict, diagnosis(diagnosis));
+    Text said = VERDICTS.text(diagnosis.verdict(), diagnosis(diagnosis));
     Text objection = diagnosis.objection();
     return objection == null ? said : Text.of(DrillMsg.SAID_WHY, said, objection);
   }

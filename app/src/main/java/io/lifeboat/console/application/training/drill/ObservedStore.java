@@ -1,11 +1,13 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ExternalView;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillReducer.Transition;
 import java.util.ArrayList;
@@ -36,6 +38,8 @@ record ObservedStore(
     @Nullable Long restartedMicros,
     List<Change> changes) {
   private static final int MAX_CHANGES = 100;
+  private static final KeysByName<HistoryOrigin> ORIGINS =
+      KeysByName.of(HistoryOrigin.class, DrillMsg.class, "observed-from-*");
 
   record Change(long atMicros, Text words) {}
 
@@ -114,16 +118,7 @@ record ObservedStore(
     ExternalView before = external(moment.before());
     return switch (moment.record().fact()) {
       case Fact.MembersSetUp _ -> describeMembers(idsOf(moment.before()), idsOf(moment.after()));
-      case Fact.HistoryRestarted f ->
-          List.of(
-              Text.of(
-                  switch (f.origin()) {
-                    case SNAPSHOT -> DrillMsg.OBSERVED_FROM_SNAPSHOT;
-                    case SURVIVOR -> DrillMsg.OBSERVED_FROM_SURVIVOR;
-                    case NOTHING -> DrillMsg.OBSERVED_FROM_NOTHING;
-                    case EARLIER_FILES -> DrillMsg.OBSERVED_FROM_EARLIER_FILES;
-                  },
-                  f.node()));
+      case Fact.HistoryRestarted f -> List.of(ORIGINS.text(f.origin(), f.node()));
       case Fact.SpaceAlarm f ->
           List.of(Text.of(f.raised() ? DrillMsg.OBSERVED_RAISED : DrillMsg.OBSERVED_DISARMED));
       case Fact.StoreMeasured f -> describeSize(f);
