@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,11 @@ public record ElectionsView(
     public SplitVote {
       candidates = Set.copyOf(candidates);
     }
+  }
+
+  /** All rounds: the ended ones, oldest first, and then the running ones. */
+  public List<VoteRoundView> rounds() {
+    return Stream.concat(ended.stream(), running.stream()).toList();
   }
 
   /** The last finished round of this node, or null. */

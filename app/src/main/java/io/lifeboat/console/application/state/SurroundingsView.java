@@ -92,29 +92,18 @@ public record SurroundingsView(
   /** Returns a copy in which this node's process answers, or does not. */
   public SurroundingsView withResponsive(NodeId node, boolean answers) {
     NodeSet others = NodeSet.copyOf(silent).minus(node);
-    return new SurroundingsView(
-        placement,
-        hosts,
-        processes,
-        clocks,
-        certificates,
-        answers ? others : others.plus(node),
-        slowDisks,
-        external);
+    return withTroubles(answers ? others : others.plus(node), slowDisks);
   }
 
   /** Returns a copy in which this node's disk is slow, or is not. */
   public SurroundingsView withSlowDisk(NodeId node, boolean slow) {
     NodeSet others = NodeSet.copyOf(slowDisks).minus(node);
+    return withTroubles(silent, slow ? others.plus(node) : others);
+  }
+
+  private SurroundingsView withTroubles(Set<NodeId> silent, Set<NodeId> slowDisks) {
     return new SurroundingsView(
-        placement,
-        hosts,
-        processes,
-        clocks,
-        certificates,
-        silent,
-        slow ? others.plus(node) : others,
-        external);
+        placement, hosts, processes, clocks, certificates, silent, slowDisks, external);
   }
 
   private static <K, V> Map<K, V> with(Map<K, V> before, K key, V value) {

@@ -60,9 +60,7 @@ public record TimerEstimate(double timeouts) {
     if (heard != null) {
       moments.add(heard.heardAtMicros());
     }
-    List<VoteRoundView> rounds = new ArrayList<>(elections.ended());
-    rounds.addAll(elections.running());
-    for (VoteRoundView round : rounds) {
+    for (VoteRoundView round : elections.rounds()) {
       boolean voted = !VoteTally.isPreVote(round) && round.granted().contains(node);
       if (voted || round.candidate().equals(node)) {
         moments.add(round.sinceMicros());

@@ -97,11 +97,9 @@ public final class VoteTally {
    * @param limit the maximum number of rounds
    */
   public static List<VoteRoundView> latestRounds(ElectionsView elections, int limit) {
-    List<VoteRoundView> all = new ArrayList<>(elections.ended());
-    all.addAll(elections.running());
     List<VoteRoundView> latest = new ArrayList<>();
     Set<List<Object>> seen = new HashSet<>();
-    for (VoteRoundView round : all.reversed()) {
+    for (VoteRoundView round : elections.rounds().reversed()) {
       boolean isNew = seen.add(List.of(round.candidate(), round.kind(), round.term()));
       if (isNew && latest.size() < limit) {
         latest.add(round);
@@ -112,9 +110,7 @@ public final class VoteTally {
 
   /** The candidate that this node voted for in this term, if known. */
   public static Optional<NodeId> voteOf(ElectionsView elections, NodeId node, long term) {
-    List<VoteRoundView> all = new ArrayList<>(elections.ended());
-    all.addAll(elections.running());
-    return all.reversed().stream()
+    return elections.rounds().reversed().stream()
         .filter(round -> !isPreVote(round) && round.term() == term)
         .filter(round -> round.granted().contains(node) || round.late(true).contains(node))
         .map(VoteRoundView::candidate)

@@ -10,61 +10,21 @@ import java.util.stream.Collectors;
 public sealed interface AlarmSubject {
 
   /** The cluster as a whole. */
-  record Cluster() implements AlarmSubject {
-    @Override
-    public String id() {
-      return "cluster";
-    }
+  record Cluster() implements AlarmSubject {}
 
-    @Override
-    public Set<NodeId> nodes() {
-      return Set.of();
-    }
-  }
-
-  record Node(NodeId node) implements AlarmSubject {
-    @Override
-    public String id() {
-      return node.value();
-    }
-
-    @Override
-    public Set<NodeId> nodes() {
-      return Set.of(node);
-    }
-  }
+  record Node(NodeId node) implements AlarmSubject {}
 
   /**
    * The disk with a node's log.
    *
    * @param disk its mount point and name
    */
-  record Disk(NodeId node, String disk) implements AlarmSubject {
-    @Override
-    public String id() {
-      return node.value();
-    }
-
-    @Override
-    public Set<NodeId> nodes() {
-      return Set.of(node);
-    }
-  }
+  record Disk(NodeId node, String disk) implements AlarmSubject {}
 
   /** Both directions between two nodes. {@link #between} puts the lower number first. */
   record Link(NodeId a, NodeId b) implements AlarmSubject {
     public static Link between(NodeId one, NodeId other) {
       return one.compareTo(other) <= 0 ? new Link(one, other) : new Link(other, one);
-    }
-
-    @Override
-    public String id() {
-      return a + "-" + b;
-    }
-
-    @Override
-    public Set<NodeId> nodes() {
-      return Set.of(a, b);
     }
   }
 
@@ -72,16 +32,6 @@ public sealed interface AlarmSubject {
   record Group(List<NodeId> members) implements AlarmSubject {
     public Group {
       members = members.stream().sorted().toList();
-    }
-
-    @Override
-    public String id() {
-      return members.stream().map(NodeId::value).collect(Collectors.joining("+"));
-    }
-
-    @Override
-    public Set<NodeId> nodes() {
-      return Set.copyOf(members);
     }
   }
 
@@ -91,21 +41,29 @@ public sealed interface AlarmSubject {
    * @param name the stable name, such as "election-safety"
    * @param label the display name
    */
-  record Property(String name, Text label) implements AlarmSubject {
-    @Override
-    public String id() {
-      return name;
-    }
-
-    @Override
-    public Set<NodeId> nodes() {
-      return Set.of();
-    }
-  }
+  record Property(String name, Text label) implements AlarmSubject {}
 
   /** A stable name, unique within a kind of alarm. */
-  String id();
+  default String id() {
+    return switch (this) {
+      case Cluster _ -> "cluster";
+      case Node(var node) -> node.value();
+      case Disk(var node, _) -> node.value();
+      case Link(var a, var b) -> a + "-" + b;
+      case Group(var members) ->
+          members.stream().map(NodeId::value).collect(Collectors.joining("+"));
+      case Property(var name, _) -> name;
+    };
+  }
 
   /** The affected nodes, for filters and selection; empty for the whole cluster. */
-  Set<NodeId> nodes();
+  default Set<NodeId> nodes() {
+    return switch (this) {
+      case Cluster _, Property _ -> Set.of();
+      case Node(var node) -> Set.of(node);
+      case Disk(var node, _) -> Set.of(node);
+      case Link(var a, var b) -> Set.of(a, b);
+      case Group(var members) -> Set.copyOf(members);
+    };
+  }
 }

@@ -105,9 +105,7 @@ final class DerivedEvents {
   /** The latest round of votes for each candidate in a term. */
   private static Map<NodeId, VoteRoundView> rounds(ConsoleState state, long term) {
     Map<NodeId, VoteRoundView> rounds = new TreeMap<>();
-    List<VoteRoundView> all = new ArrayList<>(state.elections().ended());
-    all.addAll(state.elections().running());
-    for (VoteRoundView round : all) {
+    for (VoteRoundView round : state.elections().rounds()) {
       if (round.kind() == MessageKind.VOTE && round.term() == term) {
         rounds.put(round.candidate(), round);
       }

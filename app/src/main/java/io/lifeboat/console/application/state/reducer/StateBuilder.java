@@ -30,7 +30,6 @@ import io.lifeboat.console.application.state.reducer.ClientsReducer.Buffers;
 import io.lifeboat.console.application.state.reducer.LeaderResolver.ElectionWinner;
 import io.lifeboat.console.application.state.timeline.Chronicle;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
-import io.lifeboat.console.application.state.timeline.TimelineReducer;
 import io.lifeboat.console.application.state.timeline.TimelineView;
 import java.util.List;
 import java.util.Set;
@@ -118,7 +117,7 @@ final class StateBuilder {
   }
 
   void addMark(TimelineMark.Kind kind, @Nullable NodeId node) {
-    timeline = TimelineReducer.addMark(timeline, new TimelineMark(at, sequence, kind, node));
+    timeline = timeline.plus(new TimelineMark(at, sequence, kind, node));
   }
 
   void setSurroundings(SurroundingsView next) {

@@ -28,13 +28,7 @@ public final class TimelineReducer {
             : before.leadership().withValue(leadership, atMicros, sequence);
     return lanes.equals(before.nodes()) && leaders == before.leadership()
         ? before
-        : new TimelineView(
-            lanes,
-            before.endedFaults(),
-            before.activeFaults(),
-            before.clients(),
-            leaders,
-            before.marks());
+        : before.withLanes(lanes, before.clients(), leaders);
   }
 
   private static List<NodeLanes> updateLanes(
@@ -105,27 +99,18 @@ public final class TimelineReducer {
     if (span != null && span.value().leader() == null) {
       leadership = leadership.end(fromMicros).withValue(span.value(), untilMicros, sequence);
     }
-    return new TimelineView(
+    return before.withLanes(
         before.nodes(),
-        before.endedFaults(),
-        before.activeFaults(),
         service == null
             ? clients.end(untilMicros)
             : clients.withValue(service.value(), untilMicros, sequence),
-        leadership,
-        before.marks());
+        leadership);
   }
 
   private static TimelineView withClients(TimelineView before, Lane<ClientAvailability> clients) {
     return clients == before.clients()
         ? before
-        : new TimelineView(
-            before.nodes(),
-            before.endedFaults(),
-            before.activeFaults(),
-            clients,
-            before.leadership(),
-            before.marks());
+        : before.withLanes(before.nodes(), clients, before.leadership());
   }
 
   /** Records that a fault reached another phase. */
@@ -148,30 +133,13 @@ public final class TimelineReducer {
     } else {
       ended = ended.plus(span);
     }
-    return new TimelineView(
-        before.nodes(), ended, active, before.clients(), before.leadership(), before.marks());
-  }
-
-  /** Adds an event without a duration. */
-  public static TimelineView addMark(TimelineView before, TimelineMark mark) {
-    return new TimelineView(
-        before.nodes(),
-        before.endedFaults(),
-        before.activeFaults(),
-        before.clients(),
-        before.leadership(),
-        before.marks().plus(mark));
+    return before.withFaults(ended, active);
   }
 
   /** Ends all periods at the end of the run. */
   public static TimelineView onRunEnded(TimelineView before, long atMicros) {
     List<NodeLanes> lanes = before.nodes().stream().map(lane -> lane.end(atMicros)).toList();
-    return new TimelineView(
-        lanes,
-        before.endedFaults(),
-        before.activeFaults(),
-        before.clients().end(atMicros),
-        before.leadership().end(atMicros),
-        before.marks());
+    return before.withLanes(
+        lanes, before.clients().end(atMicros), before.leadership().end(atMicros));
   }
 }

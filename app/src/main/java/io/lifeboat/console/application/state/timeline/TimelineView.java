@@ -49,6 +49,21 @@ public record TimelineView(
     activeFaults = List.copyOf(activeFaults);
   }
 
+  TimelineView withLanes(
+      List<NodeLanes> ofNodes, Lane<ClientAvailability> ofClients, Lane<LeadershipSpan> ofLeaders) {
+    return new TimelineView(ofNodes, endedFaults, activeFaults, ofClients, ofLeaders, marks);
+  }
+
+  TimelineView withFaults(Chronicle<FaultSpan> ended, List<FaultSpan> active) {
+    return new TimelineView(nodes, ended, active, clients, leadership, marks);
+  }
+
+  /** Adds an event without a duration. */
+  public TimelineView plus(TimelineMark mark) {
+    return new TimelineView(
+        nodes, endedFaults, activeFaults, clients, leadership, marks.plus(mark));
+  }
+
   public Optional<NodeLanes> lanes(NodeId node) {
     return nodes.stream().filter(lanes -> lanes.node().equals(node)).findFirst();
   }
