@@ -53,7 +53,7 @@ public final class ReplayBar extends VBox {
   private final Consumer<String> say;
   private final ScrubTrack track;
   private final Label position = Labels.plain("replay-position");
-  private final Label status = new Label();
+  private final Label status = Labels.plain("muted");
   private final Button play =
       Buttons.of("replay-play", this::togglePlayback, "icon-button", "flat");
   private final ChoiceBox<ReplaySpeed> speed = new ChoiceBox<>();
@@ -103,11 +103,8 @@ public final class ReplayBar extends VBox {
     Inputs.setPrompt(note, i18n.bind(ReplayMsg.NOTE_PROMPT));
     note.setOnAction(e -> saveNote());
     status.setId("replay-status");
-    status.getStyleClass().add("muted");
-    status.setMaxWidth(Double.MAX_VALUE);
-    status.setMinWidth(0);
     status.setAlignment(Pos.CENTER_RIGHT);
-    HBox.setHgrow(status, Priority.ALWAYS);
+    Boxes.stretched(status);
     HBox row =
         Boxes.row(
             "replay-row",
@@ -205,28 +202,23 @@ public final class ReplayBar extends VBox {
   }
 
   void addBookmark() {
-    ReplayPlayer player = controller.player();
-    if (player != null) {
-      String text = note.getText().strip();
-      note.clear();
-      controller.saveNote(text.isEmpty() ? i18n.text(ReplayMsg.BOOKMARK_UNNAMED) : text, true);
-      say.accept(
-          i18n.text(
-              ReplayMsg.BOOKMARKED,
-              ReplayTimeFormatter.format(controller.noteTimestamp(player.status().atMicros()))));
-    }
+    String text = note.getText().strip();
+    save(text.isEmpty() ? i18n.text(ReplayMsg.BOOKMARK_UNNAMED) : text, true);
   }
 
   private void saveNote() {
+    if (!note.getText().isBlank()) {
+      save(note.getText().strip(), false);
+    }
+  }
+
+  private void save(String text, boolean bookmark) {
     ReplayPlayer player = controller.player();
-    String text = note.getText().strip();
-    if (player != null && !text.isEmpty()) {
+    if (player != null) {
       note.clear();
-      controller.saveNote(text, false);
-      say.accept(
-          i18n.text(
-              ReplayMsg.NOTED,
-              ReplayTimeFormatter.format(controller.noteTimestamp(player.status().atMicros()))));
+      controller.saveNote(text, bookmark);
+      String at = ReplayTimeFormatter.format(controller.noteTimestamp(player.status().atMicros()));
+      say.accept(i18n.text(bookmark ? ReplayMsg.BOOKMARKED : ReplayMsg.NOTED, at));
     }
   }
 

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.recording.replay;
 
 import io.lifeboat.console.application.state.timeline.BinarySearch;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A list of numbers to which one thread appends and which any thread reads. */
@@ -30,9 +31,7 @@ final class LongColumn {
   }
 
   long get(int index) {
-    if (index < 0 || index >= size.get()) {
-      throw new IndexOutOfBoundsException(index);
-    }
+    Objects.checkIndex(index, size.get());
     return chunks[index >> BITS][index & (CHUNK - 1)];
   }
 

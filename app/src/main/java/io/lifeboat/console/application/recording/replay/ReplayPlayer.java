@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -113,12 +114,8 @@ public final class ReplayPlayer implements AutoCloseable {
 
   public PlaybackStatus status() {
     Progress progress = index.progress();
-    lock.lock();
-    try {
-      return new PlaybackStatus(shown.micros, playing, speed, progress, notesProblem);
-    } finally {
-      lock.unlock();
-    }
+    return readLocked(
+        () -> new PlaybackStatus(shown.micros, playing, speed, progress, notesProblem));
   }
 
   // Transport
@@ -145,14 +142,7 @@ public final class ReplayPlayer implements AutoCloseable {
   }
 
   public void toggle() {
-    boolean plays;
-    lock.lock();
-    try {
-      plays = playing;
-    } finally {
-      lock.unlock();
-    }
-    if (plays) {
+    if (status().playing()) {
       pause();
     } else {
       play();
@@ -283,12 +273,7 @@ public final class ReplayPlayer implements AutoCloseable {
 
   /** The notes next to the recording. */
   public SideNotes notes() {
-    lock.lock();
-    try {
-      return notes;
-    } finally {
-      lock.unlock();
-    }
+    return readLocked(() -> notes);
   }
 
   /** Saves a note about the current moment next to the recording. */
@@ -337,6 +322,15 @@ public final class ReplayPlayer implements AutoCloseable {
     }
   }
 
+  private <T> T readLocked(Supplier<T> read) {
+    lock.lock();
+    try {
+      return read.get();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private void goTo(long micros) {
     first = false;
     target = Math.max(0, micros);
@@ -365,7 +359,7 @@ public final class ReplayPlayer implements AutoCloseable {
       log.debug("The player was closed", e);
       Thread.currentThread().interrupt();
     } catch (IOException e) {
-      if (!isClosed()) {
+      if (!readLocked(() -> closed)) {
         log.error("The recording cannot be read", e);
       }
     }
@@ -374,15 +368,6 @@ public final class ReplayPlayer implements AutoCloseable {
   private long markTaken(long micros) {
     takenMicros = micros;
     return micros;
-  }
-
-  private boolean isClosed() {
-    lock.lock();
-    try {
-      return closed;
-    } finally {
-      lock.unlock();
-    }
   }
 
   /** Waits for the next moment to show; -1 when it is closed. */

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -273,17 +274,13 @@ public final class ComparisonController {
 
   // Work
 
-  private interface Task {
-    Note run();
-  }
-
-  private void start(Task task) {
+  private void start(Supplier<Note> task) {
     Thread thread =
         threads.newThread(
             () -> {
               Note[] taskNote = new Note[1];
               try {
-                taskNote[0] = task.run();
+                taskNote[0] = task.get();
               } finally {
                 home.execute(() -> onTaskFinished(taskNote[0]));
               }

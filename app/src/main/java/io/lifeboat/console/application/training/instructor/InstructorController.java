@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -300,16 +301,11 @@ public final class InstructorController {
     note = words;
   }
 
-  @FunctionalInterface
-  private interface Work {
-    Text run();
-  }
-
-  private void runInBackground(Text meanwhile, Work task) {
+  private void runInBackground(Text meanwhile, Supplier<Text> task) {
     runInBackground(meanwhile, task, () -> {});
   }
 
-  private void runInBackground(Text meanwhile, Work task, Runnable then) {
+  private void runInBackground(Text meanwhile, Supplier<Text> task, Runnable then) {
     if (busy) {
       return;
     }
@@ -319,7 +315,7 @@ public final class InstructorController {
         () -> {
           Text said;
           try {
-            said = task.run();
+            said = task.get();
           } catch (RuntimeException e) {
             log.error("LB-012: it came to nothing", e);
             said = Text.of(InstructorMsg.NOTE_NOTHING, e.toString());
