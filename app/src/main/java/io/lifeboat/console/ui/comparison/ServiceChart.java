@@ -7,6 +7,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Mark;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.RequestSample;
 import io.lifeboat.console.application.text.ComparisonMsg;
+import io.lifeboat.console.ui.control.Canvases;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Fonts;
@@ -115,9 +116,7 @@ final class ServiceChart extends Region {
     double width = getWidth() - 2 * inset;
     double height = getHeight() - 2 * inset;
     canvas.relocate(inset, inset);
-    if (canvas.getWidth() != width || canvas.getHeight() != height) {
-      canvas.setWidth(width);
-      canvas.setHeight(height);
+    if (Canvases.resize(canvas, width, height)) {
       paint();
     }
   }
@@ -207,10 +206,7 @@ final class ServiceChart extends Region {
     }
 
     private void drawTitle() {
-      g.setFont(Fonts.bold(px));
-      g.setFill(palette.text());
-      g.setTextAlign(TextAlignment.LEFT);
-      g.setTextBaseline(VPos.TOP);
+      Canvases.setTextStyle(g, Fonts.bold(px), palette.text(), TextAlignment.LEFT, VPos.TOP);
       g.fillText(column.name(), left, 0);
     }
 
@@ -238,10 +234,7 @@ final class ServiceChart extends Region {
     }
 
     private void drawText(String text, double x, double y, TextAlignment align, VPos base) {
-      g.setFont(small);
-      g.setFill(palette.muted());
-      g.setTextAlign(align);
-      g.setTextBaseline(base);
+      Canvases.setTextStyle(g, small, palette.muted(), align, base);
       g.fillText(text, x, y);
     }
 

@@ -3,13 +3,10 @@ package io.lifeboat.console.ui.control;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.i18n.I18n;
-import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.control.Button;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.StackPane;
 import javafx.util.Duration;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A button that explains why it is disabled. JavaFX shows no tooltip on a disabled control, so the
@@ -18,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ActionButton extends StackPane {
   private final Button button;
   private final Tooltip tooltip = Tooltips.wrapping();
-  private final ObjectProperty<@Nullable Runnable> onLook = new SimpleObjectProperty<>();
+  private Runnable onPreview = () -> {};
 
   public ActionButton(String id, Runnable act, String... styles) {
     getStyleClass().add("action-button");
@@ -26,13 +23,13 @@ public final class ActionButton extends StackPane {
     button.setMaxWidth(Double.MAX_VALUE);
     tooltip.setShowDelay(Duration.millis(300));
     Tooltip.install(this, tooltip);
-    setOnMouseEntered(e -> firePreview());
+    setOnMouseEntered(e -> onPreview.run());
     button
         .focusedProperty()
         .addListener(
             (o, was, is) -> {
               if (is) {
-                firePreview();
+                onPreview.run();
               }
             });
     getChildren().add(button);
@@ -66,17 +63,10 @@ public final class ActionButton extends StackPane {
 
   /** Called on hover or focus, even while the action is disabled. */
   public void setOnPreview(Runnable listener) {
-    onLook.set(listener);
+    onPreview = listener;
   }
 
   public Button button() {
     return button;
-  }
-
-  private void firePreview() {
-    Runnable listener = onLook.get();
-    if (listener != null) {
-      listener.run();
-    }
   }
 }

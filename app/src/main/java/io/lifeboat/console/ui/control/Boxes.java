@@ -56,6 +56,12 @@ public final class Boxes {
     return child;
   }
 
+  /** Keeps a child at least as wide as its content, so that no text is cut off. */
+  public static <T extends Region> T uncut(T child) {
+    child.setMinWidth(Region.USE_PREF_SIZE);
+    return child;
+  }
+
   public static <T extends Node> T styled(T node, String style) {
     node.getStyleClass().add(style);
     return node;

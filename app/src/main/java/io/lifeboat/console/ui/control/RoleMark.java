@@ -21,6 +21,10 @@ public final class RoleMark extends Control {
   public RoleMark(String name, double diameter) {
     this.name.set(name);
     this.diameter.set(diameter);
+    prefWidthProperty().bind(this.diameter);
+    prefHeightProperty().bind(this.diameter);
+    setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
+    setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     getStyleClass().add("role-mark");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setFocusTraversable(false);

@@ -165,38 +165,4 @@ final class RoleMarkSkin extends SkinBase<RoleMark> {
     // Without this, the style sheet would reach the shape only in the next frame.
     shape.applyCss();
   }
-
-  @Override
-  protected double computePrefWidth(
-      double h, double top, double right, double bottom, double left) {
-    return getSkinnable().diameterProperty().get();
-  }
-
-  @Override
-  protected double computePrefHeight(
-      double w, double top, double right, double bottom, double left) {
-    return getSkinnable().diameterProperty().get();
-  }
-
-  @Override
-  protected double computeMinWidth(double h, double top, double right, double bottom, double left) {
-    return getSkinnable().diameterProperty().get();
-  }
-
-  @Override
-  protected double computeMinHeight(
-      double w, double top, double right, double bottom, double left) {
-    return getSkinnable().diameterProperty().get();
-  }
-
-  @Override
-  protected double computeMaxWidth(double h, double top, double right, double bottom, double left) {
-    return getSkinnable().diameterProperty().get();
-  }
-
-  @Override
-  protected double computeMaxHeight(
-      double w, double top, double right, double bottom, double left) {
-    return getSkinnable().diameterProperty().get();
-  }
 }

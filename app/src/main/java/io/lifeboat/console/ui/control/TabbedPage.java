@@ -19,6 +19,14 @@ public final class TabbedPage {
   private final Display display;
   private final I18n i18n;
 
+  /** The name and the title of a tab. */
+  public interface Tab {
+    /** Its name in preferences and demonstrations. */
+    String id();
+
+    MessageKey title();
+  }
+
   public TabbedPage(String id, Display display, I18n i18n) {
     this.display = display;
     this.i18n = i18n;
@@ -29,7 +37,7 @@ public final class TabbedPage {
   }
 
   public <T extends Region> void add(
-      String id, MessageKey title, Supplier<T> create, BiConsumer<T, ConsoleState> paint) {
+      Tab tab, Supplier<T> create, BiConsumer<T, ConsoleState> paint) {
     Lazy<T> view = new Lazy<>(create);
     class Place extends BorderPane implements Foldable {
       void show(ConsoleState state) {
@@ -52,7 +60,7 @@ public final class TabbedPage {
           }
         });
     place.sceneProperty().addListener((o, was, is) -> show(display.shown()));
-    tabs.add(id, i18n.bind(title), place);
+    tabs.add(tab.id(), i18n.bind(tab.title()), place);
   }
 
   public TabGroup tabs() {

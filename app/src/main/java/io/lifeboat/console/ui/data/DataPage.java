@@ -16,19 +16,14 @@ public final class DataPage {
   public static TabbedPage create(Display display, Actions actions, I18n i18n, Appearance look) {
     TabbedPage page = new TabbedPage("data", display, i18n);
     for (DataTab tab : DataTab.values()) {
-      String id = tab.id();
       switch (tab) {
         case REPLICAS ->
-            page.add(
-                id, tab.title(), () -> new ReplicasTab(display, actions, i18n), ReplicasTab::show);
-        case FILES ->
-            page.add(id, tab.title(), () -> new FilesTab(display, actions, i18n), FilesTab::show);
-        case LOG ->
-            page.add(id, tab.title(), () -> new LogTab(display, actions, i18n, look), LogTab::show);
+            page.add(tab, () -> new ReplicasTab(display, actions, i18n), ReplicasTab::show);
+        case FILES -> page.add(tab, () -> new FilesTab(display, actions, i18n), FilesTab::show);
+        case LOG -> page.add(tab, () -> new LogTab(display, actions, i18n, look), LogTab::show);
         case BACKUPS ->
-            page.add(
-                id, tab.title(), () -> new BackupsTab(display, actions, i18n), BackupsTab::show);
-        case LAB -> page.add(id, tab.title(), () -> new LabTab(display, i18n), LabTab::show);
+            page.add(tab, () -> new BackupsTab(display, actions, i18n), BackupsTab::show);
+        case LAB -> page.add(tab, () -> new LabTab(display, i18n), LabTab::show);
       }
     }
     return page;

@@ -2,12 +2,13 @@ package io.lifeboat.console.ui.data;
 
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.control.TabbedPage;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import java.util.List;
 import java.util.Locale;
 
 /** The tabs of the Data page, in their order. */
-public enum DataTab {
+public enum DataTab implements TabbedPage.Tab {
   REPLICAS,
   FILES,
   LOG,
@@ -17,10 +18,12 @@ public enum DataTab {
   private static final KeysByName<DataTab> TITLES =
       KeysByName.of(DataTab.class, DetectionPanelMsg.class, "tab-*");
 
+  @Override
   public String id() {
     return name().toLowerCase(Locale.ROOT);
   }
 
+  @Override
   public MessageKey title() {
     return TITLES.key(this);
   }

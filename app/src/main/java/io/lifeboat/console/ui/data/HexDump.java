@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.data;
 
+import io.lifeboat.console.ui.control.Boxes;
 import java.util.List;
 import java.util.Locale;
 import javafx.scene.layout.VBox;
@@ -49,8 +50,6 @@ final class HexDump extends VBox {
   }
 
   private static Text text(String words, String style) {
-    Text text = new Text(words);
-    text.getStyleClass().add(style);
-    return text;
+    return Boxes.styled(new Text(words), style);
   }
 }

@@ -68,15 +68,13 @@ final class LabTab extends Sheet {
   }
 
   private Button example(DetectionPanelMsg name, String damaged) {
-    Button button =
-        Buttons.of(
-            name.key(),
-            i18n.bind(name),
-            () -> {
-              written.setText(EXAMPLE);
-              read.setText(damaged);
-            });
-    return button;
+    return Buttons.of(
+        name.key(),
+        i18n.bind(name),
+        () -> {
+          written.setText(EXAMPLE);
+          read.setText(damaged);
+        });
   }
 
   private void compare() {

@@ -29,20 +29,12 @@ public final class DegradationPage {
       LongConsumer onOpen) {
     TabbedPage page = new TabbedPage("degradation", display, i18n);
     for (DegradationTab tab : DegradationTab.values()) {
-      String id = tab.id();
       switch (tab) {
         case TRAFFIC ->
-            page.add(
-                id,
-                tab.title(),
-                () -> new TrafficTab(display, actions, i18n, look),
-                TrafficTab::show);
-        case POLICIES ->
-            page.add(id, tab.title(), () -> new PolicyTab(editor.get(), i18n), PolicyTab::show);
-        case DECISIONS ->
-            page.add(id, tab.title(), () -> new DecisionsTab(i18n, onOpen), DecisionsTab::show);
-        case DETAILS ->
-            page.add(id, tab.title(), () -> new DetailsTab(actions, i18n), DetailsTab::show);
+            page.add(tab, () -> new TrafficTab(display, actions, i18n, look), TrafficTab::show);
+        case POLICIES -> page.add(tab, () -> new PolicyTab(editor.get(), i18n), PolicyTab::show);
+        case DECISIONS -> page.add(tab, () -> new DecisionsTab(i18n, onOpen), DecisionsTab::show);
+        case DETAILS -> page.add(tab, () -> new DetailsTab(actions, i18n), DetailsTab::show);
       }
     }
     return page;

@@ -1,10 +1,11 @@
 package io.lifeboat.console.ui.degradation;
 
+import io.lifeboat.console.ui.control.TabbedPage;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import java.util.Locale;
 
 /** The tabs of the Degradation page, in their order. */
-public enum DegradationTab {
+public enum DegradationTab implements TabbedPage.Tab {
   TRAFFIC(DegradationPanelMsg.TAB_TRAFFIC),
   POLICIES(DegradationPanelMsg.TAB_POLICY),
   DECISIONS(DegradationPanelMsg.TAB_DECISIONS),
@@ -16,11 +17,12 @@ public enum DegradationTab {
     this.title = title;
   }
 
-  /** Its name in preferences and demonstrations. */
+  @Override
   public String id() {
     return name().toLowerCase(Locale.ROOT);
   }
 
+  @Override
   public DegradationPanelMsg title() {
     return title;
   }

@@ -17,7 +17,6 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import javafx.geometry.HPos;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.ColumnConstraints;
@@ -102,8 +101,7 @@ final class GatewayDetails extends VBox {
       line.waiting().setId("waiting-" + id);
       line.p99().setId("p99-" + id);
       lines.put(priority, line);
-      HBox bar = new HBox(line.bar());
-      bar.setAlignment(Pos.CENTER_LEFT);
+      HBox bar = Boxes.centredRow(0, line.bar());
       HBox.setHgrow(line.bar(), Priority.ALWAYS);
       Node[] cells = {name, line.waiting(), bar, line.p99()};
       grid.addRow(1 + priority.ordinal(), cells);

@@ -8,13 +8,13 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.LabelledField;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
@@ -45,11 +45,10 @@ final class OverrideOptions extends VBox {
     this.actions = actions;
     Label title = Labels.bound(i18n.bind(heading), "kit-title");
     Boxes.stretched(title);
-    opener.setId(id + "-options");
+    Buttons.withText(opener, id + "-options", i18n.bind(DegradationPanelMsg.FORM_OPTIONS));
     opener.getStyleClass().addAll("sheet-opener", "small");
     opener.setGraphic(new FontIcon(MaterialDesignC.CHEVRON_RIGHT));
     opener.setMinWidth(USE_PREF_SIZE);
-    opener.textProperty().bind(i18n.bind(DegradationPanelMsg.FORM_OPTIONS));
     reason.setId(id + "-reason");
     duration.setId(id + "-duration");
     duration.getStyleClass().add("override-duration");
@@ -62,8 +61,7 @@ final class OverrideOptions extends VBox {
     HBox fields =
         new HBox(8, why, new LabelledField(i18n.bind(DegradationPanelMsg.FORM_ENDS), duration));
     opener.selectedProperty().subscribe(open -> Labels.setShown(fields, open));
-    HBox head = new HBox(title, opener);
-    head.setAlignment(Pos.CENTER_LEFT);
+    HBox head = Boxes.centredRow(0, title, opener);
     getChildren().addAll(head, fields);
   }
 

@@ -71,8 +71,7 @@ final class SwitchRow extends HBox {
     auto.setMinWidth(USE_PREF_SIZE);
     Tooltip.install(this, meaning);
     Boxes.stretched(title);
-    HBox head = new HBox(title, auto);
-    head.setAlignment(Pos.CENTER_LEFT);
+    HBox head = Boxes.centredRow(0, title, auto);
     VBox words = Boxes.column("degrade-words", head, line);
     words.setAlignment(Pos.CENTER_LEFT);
     setHgrow(words, Priority.ALWAYS);

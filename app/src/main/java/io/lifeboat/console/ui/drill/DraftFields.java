@@ -225,9 +225,7 @@ final class DraftFields extends VBox {
   }
 
   private Label heading(Text text, String style) {
-    Label label = Labels.of(i18n.text(text), style);
-    Boxes.stretched(label);
-    return label;
+    return Boxes.stretched(Labels.of(i18n.text(text), style));
   }
 
   private static VBox card(Node... children) {

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.drill;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -10,7 +11,6 @@ import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 
 /** Shows a trainee who shares the cluster, or that the exercise is out of reach. */
 public final class TeamBar extends HBox {
@@ -27,9 +27,8 @@ public final class TeamBar extends HBox {
     state.setId("team-state");
     members.setId("team-members");
     members.setPrefWidth(0);
-    members.setMaxWidth(Double.MAX_VALUE);
     members.setTooltip(allMembers);
-    HBox.setHgrow(members, Priority.ALWAYS);
+    Boxes.stretched(members);
     getChildren().addAll(state, members);
     i18n.languageProperty().subscribe(() -> show(status));
   }

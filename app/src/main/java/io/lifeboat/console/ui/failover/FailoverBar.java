@@ -8,6 +8,7 @@ import io.lifeboat.console.application.state.failover.Milestone;
 import io.lifeboat.console.application.state.failover.Reading;
 import io.lifeboat.console.application.state.failover.Reading.Known;
 import io.lifeboat.console.application.state.failover.Reading.Pending;
+import io.lifeboat.console.ui.control.Canvases;
 import io.lifeboat.console.ui.theme.Palette;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
@@ -52,10 +53,7 @@ final class FailoverBar extends Region {
 
   @Override
   protected void layoutChildren() {
-    if (canvas.getWidth() != getWidth() || canvas.getHeight() != getHeight()) {
-      canvas.setWidth(getWidth());
-      canvas.setHeight(getHeight());
-    }
+    Canvases.resize(canvas, getWidth(), getHeight());
     paint();
   }
 

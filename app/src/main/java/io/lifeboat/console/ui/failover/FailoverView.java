@@ -32,7 +32,7 @@ import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.Clipboard;
-import javafx.scene.input.ClipboardContent;
+import javafx.scene.input.DataFormat;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
@@ -214,9 +214,8 @@ public final class FailoverView extends BorderPane {
   }
 
   private void copyToClipboard() {
-    ClipboardContent content = new ClipboardContent();
-    content.putString(texts.toClipboardText(table));
-    Clipboard.getSystemClipboard().setContent(content);
+    Clipboard.getSystemClipboard()
+        .setContent(Map.of(DataFormat.PLAIN_TEXT, texts.toClipboardText(table)));
   }
 
   /** Updates the view; touches only rows that have changed. */

@@ -27,7 +27,6 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** Shows one row per control and one column per state, for reviewing style changes. */
@@ -135,9 +134,7 @@ public final class ControlGallery extends ScrollPane {
   }
 
   private static FlowPane row(Node... nodes) {
-    FlowPane row = new FlowPane(GAP, GAP, nodes);
-    row.setMinWidth(Region.USE_PREF_SIZE);
-    return row;
+    return Boxes.uncut(new FlowPane(GAP, GAP, nodes));
   }
 
   private static String displayName(Enum<?> constant) {

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -79,14 +80,10 @@ public final class NodeTable extends GridPane {
     link.setOnAction(e -> display.selectedProperty().set(node));
     link.disableProperty().bind(display.selectedProperty().isEqualTo(node));
     link.getStyleClass().add("node-link");
-    Labeled name = node.isClient() ? new Label(node.value()) : link;
-    name.setMinWidth(USE_PREF_SIZE);
-    return name;
+    return Boxes.uncut(node.isClient() ? new Label(node.value()) : link);
   }
 
   private Label columnHeader(MessageKey name) {
-    Label label = Labels.line(i18n.bind(name), "column-head");
-    label.setMinWidth(USE_PREF_SIZE);
-    return label;
+    return Boxes.uncut(Labels.line(i18n.bind(name), "column-head"));
   }
 }

@@ -11,6 +11,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.faults.Choice;
@@ -22,7 +23,6 @@ import java.util.Locale;
 import java.util.Map;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.Region;
 
 /**
  * The bar that intercepts a message: "The next vote request from n1 to n2: drop, hold, duplicate."
@@ -94,9 +94,7 @@ final class InterceptBar extends FlowPane {
   }
 
   private Label label(NemesisMsg key) {
-    Label label = Labels.line(i18n.bind(key));
-    label.setMinWidth(Region.USE_PREF_SIZE);
-    return label;
+    return Boxes.uncut(Labels.line(i18n.bind(key)));
   }
 
   private CatchMessage command(MessageAction action) {

@@ -119,9 +119,7 @@ final class LinkMatrixView extends GridPane {
 
   private Region cell(NodeId from, NodeId to) {
     if (from.equals(to)) {
-      Region none = new Region();
-      none.getStyleClass().add("matrix-self");
-      return none;
+      return Boxes.styled(new Region(), "matrix-self");
     }
     Link link = new Link(from, to);
     CellView view = new CellView(link);

@@ -52,11 +52,8 @@ public final class LinksPane extends BorderPane {
     legend.setId("links-legend");
     selection.getChildren().add(legend);
     VBox left = Boxes.column("matrix-box", matrix);
-    ScrollPane matrixScroll = wrapInScrollPane(left);
-    matrixScroll.setFitToHeight(false);
-    ScrollPane selectionScroll = wrapInScrollPane(selection);
-    selectionScroll.setFitToWidth(true);
-    selectionScroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    ScrollPane matrixScroll = Boxes.styled(new LiveScrollPane(left), "links-scroll");
+    ScrollPane selectionScroll = LiveScrollPane.vertical(selection, "links-scroll");
     selectionScroll.setMinWidth(196);
     // The selection grows only when the matrix has all the width that it needs.
     selectionScroll.setPrefWidth(0);
@@ -74,19 +71,11 @@ public final class LinksPane extends BorderPane {
     VBox.setVgrow(lower, Priority.ALWAYS);
     lower.setMinHeight(Region.USE_COMPUTED_SIZE);
     // In a low dock, the messages are below the matrix and out of sight.
-    ScrollPane all = wrapInScrollPane(new VBox(upper, lower));
-    all.setFitToWidth(true);
+    ScrollPane all = LiveScrollPane.vertical(new VBox(upper, lower), "links-scroll");
     all.setFitToHeight(true);
-    all.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     setCenter(all);
     setMinSize(0, 0);
     i18n.languageProperty().addListener((o, was, is) -> refresh());
-  }
-
-  private static ScrollPane wrapInScrollPane(Region content) {
-    ScrollPane scroll = new LiveScrollPane(content);
-    scroll.getStyleClass().add("links-scroll");
-    return scroll;
   }
 
   /** Selects these links and gives the matrix the keyboard. */

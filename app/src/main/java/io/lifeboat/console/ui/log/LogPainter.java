@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.log;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.NodeLog;
-import io.lifeboat.console.ui.control.Clips;
+import io.lifeboat.console.ui.control.Canvases;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.LogMsg;
@@ -72,10 +72,7 @@ final class LogPainter {
 
   private void drawAxis(long selected) {
     double y = layout.px();
-    g.setFont(normal);
-    g.setTextBaseline(VPos.CENTER);
-    g.setTextAlign(TextAlignment.LEFT);
-    g.setFill(palette.muted());
+    Canvases.setTextStyle(g, normal, palette.muted(), TextAlignment.LEFT, VPos.CENTER);
     g.fillText(i18n.text(LogMsg.AXIS_INDEX), layout.px() * 0.6, y);
     g.setTextAlign(TextAlignment.CENTER);
     long step = window.labelStep(layout.px() * 5.2);
@@ -130,7 +127,7 @@ final class LogPainter {
 
   private void clipToCells(int row) {
     g.save();
-    Clips.clipToRectangle(
+    Canvases.clipToRectangle(
         g, layout.left() - 1, layout.rowTop(row), layout.cellsWidth() + 2, layout.rowHeight());
   }
 
@@ -170,10 +167,7 @@ final class LogPainter {
     }
     drawBorder(piece.committed(), differs, x, y, w, h);
     if (window.hasCellLabels()) {
-      g.setFont(normal);
-      g.setFill(palette.text());
-      g.setTextAlign(TextAlignment.CENTER);
-      g.setTextBaseline(VPos.CENTER);
+      Canvases.setTextStyle(g, normal, palette.text(), TextAlignment.CENTER, VPos.CENTER);
       String term = piece.kind() == LogPiece.Kind.ENTRIES ? Long.toString(piece.term()) : "?";
       g.fillText(term, x + w / 2, y + h / 2, w - 2);
     }
@@ -295,10 +289,7 @@ final class LogPainter {
             piece.kind() == LogPiece.Kind.ENTRIES ? termColour(piece.term()) : palette.plot());
         g.fillRect(middle - w / 2, centre - h / 2, w, h);
       }
-      g.setFont(normal);
-      g.setFill(palette.text());
-      g.setTextAlign(TextAlignment.CENTER);
-      g.setTextBaseline(VPos.CENTER);
+      Canvases.setTextStyle(g, normal, palette.text(), TextAlignment.CENTER, VPos.CENTER);
       g.fillText(fitting, middle, centre);
     }
   }
@@ -319,10 +310,7 @@ final class LogPainter {
     Row row = picture.rows().get(at);
     NodeLog log = row.log();
     double y = layout.cellTop(at) + layout.cellHeight() / 2;
-    g.setFont(normal);
-    g.setFill(palette.muted());
-    g.setTextBaseline(VPos.CENTER);
-    g.setTextAlign(TextAlignment.LEFT);
+    Canvases.setTextStyle(g, normal, palette.muted(), TextAlignment.LEFT, VPos.CENTER);
     if (row.wiped()) {
       g.fillText(i18n.text(DetectionPanelMsg.FILES_DISK_EMPTY), layout.left() + 4, y);
     } else if (log.lastIndex() == 0) {

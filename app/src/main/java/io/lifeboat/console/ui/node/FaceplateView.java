@@ -41,7 +41,6 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -334,9 +333,7 @@ public final class FaceplateView extends VBox implements Foldable {
   }
 
   private Label label(Text text) {
-    Label label = Labels.line(i18n.text(text), "row-label");
-    label.setMinWidth(Region.USE_PREF_SIZE);
-    return label;
+    return Boxes.uncut(Labels.line(i18n.text(text), "row-label"));
   }
 
   private Label createValueLabel(String id) {

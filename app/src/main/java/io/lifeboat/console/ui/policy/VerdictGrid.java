@@ -8,6 +8,7 @@ import io.lifeboat.console.application.policy.PolicyResults;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.LinkedHashMap;
@@ -17,7 +18,6 @@ import javafx.css.PseudoClass;
 import javafx.geometry.HPos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -61,9 +61,7 @@ final class VerdictGrid extends VBox {
   }
 
   private Label createHeader(MessageKey text) {
-    Label head = Labels.line(i18n.bind(text), "column-head");
-    head.setMinWidth(Region.USE_PREF_SIZE);
-    return head;
+    return Boxes.uncut(Labels.line(i18n.bind(text), "column-head"));
   }
 
   /**

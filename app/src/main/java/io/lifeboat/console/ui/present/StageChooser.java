@@ -15,7 +15,6 @@ import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.policy.FilePicker;
 import java.util.List;
 import java.util.function.Consumer;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -65,8 +64,7 @@ public final class StageChooser extends StackPane {
     auto.setText(i18n.text(PresentMsg.AUTO));
     Boxes.stretched(auto);
     Button close = Buttons.of("present-cancel", i18n.bind(UiMsg.NEW_CLUSTER_CANCEL), cancel);
-    HBox last = new HBox(auto, close);
-    last.setAlignment(Pos.CENTER_LEFT);
+    HBox last = Boxes.centredRow(0, auto, close);
     problem.setId("present-problem");
     Labels.setShown(problem, false);
     Label note = Labels.of(i18n.text(PresentMsg.CHOOSER_NOTE), "muted");

@@ -188,9 +188,7 @@ public final class RecordingsView extends BorderPane {
   }
 
   private Button button(String id, MessageKey name, Consumer<RecordingSummary> act) {
-    Button button = Buttons.of(id, i18n.bind(name), () -> withSelected(act));
-    button.setMinWidth(USE_PREF_SIZE);
-    return button;
+    return Boxes.uncut(Buttons.of(id, i18n.bind(name), () -> withSelected(act)));
   }
 
   private void openFile() {

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.replay;
 import static io.lifeboat.console.ui.theme.Pixels.snap;
 
 import io.lifeboat.console.application.recording.replay.Landmark;
+import io.lifeboat.console.ui.control.Canvases;
 import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Palette;
 import java.util.Arrays;
@@ -104,11 +105,8 @@ final class ScrubTrack extends Region {
 
   @Override
   protected void layoutChildren() {
-    if (canvas.getWidth() != getWidth() || canvas.getHeight() != getHeight()) {
-      canvas.setWidth(getWidth());
-      canvas.setHeight(getHeight());
-      marks.setWidth(getWidth());
-      marks.setHeight(getHeight());
+    if (Canvases.resize(canvas, getWidth(), getHeight())) {
+      Canvases.resize(marks, getWidth(), getHeight());
       paintAll();
     }
   }

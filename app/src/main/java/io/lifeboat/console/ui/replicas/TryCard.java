@@ -131,8 +131,6 @@ final class TryCard extends Card {
   }
 
   private Button button(String id, ReplicasMsg name, Runnable action) {
-    Button button = Buttons.of(id, i18n.bind(name), action);
-    button.setMinWidth(USE_PREF_SIZE);
-    return button;
+    return Boxes.uncut(Buttons.of(id, i18n.bind(name), action));
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.timeline;
 
 import static io.lifeboat.console.ui.theme.Pixels.snap;
 
+import io.lifeboat.console.ui.control.Canvases;
 import io.lifeboat.console.ui.theme.Fonts;
 import io.lifeboat.console.ui.theme.Palette;
 import java.util.HashMap;
@@ -190,10 +191,7 @@ final class Pen {
 
   void drawText(
       String text, double x, double yMiddle, Color color, boolean isBold, TextAlignment align) {
-    g.setFont(isBold ? bold : font);
-    g.setFill(color);
-    g.setTextAlign(align);
-    g.setTextBaseline(VPos.CENTER);
+    Canvases.setTextStyle(g, isBold ? bold : font, color, align, VPos.CENTER);
     g.fillText(text, x, yMiddle);
   }
 }

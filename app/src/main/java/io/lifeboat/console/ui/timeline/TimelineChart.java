@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.timeline.NodeLanes;
 import io.lifeboat.console.application.state.timeline.TimelineView;
+import io.lifeboat.console.ui.control.Canvases;
 import io.lifeboat.console.ui.control.HoverCard;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
@@ -164,10 +165,7 @@ public final class TimelineChart extends Region {
     double axis = Math.max(tools.prefHeight(-1) + 2, px * 1.9);
     double bottom = Math.max(1, height - axis);
     double gutter = Math.ceil(Math.max(tools.prefWidth(-1) + 6, px * 6.2));
-    if (canvas.getWidth() != width || canvas.getHeight() != height) {
-      canvas.setWidth(width);
-      canvas.setHeight(height);
-    }
+    Canvases.resize(canvas, width, height);
     tools.resizeRelocate(2, bottom, tools.prefWidth(-1), axis);
     layOutRows(bottom, px);
     boolean tall = rows.height() > bottom + 0.5;

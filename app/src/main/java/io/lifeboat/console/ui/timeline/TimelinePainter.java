@@ -5,7 +5,7 @@ import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.timeline.NodeLanes;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import io.lifeboat.console.application.state.timeline.TimelineView;
-import io.lifeboat.console.ui.control.Clips;
+import io.lifeboat.console.ui.control.Canvases;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.TimelineMsg;
 import io.lifeboat.console.ui.timeline.LaneRows.Kind;
@@ -71,7 +71,7 @@ final class TimelinePainter {
   void paint(double canvasHeight) {
     g.clearRect(0, 0, frame.width(), canvasHeight);
     g.save();
-    Clips.clipToRectangle(g, 0, 0, frame.width(), frame.bottom());
+    Canvases.clipToRectangle(g, 0, 0, frame.width(), frame.bottom());
     g.translate(0, -frame.scroll());
     scene.rows().rows().forEach(this::drawBackground);
     List<Long> ticks = ticks().within(scene.window(), scene.originMicros());

@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.AdmissionTrends;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.trend.Series;
+import io.lifeboat.console.ui.control.Canvases;
 import io.lifeboat.console.ui.control.FaultFormatter;
 import io.lifeboat.console.ui.control.HoverCard;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -89,9 +90,7 @@ public final class TrendChart extends Region {
 
   @Override
   protected void layoutChildren() {
-    if (canvas.getWidth() != getWidth() || canvas.getHeight() != getHeight()) {
-      canvas.setWidth(getWidth());
-      canvas.setHeight(getHeight());
+    if (Canvases.resize(canvas, getWidth(), getHeight())) {
       paint();
     }
   }
@@ -258,10 +257,7 @@ public final class TrendChart extends Region {
       g.fillRect(left, y, right - left, height);
       shadeFaultPeriods(y, height);
       drawLabels(band, y, height);
-      g.setFont(small);
-      g.setFill(palette.muted());
-      g.setTextAlign(TextAlignment.RIGHT);
-      g.setTextBaseline(VPos.TOP);
+      Canvases.setTextStyle(g, small, palette.muted(), TextAlignment.RIGHT, VPos.TOP);
       g.fillText(i18n.number(band.top(), band.top() < 1 ? 1 : 0), left - px * 0.4, y);
       g.setTextBaseline(VPos.BOTTOM);
       g.fillText("0", left - px * 0.4, y + height);

@@ -133,9 +133,7 @@ public final class WorkloadView extends VBox {
   }
 
   private Label label(UiMsg key) {
-    Label label = Labels.line(i18n.bind(key), "row-label");
-    label.setMinWidth(USE_PREF_SIZE);
-    return label;
+    return Boxes.uncut(Labels.line(i18n.bind(key), "row-label"));
   }
 
   private void onRateSliderMoved() {
