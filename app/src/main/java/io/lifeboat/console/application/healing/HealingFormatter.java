@@ -33,9 +33,7 @@ final class HealingFormatter {
     if (switches > 0) {
       parts.add(Text.of(HealingMsg.DO_SWITCHES, switches));
     }
-    if (has(Kind.LEVEL, all)) {
-      parts.add(Text.of(HealingMsg.DO_LEVEL));
-    }
+    addIfPresent(Kind.LEVEL, HealingMsg.DO_LEVEL, all, parts);
     return parts;
   }
 

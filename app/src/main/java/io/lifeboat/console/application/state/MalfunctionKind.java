@@ -11,6 +11,7 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of malfunctions, from which the trainee chooses a diagnosis. */
@@ -121,12 +122,7 @@ public enum MalfunctionKind {
   }
 
   public static Optional<MalfunctionKind> ofWord(String word) {
-    for (MalfunctionKind kind : values()) {
-      if (kind.word().equals(word)) {
-        return Optional.of(kind);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(kind -> kind.word().equals(word)).findFirst();
   }
 
   /**

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.text;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The languages of the console. English is the base; other bundles are translations. */
 public enum Language {
@@ -33,12 +34,7 @@ public enum Language {
   }
 
   public static Optional<Language> ofTag(String tag) {
-    for (Language language : values()) {
-      if (language.tag.equals(tag)) {
-        return Optional.of(language);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(language -> language.tag.equals(tag)).findFirst();
   }
 
   /** The language for a locale: Chinese for any kind of Chinese, English for all others. */

@@ -9,8 +9,8 @@ import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.CommandGroup;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.UserErrorException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -80,10 +80,6 @@ public final class PolicyCommands extends CommandGroup {
   }
 
   private static List<String> files(String name) {
-    List<String> files = new ArrayList<>();
-    for (PolicyLanguage language : PolicyLanguage.values()) {
-      files.add(name + language.suffix());
-    }
-    return files;
+    return Stream.of(PolicyLanguage.values()).map(language -> name + language.suffix()).toList();
   }
 }

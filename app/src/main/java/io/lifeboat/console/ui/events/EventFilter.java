@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,11 +39,6 @@ record EventFilter(String words, Set<Category> categories, @Nullable NodeId node
       return true;
     }
     String text = title.apply(occurrence).toLowerCase(Locale.ROOT);
-    for (String word : wanted) {
-      if (!text.contains(word)) {
-        return false;
-      }
-    }
-    return true;
+    return Stream.of(wanted).allMatch(text::contains);
   }
 }

@@ -7,10 +7,8 @@ import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -32,10 +30,8 @@ public final class LinkActions {
 
   /** Healing reverts every fault that affects these links, including its effect on other links. */
   public static List<ActionItem> reverts(Actions actions, Set<Link> links, ConsoleState state) {
-    List<ActionItem> reverts = new ArrayList<>();
-    for (FaultView fault : LinkFaultEntries.faultsAffecting(links, state)) {
-      reverts.add(actions.item("revert-" + fault.id(), new RevertFault(fault.id())));
-    }
-    return List.copyOf(reverts);
+    return LinkFaultEntries.faultsAffecting(links, state).stream()
+        .map(fault -> actions.item("revert-" + fault.id(), new RevertFault(fault.id())))
+        .toList();
   }
 }

@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.diagnostics.bench;
 
+import java.util.stream.Stream;
+
 /** Categories of processor time, recognised by thread name. */
 public enum CpuGroup {
   /** Paints frames and copies them to the window. */
@@ -21,11 +23,9 @@ public enum CpuGroup {
 
   /** The group of a Java thread. Threads with unknown names belong to the cluster. */
   public static CpuGroup of(String thread) {
-    for (CpuGroup group : values()) {
-      if (thread.matches(group.threads)) {
-        return group;
-      }
-    }
-    return CLUSTER;
+    return Stream.of(values())
+        .filter(each -> thread.matches(each.threads))
+        .findFirst()
+        .orElse(CLUSTER);
   }
 }

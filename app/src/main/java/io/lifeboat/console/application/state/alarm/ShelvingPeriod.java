@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.state.alarm;
 
+import java.util.stream.Stream;
+
 /** How long an alarm can be shelved. Shelving always expires, so a forgotten alarm comes back. */
 public enum ShelvingPeriod {
   FIVE_MINUTES(5),
@@ -16,12 +18,7 @@ public enum ShelvingPeriod {
 
   /** The shortest shelving period that is at least this long, or else the longest. */
   public static ShelvingPeriod ofMinutes(int minutes) {
-    for (ShelvingPeriod time : values()) {
-      if (time.minutes >= minutes) {
-        return time;
-      }
-    }
-    return AN_HOUR;
+    return Stream.of(values()).filter(time -> time.minutes >= minutes).findFirst().orElse(AN_HOUR);
   }
 
   public int minutes() {

@@ -8,6 +8,7 @@ import io.lifeboat.console.application.state.failover.Reading.Unknown;
 import io.lifeboat.console.application.state.failover.Reading.UnknownReason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One failover.
@@ -59,12 +60,8 @@ public record FailoverRow(Failover failover, List<Reading> readings, boolean run
   }
 
   private static boolean isLaterMilestoneKnown(Failover failover, Milestone milestone) {
-    for (Milestone later : Milestone.values()) {
-      if (later.compareTo(milestone) > 0 && later.ms(failover) != null) {
-        return true;
-      }
-    }
-    return false;
+    return Stream.of(Milestone.values())
+        .anyMatch(later -> later.compareTo(milestone) > 0 && later.ms(failover) != null);
   }
 
   public Reading reading(Milestone milestone) {

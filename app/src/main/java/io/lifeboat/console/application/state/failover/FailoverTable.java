@@ -7,6 +7,7 @@ import io.lifeboat.console.application.state.failover.Reading.Known;
 import io.lifeboat.console.application.state.trend.AxisScale;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,10 +52,8 @@ public record FailoverTable(
     for (int i = failovers.size() - 1; i >= 0; i--) {
       rows.add(FailoverRow.of(failovers.get(i), i == failovers.size() - 1, state));
     }
-    List<MilestoneDistribution> spreads = new ArrayList<>();
-    for (Milestone milestone : Milestone.values()) {
-      spreads.add(distribution(milestone, rows));
-    }
+    List<MilestoneDistribution> spreads =
+        Stream.of(Milestone.values()).map(milestone -> distribution(milestone, rows)).toList();
     return new FailoverTable(
         rows, state.electionTimeoutMs(), scale(rows, state.electionTimeoutMs()), spreads);
   }

@@ -98,10 +98,15 @@ final class FailoverHeadline {
   }
 
   private static boolean hasStopped(Failover failover, ConsoleState state) {
-    return state.events().reversed().stream()
-        .takeWhile(event -> event.atMicros() >= failover.startedAtMicros())
+    return eventsSince(failover, state)
         .filter(event -> event.category() == Category.PROCESS)
         .anyMatch(event -> event.nodes().contains(failover.lost()));
+  }
+
+  /** The events since the start of the failover, the latest first. */
+  private static Stream<ClusterEvent> eventsSince(Failover failover, ConsoleState state) {
+    return state.events().reversed().stream()
+        .takeWhile(event -> event.atMicros() >= failover.startedAtMicros());
   }
 
   private static Text withoutMajority(Text what, NodeId leader) {
@@ -110,8 +115,7 @@ final class FailoverHeadline {
 
   /** The end of another node's process, if that is what cost the leader its majority. */
   private static Optional<Text> describeFollowerLoss(Failover failover, ConsoleState state) {
-    return state.events().reversed().stream()
-        .takeWhile(event -> event.atMicros() >= failover.startedAtMicros())
+    return eventsSince(failover, state)
         .filter(event -> event.atMicros() == failover.startedAtMicros())
         .filter(event -> event.category() == Category.PROCESS)
         .filter(event -> event.weight() == Severity.ABNORMAL)
@@ -149,8 +153,7 @@ final class FailoverHeadline {
 
   /** The safety properties start again with a recovery, so they do not show what it has lost. */
   private static boolean hasRecoveredWithLoss(Failover failover, ConsoleState state) {
-    return state.events().reversed().stream()
-        .takeWhile(event -> event.atMicros() >= failover.startedAtMicros())
+    return eventsSince(failover, state)
         .filter(event -> event.weight() == Severity.ABNORMAL)
         .anyMatch(event -> event.explanation().key().equals(DetectionMsg.QUORUM_RECOVERED_WHY));
   }
