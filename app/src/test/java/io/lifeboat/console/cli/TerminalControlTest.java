@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
-import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -57,7 +56,7 @@ class TerminalControlTest {
   void jsonKeepsItsMeaning() {
     Map<String, String> value = Map.of(HOSTILE, "\\" + HOSTILE.substring(9));
 
-    terminal.out().println(JsonOutput.of(value));
+    terminal.out().println(JsonMappers.INDENTED.writeValueAsString(value));
 
     assertThat(written.toString()).doesNotContainPattern(CONTROLS);
     Object read = JsonMappers.ONE_LINE.readValue(written.toString(), Object.class);

@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.bench;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.diagnostics.bench.AgeingBenchmark;
 import io.lifeboat.console.application.diagnostics.bench.AgeingMeasurement;
 import io.lifeboat.console.application.text.Columns;
@@ -10,7 +11,6 @@ import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.Range;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -82,7 +82,7 @@ final class AgeCommand extends BaseCommand {
             });
     int code = open(new ConsoleOptions(bench, config, language, null));
     if (json) {
-      terminal.out().println(JsonOutput.of(steps));
+      terminal.out().println(JsonMappers.INDENTED.writeValueAsString(steps));
     }
     if (code == ExitCode.HOLDS && steps.size() <= AgeingBenchmark.STEPS) {
       terminal.err().println(messages.get(BenchMsg.AGE_INCOMPLETE));

@@ -1,13 +1,13 @@
 package io.lifeboat.console.cli.bench;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.CommandGroup;
 import io.lifeboat.console.cli.common.ConsoleOptions;
-import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.Range;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +69,7 @@ public final class BenchCommands extends CommandGroup {
 
     private void print(ConsoleCost cost) {
       if (json) {
-        terminal.out().println(JsonOutput.of(cost));
+        terminal.out().println(JsonMappers.INDENTED.writeValueAsString(cost));
       } else {
         new CostTable(messages).lines(cost).forEach(terminal.out()::println);
       }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.cli.drill;
 
 import io.lifeboat.cluster.history.HistoryDamagedException;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.files.OutputFormat;
 import io.lifeboat.console.application.files.OutputKind;
@@ -24,7 +25,6 @@ import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.CsvOptions;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.ReportFile;
 import io.lifeboat.console.cli.common.UserErrorException;
@@ -137,7 +137,8 @@ public final class ScoreCommand extends BaseCommand {
     if (recorded.thinned()) {
       console.println(messages.get(CliMsg.SCORE_THINNED));
     }
-    report.finish(JsonOutput.of(result.toFields(messages)) + "\n", messages);
+    report.finish(
+        JsonMappers.INDENTED.writeValueAsString(result.toFields(messages)) + "\n", messages);
     return result.isComplete() ? ExitCode.HOLDS : ExitCode.NOT_KNOWN;
   }
 

@@ -1,11 +1,11 @@
 package io.lifeboat.console.cli.installation;
 
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.JsonOutput;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +32,7 @@ public final class DoctorCommand extends BaseCommand {
       Map<String, Object> named = new LinkedHashMap<>();
       found.forEach(
           (what, value) -> named.put(what.name().toLowerCase(Locale.ROOT), toJsonValue(value)));
-      terminal.out().println(JsonOutput.of(named));
+      terminal.out().println(JsonMappers.INDENTED.writeValueAsString(named));
     } else {
       List<List<String>> rows =
           found.entrySet().stream()

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.checksum.ChecksumLab;
 import io.lifeboat.cluster.checksum.ErrorKind;
 import io.lifeboat.cluster.checksum.LabReport;
 import io.lifeboat.cluster.journal.RecordLocations;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.Text;
@@ -11,7 +12,6 @@ import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.UserErrorException;
@@ -93,7 +93,7 @@ final class LabCommand extends BaseCommand {
   protected int run() throws UserErrorException {
     LabReport report = createLab().run(kind, burst, trials, seed);
     if (json) {
-      terminal.out().println(JsonOutput.of(report));
+      terminal.out().println(JsonMappers.INDENTED.writeValueAsString(report));
     } else {
       new LabTable(terminal.out(), messages).print(report);
     }

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.TextTooLongException;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
@@ -17,7 +18,6 @@ import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
 import java.io.IOException;
@@ -100,7 +100,7 @@ public final class PolicyCheckCommand extends BaseCommand {
     }
     Report report = report(asked, source);
     if (json) {
-      terminal.out().println(JsonOutput.of(report));
+      terminal.out().println(JsonMappers.INDENTED.writeValueAsString(report));
     } else {
       new PolicyCheckTable(terminal.out(), messages).print(report);
     }

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.linearizability.HistoryConflict;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
 import io.lifeboat.cluster.checker.linearizability.ReachedLimit;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.recording.linearizability.CheckedHistory;
 import io.lifeboat.console.application.recording.linearizability.ConflictLayout;
@@ -20,7 +21,6 @@ import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.ReportFile;
 import io.lifeboat.console.cli.common.UserErrorException;
@@ -136,7 +136,7 @@ public final class CheckHistoryCommand extends BaseCommand {
       }
     }
     if (json) {
-      terminal.out().println(JsonOutput.of(new Report(files)));
+      terminal.out().println(JsonMappers.INDENTED.writeValueAsString(new Report(files)));
       page.writePartial(LinearizabilityPage.of(judged, messages));
     } else {
       page.finish(LinearizabilityPage.of(judged, messages), messages);

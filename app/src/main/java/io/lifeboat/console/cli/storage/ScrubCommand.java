@@ -8,11 +8,11 @@ import io.lifeboat.cluster.journal.ScanProgressListener;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.ProgressLine;
 import io.lifeboat.console.cli.common.UserErrorException;
@@ -62,7 +62,7 @@ public final class ScrubCommand extends BaseCommand {
     try {
       Report report = scan(directory.toRealPath());
       if (json) {
-        terminal.out().println(JsonOutput.of(report));
+        terminal.out().println(JsonMappers.INDENTED.writeValueAsString(report));
       }
       return report.sound() ? ExitCode.HOLDS : ExitCode.BROKEN;
     } catch (IOException e) {

@@ -1,7 +1,5 @@
 package io.lifeboat.console.application.training.drill;
 
-import io.lifeboat.cluster.command.Actor;
-import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.command.ScenarioCompatibility;
@@ -492,10 +490,5 @@ public final class DrillController {
   private void showStatus(Text words) {
     note = words;
     onChange.run();
-  }
-
-  /** Converts an instructor's commands in a run into the text of a new drill. */
-  public static Optional<String> fromRecording(List<FactRecord> facts, String id) {
-    return RecordingToDrillConverter.createDrill(facts, id, Actor.INSTRUCTOR);
   }
 }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.instructor;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -10,7 +11,7 @@ import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.RecordingToDrillConverter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -350,7 +351,9 @@ public final class InstructorController {
         Text.of(InstructorMsg.NOTE_READING),
         () -> {
           try {
-            draft.set(DrillController.fromRecording(readFacts(file), id).orElse(null));
+            draft.set(
+                RecordingToDrillConverter.createDrill(readFacts(file), id, Actor.INSTRUCTOR)
+                    .orElse(null));
             return Text.of(
                 draft.get() == null ? InstructorMsg.NOTE_NOTHING_BROKEN : InstructorMsg.NOTE_DRILL);
           } catch (IOException e) {
