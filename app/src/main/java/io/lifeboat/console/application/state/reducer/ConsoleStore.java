@@ -34,15 +34,13 @@ public final class ConsoleStore implements AutoCloseable {
    */
   private static final long LATENESS_MICROS = 50_000;
 
-  private static final long PAUSE_NEWS_NANOS = 200_000_000;
-
   private static final Logger log = LoggerFactory.getLogger(ConsoleStore.class);
 
   private final FactInbox inbox;
   private final BlockingQueue<AlarmAction> actions = new ArrayBlockingQueue<>(MAX_ACTIONS);
   private final Queue<HistoryNote> notes = new ArrayBlockingQueue<>(MAX_NOTES);
   private final FactClock clock;
-  private final WakeDetector waking = new WakeDetector(System.nanoTime(), PAUSE_NEWS_NANOS);
+  private final WakeDetector waking = new WakeDetector(System.nanoTime());
   private final AutoCloseable subscription;
   private final Consumer<ConsoleState> listener;
   private final Thread thread;
@@ -160,18 +158,11 @@ public final class ConsoleStore implements AutoCloseable {
   /** Waits for facts, for the operator, or for the next change of an alarm. */
   private FactInbox.@Nullable Batch take(ConsoleReducer fold) throws InterruptedException {
     long due = fold.nextDueMicros();
-    if (due == Long.MAX_VALUE) {
-      return inbox.take(Long.MAX_VALUE);
-    }
-    long before = System.nanoTime();
-    long untilDue = Math.max(0, due + LATENESS_MICROS - clock.nowMicros()) * NANOS_PER_MICRO;
-    long wait = Math.max(untilDue, waking.remainingNanos(before));
-    FactInbox.Batch batch = inbox.take(wait);
-    boolean overslept = System.nanoTime() - before - wait > LATENESS_MICROS * NANOS_PER_MICRO;
-    // After a pause of this machine, waits for the fact that reports it, which must come first.
-    return overslept && batch != null && batch.facts().isEmpty()
-        ? inbox.take(PAUSE_NEWS_NANOS)
-        : batch;
+    long untilDue =
+        due == Long.MAX_VALUE
+            ? Long.MAX_VALUE
+            : Math.max(0, due + LATENESS_MICROS - clock.nowMicros()) * NANOS_PER_MICRO;
+    return inbox.take(waking.planWait(untilDue));
   }
 
   /** Processes the operator's responses and the passing of time. */

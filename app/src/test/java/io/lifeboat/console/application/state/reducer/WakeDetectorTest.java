@@ -7,14 +7,27 @@ import org.junit.jupiter.api.Test;
 class WakeDetectorTest {
   private static final long MS = 1_000_000;
 
+  private final WakeDetector detector = new WakeDetector(0);
+
   @Test
   void holdsTimeBackOnlyBrieflyAfterLongGap() {
-    WakeDetector detector = new WakeDetector(0, 100 * MS);
+    assertThat(detector.planWait(Long.MAX_VALUE)).isEqualTo(Long.MAX_VALUE);
     assertThat(detector.isWaking(1_900 * MS)).isFalse();
-
     assertThat(detector.isWaking(60_000 * MS)).isTrue();
-    assertThat(detector.isWaking(60_060 * MS)).isTrue();
-    assertThat(detector.remainingNanos(60_060 * MS)).isEqualTo(40 * MS);
-    assertThat(detector.isWaking(60_100 * MS)).isFalse();
+    assertThat(detector.isWaking(60_160 * MS)).isTrue();
+    assertThat(detector.planWait(0)).isEqualTo(40 * MS);
+    assertThat(detector.isWaking(60_200 * MS)).isFalse();
+  }
+
+  @Test
+  void holdsTimeBackAfterWaitThatEndedLate() {
+    detector.planWait(300 * MS);
+    assertThat(detector.isWaking(340 * MS)).isFalse();
+
+    detector.planWait(300 * MS);
+    assertThat(detector.isWaking(700 * MS)).isTrue();
+
+    assertThat(detector.planWait(0)).isEqualTo(200 * MS);
+    assertThat(detector.isWaking(901 * MS)).isFalse();
   }
 }
