@@ -79,7 +79,7 @@ class FaultStripTest extends GuiTest {
   }
 
   @Test
-  void replaysLastElectionMuchLaterAndEscapeReturnsLive() {
+  void replaysLastElectionMuchLaterAndEscapeReturnsLive() throws Exception {
     await("nothing to replay", () -> find("replay-slowly").isDisabled());
     click("quick-kill-leader");
     awaitLeader(N2);
@@ -89,7 +89,11 @@ class FaultStripTest extends GuiTest {
     await(
         "the past",
         () -> textOf("past-mark").startsWith("Replay") && describe("n1").contains("Leader"));
+    await("the marked alarm", () -> textOf("banner-title").startsWith("Live: n1 is down"));
+    assertThat(textOf("banner-news")).startsWith("At the time shown: ");
+    shot("band-replay");
     press(KeyCode.ESCAPE);
     await("the present", () -> !isThere("past-mark") && describe("n2").contains("Leader"));
+    await("the plain alarm", () -> !textOf("banner-title").startsWith("Live"));
   }
 }

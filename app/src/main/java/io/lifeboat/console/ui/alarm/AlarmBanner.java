@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the most urgent alarm that is active and unacknowledged. It always uses the latest state,
- * because a frozen display must not hide an alarm.
+ * because a frozen display or a replay must not hide an alarm. It then marks the alarm as live.
  */
 public final class AlarmBanner extends HBox {
   /** For this long after the alarm changes, a click may have been meant for the previous one. */
@@ -140,11 +140,14 @@ public final class AlarmBanner extends HBox {
     if (model == null || !model.isShown()) {
       return true;
     }
-    Text alarm = model.line().title();
-    Optional<Text> related = headline.gistAbove(model.line());
+    boolean isLive = display.isLive();
+    Text alarm = isLive ? model.title() : Text.of(AlarmBoardMsg.BANNER_LIVE, model.title());
+    Text sentence =
+        isLive ? headline.sentence() : Text.of(AlarmBoardMsg.BANNER_PAST, headline.sentence());
+    Optional<Text> related = headline.gistAbove(model.line()).filter(_ -> isLive);
     Optional<Text> gist = related.filter(this::fitsAsTitle);
     title.setText(i18n.text(gist.orElse(alarm)));
-    allNews.set(i18n.text(gist.isPresent() ? alarm : headline.sentence()));
+    allNews.set(i18n.text(gist.isPresent() ? alarm : sentence));
     whole.setText(title.getText() + "\n" + allNews.get());
     setAccessibleHelp(whole.getText());
     // Good news, such as an election, does not take the colour of the alarm below it.
@@ -206,7 +209,8 @@ public final class AlarmBanner extends HBox {
     Labels.showOrHide(more, i18n, model.more());
     Labels.showOrHide(flood, i18n, model.flood());
 
-    setAccessibleText(priority.getText() + ": " + i18n.text(line.title()) + ", " + since.getText());
+    setAccessibleText(
+        priority.getText() + ": " + i18n.text(model.title()) + ", " + since.getText());
     advice.show(line.key(), line);
     setShown(true);
   }

@@ -37,6 +37,11 @@ record AlarmBannerModel(AlarmLine line, Text since, @Nullable Text more, @Nullab
         alarms.flood() ? Text.of(AlarmBoardMsg.BANNER_FLOOD, alarms.recent()) : null);
   }
 
+  /** During its off-delay an alarm is still raised, but its title is no longer true. */
+  Text title() {
+    return line.clearing() ? Text.of(AlarmBoardMsg.BANNER_CLEARING, line.title()) : line.title();
+  }
+
   /** A cleared alarm can still be acknowledged, but is not shown. */
   boolean isShown() {
     return line.state() == AlarmState.UNACKNOWLEDGED;

@@ -44,9 +44,14 @@ public final class Display {
   /** Accepts a newer state. A frozen display does not change. */
   public void update(ConsoleState state) {
     latest = state;
-    if (!frozen.get() && !past) {
+    if (isLive()) {
       shown = state;
     }
+  }
+
+  /** Whether the displayed state follows the latest one, and is neither frozen nor replayed. */
+  public boolean isLive() {
+    return !frozen.get() && !past;
   }
 
   /** Shows another moment of the run while the display is frozen. */

@@ -3,6 +3,10 @@ package io.lifeboat.console.ui.alarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.state.Degradations;
+import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
@@ -36,6 +40,7 @@ class AlarmBoardTest {
         null,
         null,
         1,
+        false,
         false,
         null,
         List.of());
@@ -76,6 +81,33 @@ class AlarmBoardTest {
     assertThat(text(banner.since())).isEqualTo("for 12 s");
     assertThat(text(Objects.requireNonNull(banner.more()))).isEqualTo("one more alarm");
     assertThat(banner.flood()).isNull();
+  }
+
+  @Test
+  void bannerDoesNotClaimDegradationThatHasEnded() {
+    Facts facts =
+        Facts.healthy(3)
+            .pause(20_000)
+            .add(Degradations.level(ServiceLevel.REDUCED, TreatmentCause.POLICY))
+            .pause(6_000)
+            .add(Degradations.figures(10, 0));
+    assertThat(bannerTitle(facts)).isEqualTo("The service is degraded");
+
+    facts.add(Degradations.level(ServiceLevel.NORMAL, null));
+    assertThat(bannerTitle(facts)).isEqualTo("Just ended: The service is degraded");
+  }
+
+  @Test
+  void bannerPutsRefusalsOfItsWindowInPastTense() {
+    Facts facts = Facts.healthy(3).pause(20_000);
+    for (int i = 0; i < 24; i++) {
+      facts.pause(249).add(Degradations.figures(10, i < 20 ? 20 : 0));
+    }
+    assertThat(bannerTitle(facts)).isEqualTo("Many requests were refused in the last few seconds");
+  }
+
+  private static String bannerTitle(Facts facts) {
+    return text(AlarmBannerModel.of(facts.state().visibleAlarms(), 0).orElseThrow().title());
   }
 
   @Test

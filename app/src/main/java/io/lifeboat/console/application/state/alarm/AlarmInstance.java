@@ -93,6 +93,7 @@ record AlarmInstance(
         state == AlarmState.SHELVED ? shelvedUntilMicros : null,
         raises,
         isChattering(nowMicros),
+        condition == Condition.FALLING,
         signal == null || title != null ? title : signal.evidence(),
         List.of());
   }

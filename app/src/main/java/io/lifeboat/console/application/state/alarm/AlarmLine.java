@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param shelvedUntilMicros when it is unshelved automatically; null when it is not shelved
  * @param raises how often it was raised in this run
  * @param chattering whether it was raised three times or more within a minute
+ * @param clearing whether its condition has ended, and its off-delay has not
  * @param evidence details about its condition that the title does not contain, or null
  * @param consequences alarms that follow from it and are not listed separately
  */
@@ -26,6 +27,7 @@ public record AlarmLine(
     @Nullable Long shelvedUntilMicros,
     int raises,
     boolean chattering,
+    boolean clearing,
     @Nullable Text evidence,
     List<AlarmLine> consequences) {
 
@@ -45,6 +47,7 @@ public record AlarmLine(
             shelvedUntilMicros,
             raises,
             chattering,
+            clearing,
             evidence,
             others);
   }
