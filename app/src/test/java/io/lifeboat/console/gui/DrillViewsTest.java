@@ -117,6 +117,24 @@ class DrillViewsTest extends GuiTest {
   }
 
   @Test
+  void typedNameCountsWhenDrillBegins() throws Exception {
+    openPane(900, 800);
+    desk.useName(null, name -> {});
+    chooseFirst();
+    until("the briefing", () -> isThere("drill-begin") && find("drill-begin").isFocused());
+    click("drill-ask-name");
+    type("Ada");
+    until("its button", () -> !find("drill-use-name").isDisabled());
+    press(KeyCode.TAB);
+    assertThat(onFx(desk::needsName)).as("No name can still be chosen").isTrue();
+
+    click("drill-begin");
+
+    until("it prepares", () -> session.view().phase() == DrillView.Phase.PREPARING);
+    assertThat(onFx(desk::recordedName)).isEqualTo("Ada");
+  }
+
+  @Test
   void clicksThroughDrillFromListToDebrief() throws Exception {
     openPane(900, 800);
     begin();
