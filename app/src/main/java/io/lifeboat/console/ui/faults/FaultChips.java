@@ -7,7 +7,6 @@ import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.InjectedDamage;
-import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
@@ -77,7 +76,7 @@ public final class FaultChips extends Region {
         all.add(
             new Entry(
                 fault.id(),
-                FaultKindNames.noun(fault.kind(), fault.targets()),
+                FaultNames.brief(fault, state),
                 ends == null ? null : (Long) LedgerViewModel.secondsLeft(ends, state.nowMicros()),
                 new RevertFault(fault.id())));
       }

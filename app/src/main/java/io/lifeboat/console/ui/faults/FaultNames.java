@@ -19,9 +19,11 @@ import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.KindNames;
 import io.lifeboat.console.application.state.narration.LinkFormatter;
+import io.lifeboat.console.application.state.narration.LinkNames;
 import io.lifeboat.console.application.state.narration.RecoveryFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
@@ -41,6 +43,17 @@ public final class FaultNames {
         .commandOf(fault)
         .flatMap(FaultNames::of)
         .orElseGet(() -> FaultKindNames.label(fault.kind(), fault.targets()));
+  }
+
+  /** A name for a chip. The targets of a fault on links are all their ends, which say little. */
+  static Text brief(FaultView fault, ConsoleState state) {
+    return switch (state.commandOf(fault).orElse(null)) {
+      case DisturbLinks c ->
+          Text.of(FactsMsg.EFFECT_ON, LinkNames.of(c.links()), LinkFormatter.of(c.effect()));
+      case HoldMessages c ->
+          Text.of(FactsMsg.EFFECT_ON, LinkNames.of(c.links()), Text.of(NemesisMsg.LEDGER_HELD));
+      case null, default -> FaultKindNames.noun(fault.kind(), fault.targets());
+    };
   }
 
   private static Optional<Text> of(Command command) {

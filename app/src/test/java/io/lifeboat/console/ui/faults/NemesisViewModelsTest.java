@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.ApplyWrongly;
 import io.lifeboat.cluster.command.NemesisCommand.ChangeState;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
+import io.lifeboat.cluster.command.NemesisCommand.DisturbLinks;
 import io.lifeboat.cluster.command.NemesisCommand.HoldMessages;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
@@ -16,10 +17,13 @@ import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.cluster.command.NemesisCommand.WipeDisk;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TargetRole;
@@ -27,6 +31,8 @@ import io.lifeboat.console.application.command.NumberInput;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.faults.LedgerViewModel.Entry;
@@ -195,6 +201,27 @@ class NemesisViewModelsTest {
 
     assertThat(LedgerViewModel.of(state).entries().getFirst().name().key())
         .isEqualTo(NemesisMsg.LEDGER_SOME_MESSAGES);
+  }
+
+  @Test
+  void chipNamesLinksBrieflyAndTheirEffect() {
+    Set<Link> links = LinkShapes.between(List.of(N2), List.of(N1, NodeId.of(3), NodeId.CLIENT));
+    LinkEffect delay = LinkEffect.NONE.withDelay(200, 0, DelayShape.UNIFORM);
+
+    assertThat(chip(new DisturbLinks(links, Set.of(), delay, 0)))
+        .isEqualTo("links of n2: 200 ms delay");
+    assertThat(chip(new DisturbLinks(links, Set.of(), LinkEffect.NONE.withLoss(20), 0)))
+        .isEqualTo("links of n2: 20 % lost");
+    assertThat(chip(new HoldMessages(Set.of(new Link(N1, N2)), Set.of(), 0)))
+        .isEqualTo("n1 → n2: held");
+  }
+
+  private static String chip(Command command) {
+    Fact running =
+        new Fact.FaultChanged("f1", FaultKind.LINKS, List.of(N1), FaultPhase.RUNNING, null, null);
+    ConsoleState state = Facts.healthy(3).requested("c1", command).add(running, "c1").state();
+    return Messages.strict(Language.ENGLISH)
+        .format(FaultNames.brief(state.faults().getFirst(), state));
   }
 
   @Test
