@@ -1,7 +1,5 @@
 package io.lifeboat.console.ui.frame;
 
-import io.lifeboat.cluster.command.LogbookCommand;
-import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -78,22 +76,10 @@ public final class FooterView extends HBox {
                     Text.of(state.flushOnCommit() ? UiMsg.RUN_FLUSHED : UiMsg.RUN_NOT_FLUSHED)));
   }
 
-  /**
-   * Notes are not requests to the cluster. Heal all unlocks the faults that it has locked, which is
-   * news only if it fails.
-   */
-  private static boolean isWorthShowing(CommandView view) {
-    return switch (view.command()) {
-      case LogbookCommand _ -> false;
-      case RearmFaults _ -> view.outcome() != null && !(view.outcome() instanceof Outcome.Ok);
-      default -> true;
-    };
-  }
-
   public static Text lastCommand(ConsoleState state) {
     CommandView last =
         state.commands().reversed().stream()
-            .filter(FooterView::isWorthShowing)
+            .filter(view -> CommandView.isWorthShowing(view.command(), view.outcome()))
             .findFirst()
             .orElse(null);
     if (last == null) {

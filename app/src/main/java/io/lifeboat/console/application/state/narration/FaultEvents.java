@@ -12,6 +12,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
+import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -39,6 +40,9 @@ final class FaultEvents {
     if (f.command() instanceof LogbookCommand said) {
       return LogbookEvents.describe(said, f.name());
     }
+    if (!CommandView.isWorthShowing(f.command(), null)) {
+      return null;
+    }
     return commandEvent(
         Severity.NORMAL,
         LogbookEvents.withName(
@@ -48,7 +52,7 @@ final class FaultEvents {
 
   static @Nullable EventText completed(NarrationContext context, CommandId id, Outcome outcome) {
     Command asked = context.command(id);
-    if (asked instanceof LogbookCommand) {
+    if (!CommandView.isWorthShowing(asked, outcome)) {
       return null;
     }
     Text what = asked == null ? Text.of(CommandMsg.DO_UNKNOWN) : CommandText.of(asked).request();
