@@ -211,6 +211,10 @@ public final class CompositionRoot {
     return store;
   }
 
+  WindowPreferences choices() {
+    return choices;
+  }
+
   Cluster cluster() {
     return cluster;
   }

@@ -293,6 +293,8 @@ public final class ConsoleApplication {
     Demo demo = next.demo();
     if (demo != null) {
       console.window().startDemo(demo, this::returnToOwnCluster, () -> demonstrate(demo));
+    } else {
+      console.choices().addChoiceListener(() -> saveChoices(console.choices()));
     }
     if (trainee != null) {
       trainee.show(stage);
@@ -524,16 +526,23 @@ public final class ConsoleApplication {
             chosen,
             after -> {
               // A demonstration leaves the user's window, layout and tour as they were.
-              save(was.session().demo() == null ? after : chosen);
+              chosen = was.session().demo() == null ? after : chosen;
+              save();
               meanwhile.accept(was.session());
             },
             () -> then.accept(was));
   }
 
-  private void save(Preferences preferences) {
-    chosen = preferences;
+  /** Saves a choice at once, because the process may be killed. */
+  private void saveChoices(WindowPreferences choices) {
+    chosen = choices.captureChoices(chosen);
+    Thread.ofVirtual().name("save-settings").start(this::save);
+  }
+
+  /** Writes the latest preferences, so the order of concurrent calls does not matter. */
+  private synchronized void save() {
     try {
-      settings.save(preferences);
+      settings.save(chosen);
     } catch (IOException e) {
       log.warn("LB-004: the settings could not be kept", e);
     }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.console.application.settings.Preferences;
+import io.lifeboat.console.application.settings.ThemeChoice;
 import io.lifeboat.console.application.settings.WindowBounds;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.display.Display;
@@ -10,6 +11,7 @@ import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Theme;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javafx.application.ColorScheme;
 import javafx.application.Platform;
 import javafx.geometry.Rectangle2D;
@@ -17,8 +19,8 @@ import javafx.stage.Screen;
 import javafx.stage.Stage;
 
 /**
- * Applies the saved preferences to the window at the start. Saves only the user's changes at the
- * end, so that a command-line option does not persist.
+ * Applies the saved preferences to the window at the start. Captures only the user's changes, so
+ * that a command-line option does not persist.
  */
 final class WindowPreferences {
   private static final String MAIN = "main";
@@ -30,19 +32,19 @@ final class WindowPreferences {
   private final Appearance look;
   private final Display display;
   private final ConsoleWindow window;
-  private final Language firstLanguage;
-  private final Theme firstTheme;
+  private Language language;
+  private Theme theme;
 
   WindowPreferences(I18n i18n, Appearance look, Display display, ConsoleWindow window) {
     this.i18n = i18n;
     this.look = look;
     this.display = display;
     this.window = window;
-    this.firstLanguage = i18n.language();
-    this.firstTheme = look.theme();
+    this.language = i18n.language();
+    this.theme = look.theme();
   }
 
-  static Theme theme(io.lifeboat.console.application.settings.ThemeChoice chosen) {
+  static Theme theme(ThemeChoice chosen) {
     return switch (chosen) {
       case LIGHT -> Theme.LIGHT;
       case DARK -> Theme.DARK;
@@ -85,23 +87,37 @@ final class WindowPreferences {
                 screen.getVisualBounds().contains(place.x() + place.width() / 2, place.y() + 20));
   }
 
-  /** The current preferences. */
-  Preferences capture(Stage stage, Preferences before) {
+  /** Calls the listener whenever the user chooses a language or an appearance. */
+  void addChoiceListener(Runnable listener) {
+    Stream.of(
+            i18n.languageProperty(),
+            look.themeProperty(),
+            look.textScaleProperty(),
+            display.reduceMotionProperty())
+        .forEach(choice -> choice.addListener((o, was, is) -> listener.run()));
+  }
+
+  /** Adds what the user has chosen since the last call. */
+  Preferences captureChoices(Preferences before) {
     Preferences after =
         before
             .withTourSeen(before.tourSeen() || window.hasSeenTour())
             .withTextScale(look.normalTextScale())
             .withReduceMotion(display.reduceMotionProperty().get());
-    if (i18n.language() != firstLanguage) {
-      after = after.withLanguage(i18n.language());
+    if (i18n.language() != language) {
+      language = i18n.language();
+      after = after.withLanguage(language);
     }
-    if (look.theme().isDark() != firstTheme.isDark()) {
-      after =
-          after.withTheme(
-              look.theme().isDark()
-                  ? io.lifeboat.console.application.settings.ThemeChoice.DARK
-                  : io.lifeboat.console.application.settings.ThemeChoice.LIGHT);
+    if (look.theme().isDark() != theme.isDark()) {
+      theme = look.theme();
+      after = after.withTheme(theme.isDark() ? ThemeChoice.DARK : ThemeChoice.LIGHT);
     }
+    return after;
+  }
+
+  /** Like {@link #captureChoices}, with the window's position and layout. */
+  Preferences capture(Stage stage, Preferences before) {
+    Preferences after = captureChoices(before);
     if (stage.getWidth() > 0 && !stage.isFullScreen() && !stage.isIconified()) {
       after =
           after.withWindow(
