@@ -115,6 +115,15 @@ class PaletteButtonsTest extends WholeWindowTest {
 
     await("the versions", () -> ((ToggleButton) find("policy-page-versions")).isSelected());
     assertThat(cluster.asked()).isEmpty();
+
+    // This button waits for a selection on its page.
+    press(KeyCode.CONTROL, KeyCode.K);
+    type("report");
+    shot("palette-report");
+    assertThat(onFx(this::firstEntry).line())
+        .isEqualTo("Recordings · Opens the page with this button.");
+    press(KeyCode.ENTER);
+    await("the recordings", () -> isThere("report"));
   }
 
   @Test

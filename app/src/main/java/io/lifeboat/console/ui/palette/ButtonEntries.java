@@ -1,6 +1,8 @@
 package io.lifeboat.console.ui.palette;
 
 import io.lifeboat.console.ui.control.Foldable;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,11 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ButtonEntries {
   private final List<PaletteEntry> commands;
+  private final I18n i18n;
   private final Set<Node> seen = new HashSet<>();
   private final List<PaletteEntry> found = new ArrayList<>();
 
-  private ButtonEntries(List<PaletteEntry> commands) {
+  private ButtonEntries(List<PaletteEntry> commands, I18n i18n) {
     this.commands = commands;
+    this.i18n = i18n;
   }
 
   /**
@@ -37,8 +41,8 @@ public final class ButtonEntries {
    *
    * @param parts a view that lies in several of them belongs to the first
    */
-  static List<PaletteEntry> of(List<Foldable.Part> parts, List<PaletteEntry> commands) {
-    ButtonEntries buttons = new ButtonEntries(commands);
+  static List<PaletteEntry> of(List<Foldable.Part> parts, List<PaletteEntry> commands, I18n i18n) {
+    ButtonEntries buttons = new ButtonEntries(commands, i18n);
     parts.forEach(part -> buttons.enter(part, List.of()));
     return buttons.found;
   }
@@ -99,16 +103,24 @@ public final class ButtonEntries {
         .anyMatch(it -> it.name().equals(label) && (place.isEmpty() || it.line().equals(help)))) {
       return;
     }
+    // If a disabled button gives no reason, its page shows what is missing, such as a selection.
+    boolean onlyOpens = button.isDisabled() && help.isEmpty();
+    String effect = onlyOpens ? i18n.text(UiMsg.PALETTE_ONLY_OPENS) : help;
     String line =
-        Stream.of(place, orEmpty(button.getAccessibleText()), help)
+        Stream.of(place, orEmpty(button.getAccessibleText()), effect)
             .filter(words -> !words.isEmpty() && !words.equals(label))
             .collect(Collectors.joining(" · "));
-    found.add(
-        new PaletteEntry(label, line, "", !button.isDisabled(), () -> press(button, label, path)));
+    Runnable run =
+        () -> {
+          path.forEach(part -> part.open().run());
+          if (!onlyOpens) {
+            press(button, label);
+          }
+        };
+    found.add(new PaletteEntry(label, line, "", onlyOpens || !button.isDisabled(), run));
   }
 
-  private static void press(Node button, String label, List<Foldable.Part> path) {
-    path.forEach(part -> part.open().run());
+  private static void press(Node button, String label) {
     // The cluster may have given the button another action while the palette was open.
     if (!labelOf(button).equals(label) || !button.isVisible()) {
       return;

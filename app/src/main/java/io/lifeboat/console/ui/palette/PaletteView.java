@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The command palette, searchable and operated by keyboard. */
 public final class PaletteView extends SearchOverlay {
+  private final I18n i18n;
   private final Supplier<List<PaletteEntry>> source;
   private final Supplier<List<Foldable.Part>> views;
   private final TextField field = new TextField();
@@ -55,6 +56,7 @@ public final class PaletteView extends SearchOverlay {
   public PaletteView(
       I18n i18n, Supplier<List<PaletteEntry>> source, Supplier<List<Foldable.Part>> views) {
     super("palette");
+    this.i18n = i18n;
     this.views = views;
     this.source = source;
     field.setId("palette-field");
@@ -130,7 +132,7 @@ public final class PaletteView extends SearchOverlay {
     chosen = false;
     if (!hasButtons && !field.getText().isBlank()) {
       hasButtons = true;
-      all = Stream.concat(all.stream(), ButtonEntries.of(views.get(), all).stream()).toList();
+      all = Stream.concat(all.stream(), ButtonEntries.of(views.get(), all, i18n).stream()).toList();
     }
     shown.setAll(PaletteEntry.matching(field.getText(), all));
     list.getSelectionModel().select(0);
