@@ -17,9 +17,12 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import java.util.Set;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,8 +52,12 @@ class NemesisViewTest extends GuiTest {
         () -> textOf("fault-preview").equals("Select the nodes whose links are affected."));
     assertThat(find("inject").isDisabled()).isTrue();
 
+    awaitFrames();
+    Point2D direction = onFx(() -> at("direction", 0, 0));
     click("links-of-n2");
     await("the action by name", () -> textOf("inject").equals("Delay links of n2"));
+    awaitFrames();
+    assertThat(onFx(() -> at("direction", 0, 0))).as("no field moves").isEqualTo(direction);
     await("its preview", () -> textOf("fault-preview").contains("200 ms ± 50 ms delay"));
     number("number-delayMs", "450");
     await("the preview follows", () -> textOf("fault-preview").contains("450 ms ± 50 ms delay"));
@@ -73,6 +80,24 @@ class NemesisViewTest extends GuiTest {
                 Set.of(MessageKind.APPEND, MessageKind.HEARTBEAT),
                 LinkEffect.NONE.withDelay(450, 50, DelayShape.UNIFORM),
                 10_000));
+  }
+
+  @Test
+  void longPreviewLeavesNodesInSightAndListHasNoMargin() throws Exception {
+    size(1280, 640);
+    click("family-links");
+    choose("fault-type", "Cut links");
+    click("links-of-n2");
+    await("the preview", () -> textOf("fault-preview").contains("would start an election"));
+    awaitFrames();
+
+    assertThat(onFx(() -> at("links-with-n2", 0, 1).getY()))
+        .isLessThan(onFx(() -> find("fault-preview").localToScreen(0, 0).getY()));
+
+    click("fault-type");
+    Node list = onFx(() -> Window.getWindows().getLast().getScene().lookup(".context-menu"));
+    assertThat(onFx(list::getBoundsInLocal)).isEqualTo(onFx(list::getLayoutBounds));
+    press(KeyCode.ESCAPE);
   }
 
   @Test

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
@@ -110,7 +111,13 @@ final class FaultFormView extends BorderPane {
     preview.setMaxWidth(Double.MAX_VALUE);
     inject.button().getStyleClass().add("inject");
     inject.button().setMinHeight(Region.USE_PREF_SIZE);
-    return Boxes.column("fault-foot", preview, confirm, inject);
+    // In a low window, a long preview would cover the fields that the user is clicking.
+    ScrollPane scroll = LiveScrollPane.vertical(preview);
+    scroll.setMinHeight(Region.USE_PREF_SIZE);
+    scroll
+        .prefHeightProperty()
+        .bind(Bindings.min(preview.heightProperty(), heightProperty().divide(4)));
+    return Boxes.column("fault-foot", scroll, confirm, inject);
   }
 
   private Node familyRow() {

@@ -105,8 +105,9 @@ final class SidesPart extends FormPart {
     Labels.setShown(with, !partition && !byHand);
     Labels.setShown(directionRow, !partition && !byHand);
     Labels.setShown(pickedRow, byHand);
-    Labels.setShown(
-        nobodyNamed, !partition && !byHand && form.sideB().isEmpty() && !form.sideA().isEmpty());
+    // The note keeps its place, so that choosing a node moves no field.
+    nobodyNamed.setManaged(with.isVisible());
+    nobodyNamed.setVisible(with.isVisible() && form.sideB().isEmpty() && !form.sideA().isEmpty());
     if (partition) {
       a.show(all, form.sideA());
       b.show(all, form.sideB());
