@@ -37,8 +37,11 @@
     <jvm.flags>-Djava.util.concurrent.ForkJoinPool.common.parallelism=8 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED</jvm.flags>
     <!-- What only tests need on top; app adds the headless window system. -->
     <jvm.flags.test>-Xmx1536m -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</jvm.flags.test>
-    <!-- What makes a run of tests shorter, and is not how the console runs: short-lived JVMs gain nothing from a second compiler tier. -->
-    <jvm.flags.quick>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms512m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${jvm.flags.pages}</jvm.flags.quick>
+    <!--
+      What makes a run of tests shorter, and is not how the console runs: short-lived JVMs gain nothing from a second compiler tier, and
+      a screen that is not there need not be painted. Windows are still styled and laid out, and snapshots are painted.
+    -->
+    <jvm.flags.quick>-Dquantum.norenderjobs=true -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms512m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${jvm.flags.pages}</jvm.flags.quick>
     <jvm.flags.pages></jvm.flags.pages>
     <jvm.flags.headless></jvm.flags.headless>
     <!--
@@ -76,6 +79,9 @@
     <tests.unit.exclude>${tests.integration}</tests.unit.exclude>
     <!-- How many JVMs share the test classes of a module: most of them wait, for elections and for windows. -->
     <tests.forks>2</tests.forks>
+    <tests.integration.forks>4</tests.integration.forks>
+    <!-- The longest classes come early, so that no JVM works alone at the end. -->
+    <tests.order>reversealphabetical</tests.order>
 
     <!-- Not named javafx.version: surefire hands user properties to the test JVM, and JavaFX reads that one. -->
     <openjfx.version>26.0.2</openjfx.version>
@@ -466,6 +472,8 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Only libraries have assert statements, which make GraalPy and JavaFX slower. -->
+            <enableAssertions>false</enableAssertions>
             <!-- Many tests provoke errors. What they log is in target/surefire-reports/*-output.txt. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <forkCount>${tests.forks}</forkCount>
@@ -490,8 +498,10 @@
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <enableAssertions>false</enableAssertions>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <forkCount>${tests.forks}</forkCount>
+            <forkCount>${tests.integration.forks}</forkCount>
+            <runOrder>${tests.order}</runOrder>
             <argLine>${jvm.flags} ${jvm.flags.test} ${jvm.flags.quick} ${jvm.flags.headless}</argLine>
             <systemPropertyVariables>
               <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
@@ -743,6 +753,9 @@
       </activation>
       <properties>
         <tests.exclude>bench</tests.exclude>
+        <!-- The longest of them play drills, several at once. -->
+        <tests.integration.forks>3</tests.integration.forks>
+        <tests.order>alphabetical</tests.order>
       </properties>
     </profile>
 
@@ -793,6 +806,7 @@
       </activation>
       <properties>
         <tests.forks>1</tests.forks>
+        <tests.integration.forks>1</tests.integration.forks>
       </properties>
     </profile>
 
