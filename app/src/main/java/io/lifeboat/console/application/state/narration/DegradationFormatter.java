@@ -18,7 +18,6 @@ import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +61,7 @@ public final class DegradationFormatter {
   private static final KeysByName<PolicyConsequence> CONSEQUENCES =
       KeysByName.of(PolicyConsequence.class, DegradationMsg.class, "policy-*");
   private static final KeysByName<BreakerState> BREAKER_STATES =
-      KeysByName.of(BreakerState.class, DegradationPanelMsg.class, "breaker-*");
+      KeysByName.of(BreakerState.class, DegradationMsg.class, "breaker-*");
 
   private DegradationFormatter() {}
 
@@ -149,7 +148,7 @@ public final class DegradationFormatter {
   /** The state of the circuit breaker, which is unknown while the gateway reports none. */
   public static Text breakerState(@Nullable BreakerView breaker) {
     return breaker == null
-        ? Text.of(DegradationPanelMsg.BREAKER_UNKNOWN)
+        ? Text.of(DegradationMsg.BREAKER_UNKNOWN)
         : BREAKER_STATES.text(breaker.state());
   }
 
