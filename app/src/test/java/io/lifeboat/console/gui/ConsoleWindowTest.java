@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.command.OperatorName;
+import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.text.Language;
 import java.util.Map;
 import javafx.event.Event;
@@ -22,6 +23,7 @@ import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
@@ -281,6 +283,40 @@ class ConsoleWindowTest extends GuiTest {
     await("the explanation", () -> isThere("detail-explanation"));
     press(KeyCode.ESCAPE);
     await("it closes", () -> !isThere("detail-explanation"));
+  }
+
+  @Test
+  void eventListsEachFactThatLedToItOnce() throws Exception {
+    cluster.submit(new KillNode(N1, 0));
+    awaitLeader(N2);
+    ClusterEvent killed =
+        state().events().stream()
+            .filter(event -> event.cause() != null && !event.evidence().isEmpty())
+            .findFirst()
+            .orElseThrow();
+    String request = console().i18n().text(killed.evidence().getFirst().text());
+
+    click("occurrence-filter");
+    type(console().i18n().text(killed.title()));
+    await("its row", () -> rows().size() == 1);
+    onFx(
+        () -> {
+          ((ListView<?>) find("occurrence-list")).getSelectionModel().selectFirst();
+          return null;
+        });
+
+    await("the explanation", () -> isThere("detail-explanation"));
+    shot("event-detail");
+    assertThat(
+            onFx(
+                () ->
+                    Clipping.shownIn(find("occurrence-detail"))
+                        .filter(Label.class::isInstance)
+                        .map(label -> ((Label) label).getText())
+                        .toList()))
+        .contains("What led to it")
+        .filteredOn(line -> line.endsWith(request))
+        .hasSize(1);
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.Evidence;
 import io.lifeboat.console.application.training.glossary.Glossary;
 import io.lifeboat.console.application.training.glossary.Term;
 import io.lifeboat.console.ui.action.Actions;
@@ -14,6 +15,7 @@ import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.glossary.TermLinks;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.scene.control.Label;
@@ -21,8 +23,10 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** The explanation of one event, with its terms, its cause and the other events of that cause. */
+/** The explanation of one event, with its terms, the facts that led to it, and its cause. */
 final class EventDetail extends VBox {
+  private static final int MAX_OTHER_EVENTS = 20;
+
   private final I18n i18n;
   private final Runnable onClose;
   private Consumer<Term> openTerm = term -> {};
@@ -63,10 +67,11 @@ final class EventDetail extends VBox {
     if (!terms.isEmpty()) {
       getChildren().add(new TermLinks(glossary, terms, term -> openTerm.accept(term)));
     }
+    showRelated(UiMsg.DETAIL_EVIDENCE, open.evidence(), open);
     CommandId cause = open.cause();
     if (cause != null) {
       getChildren().add(causeLine(cause, state));
-      showKin(open, cause, state);
+      showRelated(UiMsg.DETAIL_KIN, otherEventsOf(cause, open, state), open);
     }
   }
 
@@ -82,20 +87,26 @@ final class EventDetail extends VBox {
     return Labels.of(i18n.text(UiMsg.DETAIL_CAUSE, cause, name), "detail-cause");
   }
 
-  private void showKin(ClusterEvent open, CommandId cause, ConsoleState state) {
-    Label heading = Labels.of(i18n.text(UiMsg.DETAIL_KIN), "column-head");
-    getChildren().add(heading);
-    state.events().stream()
-        .filter(o -> cause.equals(o.cause()))
-        .limit(20)
-        .forEach(
-            o -> {
-              Label line =
-                  Labels.of(
-                      Clock.formatRelative(o.atMicros(), open.atMicros(), i18n)
-                          + "  "
-                          + i18n.text(o.title()));
-              getChildren().add(line);
-            });
+  /** The events of this command that the detail does not show yet. */
+  private static List<Evidence> otherEventsOf(
+      CommandId cause, ClusterEvent open, ConsoleState state) {
+    return state.events().stream()
+        .filter(event -> cause.equals(event.cause()) && event.sequence() != open.sequence())
+        .filter(
+            event ->
+                open.evidence().stream().noneMatch(shown -> shown.sequence() == event.sequence()))
+        .limit(MAX_OTHER_EVENTS)
+        .map(event -> new Evidence(event.sequence(), event.atMicros(), event.title()))
+        .toList();
+  }
+
+  private void showRelated(UiMsg heading, List<Evidence> related, ClusterEvent open) {
+    if (!related.isEmpty()) {
+      getChildren().add(Labels.of(i18n.text(heading), "column-head"));
+    }
+    for (Evidence each : related) {
+      String when = Clock.formatRelative(each.atMicros(), open.atMicros(), i18n);
+      getChildren().add(Labels.of(when + "  " + i18n.text(each.text())));
+    }
   }
 }
