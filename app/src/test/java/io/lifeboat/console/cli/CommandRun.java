@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A command line that ran in English on real clusters, with all that it printed. */
-record CommandRun(List<String> arguments, int code, String output) {
-  static CommandRun of(String... arguments) {
+public record CommandRun(List<String> arguments, int code, String output) {
+  public static CommandRun of(String... arguments) {
     StringWriter out = new StringWriter();
     PrintWriter printer = new PrintWriter(out, true);
     int code =

@@ -1,6 +1,5 @@
 package io.lifeboat.console.cli.recording;
 
-import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.recording.RecordingSummary;
 import io.lifeboat.console.application.recording.Recordings;
@@ -9,7 +8,6 @@ import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.RecordingMsg;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
@@ -113,7 +111,8 @@ public final class RecordingCommands extends BaseCommand {
                 String.valueOf(one.faults()),
                 String.valueOf(one.bookmarks()),
                 messages.format(RecordingSummary.formatSize(one.bytes())),
-                state(one) + (one.title().isEmpty() ? "" : "  " + PlainLine.of(one.title()))));
+                messages.format(one.state())
+                    + (one.title().isEmpty() ? "" : "  " + PlainLine.of(one.title()))));
     if (hasDrills) {
       BilingualText drill = one.drill();
       cells.add(1, drill == null ? "–" : PlainLine.abbreviate(drill.in(messages.language())));
@@ -124,10 +123,5 @@ public final class RecordingCommands extends BaseCommand {
 
   private static String formatStartTime(@Nullable Instant at) {
     return at == null ? "–" : STARTED.format(at);
-  }
-
-  private String state(RecordingSummary one) {
-    return messages.format(
-        one.end() == History.End.CLOSED ? Text.of(RecordingMsg.STATE_CLOSED) : one.state());
   }
 }

@@ -27,6 +27,7 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.ReplayMsg;
+import io.lifeboat.console.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,6 +74,8 @@ class ShortOfSpaceTest {
 
     assertThat(new Recordings(folder).summary(file).state().key())
         .isEqualTo(RecordingMsg.STATE_SHORT_OF_SPACE);
+    assertThat(CommandRun.of("recordings", "--folder", folder.toString()).output())
+        .contains("incomplete (ran out of space)");
     assertThat(HtmlReport.of(RunReader.read(file), Messages.strict(Language.ENGLISH)))
         .contains(
             "incomplete (ran out of space)",
