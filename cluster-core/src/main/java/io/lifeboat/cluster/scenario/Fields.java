@@ -248,10 +248,11 @@ public final class Fields {
 
   /** One of a few words. */
   public String word(String name, Collection<String> words) throws BadScenarioException {
-    Located value = value(name, anyOf(words));
-    if (value instanceof Located.Text text) {
+    Field field = object.fields().get(name);
+    if (field != null && field.value() instanceof Located.Text text) {
       return word(text, words, typed -> FileError.UNKNOWN_WORD.of(typed, name));
     }
+    Located value = value(name, anyOf(words));
     throw wrong(name, anyOf(words), value, value.place());
   }
 

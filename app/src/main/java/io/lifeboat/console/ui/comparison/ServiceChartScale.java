@@ -14,8 +14,6 @@ record ServiceChartScale(double seconds, double top) {
   /** The maximum number of ticks, which leaves room for their labels. */
   private static final int MAX_TICKS = 8;
 
-  ;
-
   /** Headroom above the usual rate, because queued requests are answered in bursts. */
   private static final double ABOVE_USUAL = 2;
 
