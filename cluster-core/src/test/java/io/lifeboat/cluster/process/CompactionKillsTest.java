@@ -9,7 +9,6 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -50,12 +49,12 @@ class CompactionKillsTest {
         NodeId node = NodeId.of(1 + random.nextInt(3));
         killAfterFileOperation(driven, node, 1 + random.nextInt(6), () -> {});
         if (random.nextBoolean()) {
-          long before = commitIndex(driven);
-          Driven.until("the others have compacted", () -> commitIndex(driven) > before + 500);
+          long before = driven.commitIndex();
+          Driven.until("the others have compacted", () -> driven.commitIndex() > before + 500);
           killAfterFileOperation(driven, node, 1 + random.nextInt(4), () -> start(driven, node));
         }
         start(driven, node);
-        awaitCaughtUp(driven, node);
+        driven.awaitCaughtUp(node);
       }
 
       driven.assertNothingIsLost();
@@ -93,21 +92,5 @@ class CompactionKillsTest {
       }
       driven.ok(new NemesisCommand.KillNode(node, 0));
     }
-  }
-
-  private static long commitIndex(Driven driven) {
-    return driven.cluster.report().nodes().stream()
-        .mapToLong(NodeReport::commitIndex)
-        .max()
-        .orElseThrow();
-  }
-
-  private static void awaitCaughtUp(Driven driven, NodeId node) {
-    long target = commitIndex(driven) + 1;
-    Driven.until(
-        node + " has caught up",
-        () ->
-            driven.cluster.report().nodes().stream()
-                .anyMatch(each -> each.node().equals(node) && each.appliedIndex() >= target));
   }
 }

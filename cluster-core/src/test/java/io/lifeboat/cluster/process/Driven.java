@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
@@ -88,6 +89,20 @@ final class Driven implements AutoCloseable {
 
   NodeId follower() {
     return FactWatch.otherThan(leader(), 3);
+  }
+
+  long commitIndex() {
+    return cluster.report().nodes().stream().mapToLong(NodeReport::commitIndex).max().orElseThrow();
+  }
+
+  /** Waits until the node has applied an entry that is not committed yet, so it needs a load. */
+  void awaitCaughtUp(NodeId node) {
+    long target = commitIndex() + 1;
+    until(
+        node + " has caught up",
+        () ->
+            cluster.report().nodes().stream()
+                .anyMatch(each -> each.node().equals(node) && each.appliedIndex() >= target));
   }
 
   ProcessHandle process(NodeId node) {

@@ -70,8 +70,10 @@ class RegionalSettingsTest {
       NodeId node = run.follower();
       run.ok(new NemesisCommand.KillNode(node, 0));
       run.ok(new OperatorCommand.StartNode(node));
-      run.eventually(() -> new NemesisCommand.DamageFiles(node, FileDamage.FLIP_BITS, 0, 1, false));
+      run.awaitCaughtUp(node);
+      // A running node that reads the damaged record would have it repaired.
       run.ok(new NemesisCommand.KillNode(node, 0));
+      run.ok(new NemesisCommand.DamageFiles(node, FileDamage.FLIP_BITS, 0, 1, false));
       assertThat(run.outcome(new OperatorCommand.StartNode(node)).detail()).contains("quarantined");
       run.eventually(() -> new OperatorCommand.RebuildNode(node));
       run.facts.await(Fact.RepairChanged.class, f -> f.phase() == RepairPhase.COMPLETED);
