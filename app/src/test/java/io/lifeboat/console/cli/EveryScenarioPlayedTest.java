@@ -181,8 +181,10 @@ class EveryScenarioPlayedTest {
   }
 
   private List<CommandRun> run(List<String> scenarios, String... options) {
+    // Fifteen etcd processes on two cores would miss the scenarios' limits for unavailability.
+    int together = List.of(options).contains("etcd") ? 1 : TOGETHER;
     List<CompletableFuture<CommandRun>> runs;
-    try (ExecutorService pool = Executors.newFixedThreadPool(TOGETHER)) {
+    try (ExecutorService pool = Executors.newFixedThreadPool(together)) {
       runs =
           scenarios.stream()
               .map(name -> CompletableFuture.supplyAsync(() -> run(name, options), pool))
