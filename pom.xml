@@ -69,6 +69,8 @@
     <jvm.flags.image>${jvm.flags.portable} ${jvm.flags.pages}</jvm.flags.image>
     <!-- What starts programs of the build: the toolchain's java, or Maven's own where that is new enough. -->
     <java.executable>java</java.executable>
+    <!-- Where the constants for the messages are generated, relative to app. -->
+    <message.keys>target/generated-sources/messages</message.keys>
     <app.main>io.lifeboat.console.Launcher</app.main>
 
     <!-- Tags that a plain build leaves out. Run them with -Dtests.exclude= (all), or with -Dtests.only=slow -Dtests.exclude= as well. -->
@@ -77,9 +79,9 @@
     <!-- Surefire runs the unit tests in the phase "test", and Failsafe those with these tags in "verify". -->
     <tests.integration>integration,architecture,slow,bench</tests.integration>
     <tests.unit.exclude>${tests.integration}</tests.unit.exclude>
-    <!-- How many JVMs share the test classes of a module: most of them wait, for elections and for windows. -->
+    <!-- How many JVMs share the test classes of a module. Integration tests mostly wait, for elections and for windows. -->
     <tests.forks>2</tests.forks>
-    <tests.integration.forks>4</tests.integration.forks>
+    <tests.integration.forks>3</tests.integration.forks>
     <!-- The longest classes come early, so that no JVM works alone at the end. -->
     <tests.order>reversealphabetical</tests.order>
 
@@ -753,8 +755,7 @@
       </activation>
       <properties>
         <tests.exclude>bench</tests.exclude>
-        <!-- The longest of them play drills, several at once. -->
-        <tests.integration.forks>3</tests.integration.forks>
+        <!-- The longest slow tests play drills. -->
         <tests.order>alphabetical</tests.order>
       </properties>
     </profile>
@@ -822,6 +823,7 @@
       <properties>
         <tests.exclude>slow,bench,architecture</tests.exclude>
         <enforcer.skip>true</enforcer.skip>
+        <message.keys>target/quick/generated-sources/messages</message.keys>
       </properties>
       <build>
         <directory>${project.basedir}/target/quick</directory>

@@ -13,7 +13,6 @@
 
   <properties>
     <run.arguments></run.arguments>
-    <message.keys>target/generated-sources/messages</message.keys>
     <!-- Wide: the headless screen of the tests, larger than JavaFX's own (com.sun.glass in the test sources). -->
     <jvm.flags.headless>-Dglass.platform=Wide -Dheadless.geometry=1920x1200 -Dprism.order=sw -Djava.awt.headless=true -Djava.util.logging.config.file=src/test/resources/logging.properties</jvm.flags.headless>
   </properties>

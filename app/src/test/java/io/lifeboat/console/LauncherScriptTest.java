@@ -295,7 +295,25 @@ class LauncherScriptTest {
     assertThat(ended.text()).contains("11 tests passed, 0 failed, 1 skipped").hasLineCount(2);
     assertThat(root.resolve("target/launcher/test.log"))
         .content()
-        .contains("verify -Dtests.all=true -o");
+        .contains("verify -Dgates=off -Dtests.exclude=bench -Dtests.all=true -o");
+    assertThat(root.resolve("target/launcher/gates.log"))
+        .content()
+        .contains("verify -DskipTests")
+        .doesNotContain("gates=off");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-DskipTests, gates.log", "-Dgates=off, test.log"})
+  void testRunFailsIfEitherHalfFails(String half, String log) throws Exception {
+    script(
+        root.resolve("mvnw"), "[ \"$3\" != " + half + " ] || { echo '[ERROR] planted'; exit 7; }");
+    Files.createDirectories(root.resolve("app/src/test/java"));
+    Files.createDirectories(root.resolve("cluster-core/src/test/java"));
+
+    Ended ended = run(Map.of(), "test");
+
+    assertThat(ended.code()).isEqualTo(7);
+    assertThat(ended.text()).contains("[ERROR] planted", "FAILED", log);
   }
 
   @Test
@@ -304,7 +322,8 @@ class LauncherScriptTest {
     Files.createDirectories(root.resolve("cluster-core/src/test/java"));
     Ended ended = run(Map.of(), "test", "-B");
     assertThat(ended.code()).isEqualTo(7);
-    assertThat(ended.text()).contains("all gates and tests: about", "maven -B verify -B");
+    assertThat(ended.text())
+        .contains("all gates and tests: about", "maven -B verify -DskipTests -B");
 
     assertThat(run(Map.of(), "test", "StepOrderTest", "-o").text())
         .contains("maven -B verify -Dtest=StepOrderTest -o");
