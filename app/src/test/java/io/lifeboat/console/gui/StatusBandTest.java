@@ -68,6 +68,7 @@ class StatusBandTest extends GuiTest {
 
   @Test
   void secondLineOfAlarmShowsOnlyWholeSentences() throws Exception {
+    closeWindow();
     ScriptedCluster scripted = new ScriptedCluster(5, true);
     open(scripted, 1920, 1080);
     awaitLeader(NodeId.of(1));
