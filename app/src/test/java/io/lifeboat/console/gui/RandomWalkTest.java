@@ -45,6 +45,8 @@ import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.ComboBoxBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListCell;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.control.Toggle;
@@ -258,11 +260,14 @@ class RandomWalkTest extends WholeWindowTest {
       note("point at " + name + ", which is covered or gone");
       return;
     }
-    // The tab that is open has nothing to do, and a field only takes the focus.
+    // An open tab has nothing to do, nor a submenu that the pointer has opened. A field only takes
+    // the focus.
     boolean acts =
         onFx(
             () ->
                 !(control instanceof Toggle toggle && toggle.isSelected())
+                    && !(control.getProperties().get(MenuItem.class) instanceof Menu menu
+                        && menu.isShowing())
                     && !(control instanceof TextInputControl));
     note("click " + name);
     clickHere();
@@ -569,6 +574,19 @@ class RandomWalkTest extends WholeWindowTest {
     run(() -> button.setOnAction(null));
     operate(button);
     assertFound("does nothing", "toggle-dock");
+  }
+
+  @Test
+  void seesChangeThatOnlyCanvasShows() throws Exception {
+    startScripted();
+    patience = Duration.ofSeconds(20);
+    click("show-timeline");
+    awaitFrames();
+
+    operate(onFx(() -> find("timeline-zoom-in")));
+    operate(onFx(() -> find("timeline-zoom-out")));
+
+    assertThat(findings).isEmpty();
   }
 
   @Test
