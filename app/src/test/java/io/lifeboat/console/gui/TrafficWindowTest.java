@@ -16,7 +16,6 @@ import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.text.DegradationMsg;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javafx.scene.input.KeyCode;
@@ -146,14 +145,15 @@ class TrafficWindowTest extends GuiTest {
     assertThat(textOf("critical-latency-before")).matches("Before: \\d\\.\\d s");
     shot("traffic-medium");
     press(KeyCode.CONTROL, KeyCode.P);
-    onFx(
-        () -> {
-          console().window().layout().selectPanels(Map.of("centre", "traffic"));
-          return null;
-        });
+    await("the stage", () -> isThere("stage-logs"));
+    press(KeyCode.TAB);
+    press(KeyCode.TAB);
     await(
         "the switches on the stage",
-        () -> isThere("degrade-shed-batch") && !isThere("show-details"));
+        () ->
+            isThere("stage-traffic")
+                && isShown(find("stage-traffic").lookup("#degrade-shed-batch"))
+                && !isThere("show-details"));
     shot("traffic-stage");
     press(KeyCode.ESCAPE);
     click("show-degradation");
