@@ -21,6 +21,7 @@ import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -123,6 +124,29 @@ class PagesFitTest extends WholeWindowTest {
                         .filter(id -> !isInSight("drill-offer-" + id))
                         .toList()))
         .isEmpty();
+  }
+
+  @Test
+  void tablesKeepTheirHeadingsWithLargeTextInSeparateWindow() throws Exception {
+    openWithAllPages(new ScriptedCluster(5, true), 1920, 1080);
+    onFx(
+        () -> {
+          console().look().textScaleProperty().set(1.5);
+          return null;
+        });
+    click("show-class");
+    click("class-open");
+    click("show-class-progress");
+
+    click("detach-page");
+
+    await(
+        "the other window",
+        () -> isThere("class-table") && !find("class-table").getScene().equals(stage().getScene()));
+    awaitFrames();
+    shot("class-detached");
+    assertThat(onFx(() -> Clipping.in(find("class-table").getScene())))
+        .noneMatch(line -> line.contains("class-table"));
   }
 
   private void openOverlay(String how) {

@@ -67,9 +67,9 @@ final class ClassRosterView extends BorderPane {
     traineeBar = new TraineeBar(teaching, i18n);
     board = new JoinBoard(i18n);
     columns = new RosterColumns(i18n);
-    progress = new RosterTable("class-table", i18n, teaching::watch);
+    progress = new RosterTable("class-table", i18n, state.fontProperty(), teaching::watch);
     progress.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-    scores = new RosterTable("class-score-table", i18n, teaching::watch);
+    scores = new RosterTable("class-score-table", i18n, state.fontProperty(), teaching::watch);
     state.setId("class-state");
     wrong.setId("class-wrong");
     legend.setId("class-legend");

@@ -4,6 +4,7 @@ import io.lifeboat.console.application.classroom.ClassRow;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.Tables;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.HashMap;
 import java.util.List;
@@ -14,10 +15,12 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.control.SelectionMode;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
+import javafx.scene.text.Font;
 
 /** A row for each trainee. Several rows can be selected. */
 final class RosterTable extends TableView<RosterTable.Line> {
@@ -26,6 +29,7 @@ final class RosterTable extends TableView<RosterTable.Line> {
 
   private final Label empty = Labels.wrapping("empty-words");
 
+  private final ObservableValue<Font> font;
   private List<Column> columns = List.of();
   private long drawnNanos;
 
@@ -53,9 +57,11 @@ final class RosterTable extends TableView<RosterTable.Line> {
   }
 
   /**
+   * @param font that of normal text next to the table
    * @param open called with the row that is double-clicked, or on which Enter is pressed
    */
-  RosterTable(String id, I18n i18n, Consumer<ClassRow> open) {
+  RosterTable(String id, I18n i18n, ObservableValue<Font> font, Consumer<ClassRow> open) {
+    this.font = font;
     setId(id);
     getStyleClass().addAll("dense", "class-table");
     setMinHeight(100);
@@ -108,6 +114,7 @@ final class RosterTable extends TableView<RosterTable.Line> {
     Column wanted = columns.get(index);
     TableColumn<Line, String> column = new TableColumn<>(wanted.title());
     column.setPrefWidth(wanted.width());
+    Tables.keepHeadingWhole(column, font);
     column.setSortable(false);
     column.setReorderable(false);
     column.setCellValueFactory(line -> line.getValue().cell(index));

@@ -81,7 +81,7 @@ final class DetachablePanel extends StackPane {
     getChildren().setAll(away);
     BorderPane root = new BorderPane(content.get());
     root.getStyleClass().add("detached");
-    Scene scene = new Scene(root, 900, 560);
+    Scene scene = new Scene(root, 900 * look.textScale(), 560 * look.textScale());
     Carets.stopBlinkingWhenUnfocused(scene);
     onDetach.accept(scene);
     Themes.apply(scene, look.theme(), look.textScale());

@@ -13,9 +13,9 @@ import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.Tables;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
-import io.lifeboat.console.ui.theme.Fonts;
 import java.nio.file.Path;
 import java.time.format.FormatStyle;
 import java.util.List;
@@ -136,17 +136,7 @@ public final class RecordingsView extends BorderPane {
     TableColumn<RecordingSummary, String> column = new TableColumn<>();
     column.textProperty().bind(i18n.bind(name));
     column.setPrefWidth(width);
-    // The heading stays whole in each language and text size.
-    column
-        .minWidthProperty()
-        .bind(
-            Bindings.createDoubleBinding(
-                () -> {
-                  double px = note.getFont().getSize();
-                  return Fonts.width(column.getText(), Fonts.bold(px)) + 1.5 * px;
-                },
-                column.textProperty(),
-                note.fontProperty()));
+    Tables.keepHeadingWhole(column, note.fontProperty());
     column.setSortable(false);
     column.setReorderable(false);
     column.setCellValueFactory(row -> new ReadOnlyStringWrapper(cell.apply(row.getValue())));
