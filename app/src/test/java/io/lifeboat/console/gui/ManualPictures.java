@@ -156,6 +156,14 @@ class ManualPictures extends GuiTest {
     await("the vote", () -> textOf("step-outvoted").endsWith(" to 1"));
     take("detection");
     heal();
+    click("show-recordings");
+    await("the folder", () -> isThere("recordings-note"));
+    // It names a temporary folder.
+    onFx(
+        () -> {
+          find("recordings-note").setOpacity(0);
+          return null;
+        });
     takePage("recordings");
     click("show-cluster");
     click("quick-kill-leader");
