@@ -160,6 +160,8 @@ public final class ConsoleApplication {
 
   /** Like {@link #run()}, with an observer. */
   int run(ConsoleObserver visitor) {
+    // Handles a signal to the process. Closing twice is safe.
+    Runtime.getRuntime().addShutdownHook(new Thread(this::closeOnSignal, "console-last-resort"));
     return run(visitor, ToolkitLifecycle::startup, ToolkitLifecycle::exit);
   }
 
@@ -175,8 +177,6 @@ public final class ConsoleApplication {
     chosen = loaded.preferences();
     TraineeName names = new TraineeName(data.resolve(TRAINEE_NAME));
     String name = givenName == null ? names.load() : TraineeName.clean(givenName);
-    // Handles a signal to the process. Closing twice is safe.
-    Runtime.getRuntime().addShutdownHook(new Thread(this::closeOnSignal, "console-last-resort"));
     try {
       startup.accept(() -> start(loaded, createDrills(name, names), visitor));
       ended.await();
