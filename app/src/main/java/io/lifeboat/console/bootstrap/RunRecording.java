@@ -31,6 +31,9 @@ public final class RunRecording implements AutoCloseable {
   private final @Nullable Text problem;
   private final CompletableFuture<Text> limitWarning;
 
+  /** Only the latest listener is kept, because an earlier one would keep its whole window alive. */
+  private volatile Consumer<Text> overLimitListener = _ -> {};
+
   private RunRecording(
       @Nullable Recordings folder,
       @Nullable Recorder recorder,
@@ -83,7 +86,8 @@ public final class RunRecording implements AutoCloseable {
   void addListeners(
       Consumer<HistoryNote> shortage, Consumer<Text> failure, Consumer<Text> overLimit) {
     if (recorder != null) {
-      limitWarning.thenAccept(overLimit);
+      overLimitListener = overLimit;
+      limitWarning.thenAccept(warning -> overLimitListener.accept(warning));
       recorder.watch(
           shortage,
           e -> {

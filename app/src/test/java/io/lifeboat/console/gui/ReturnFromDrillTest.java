@@ -13,6 +13,7 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.bootstrap.ConsoleApplication;
 import io.lifeboat.console.bootstrap.VisitedConsole;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
@@ -187,6 +189,7 @@ class ReturnFromDrillTest extends GuiTest {
   @Test
   void clusterReturnsFromDemonstration() throws Exception {
     openConsole(FIVE);
+    WeakReference<Node> firstBand = new WeakReference<>(onFx(() -> find("status-band")));
     click("node-n3");
     press(KeyCode.CONTROL, KeyCode.K);
     type("any server may lead");
@@ -198,6 +201,14 @@ class ReturnFromDrillTest extends GuiTest {
     await("Raft", () -> isThere("heal-all") && textOf("run-facts").startsWith("Raft"));
     await("the selected node", () -> textOf("face-name").equals("n3"));
     assertThat(clusters).hasSize(2);
+    // The robot holds the scene that it last typed into.
+    type("2");
+    await(
+        "the release of the replaced window",
+        () -> {
+          System.gc();
+          return firstBand.refersTo(null);
+        });
   }
 
   @Test
