@@ -2,11 +2,17 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.ui.display.Display;
+import java.util.stream.IntStream;
+import javafx.scene.SnapshotParameters;
+import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.image.PixelReader;
 import javafx.scene.input.KeyCode;
+import javafx.scene.paint.Color;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -101,6 +107,23 @@ class TimelineTest extends GuiTest {
     await("the beginning of the run", () -> facts().contains("term 1"));
     press(KeyCode.DOWN);
     await("another node", () -> !N1.equals(display().selected()));
+  }
+
+  @Test
+  void leavesNothingBehindItsScrollBar() throws Exception {
+    size(1280, 640);
+    cluster.submit(new KillNode(NodeId.of(3), 0));
+    cluster.submit(new IsolateNode(N2, 0));
+    await("the scroll bar", () -> find("timeline").lookup(".scroll-bar").isVisible());
+    awaitFrames();
+
+    Canvas canvas = (Canvas) find("timeline").lookup("Canvas");
+    SnapshotParameters transparent = new SnapshotParameters();
+    transparent.setFill(Color.TRANSPARENT);
+    PixelReader pixels = onFx(() -> canvas.snapshot(transparent, null)).getPixelReader();
+    int x = (int) canvas.getWidth() - 2;
+    assertThat(IntStream.range(0, (int) canvas.getHeight()).map(y -> pixels.getArgb(x, y)))
+        .containsOnly(0);
   }
 
   @Test

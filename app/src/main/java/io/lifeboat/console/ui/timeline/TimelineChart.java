@@ -230,8 +230,7 @@ public final class TimelineChart extends Region {
             origin(),
             display.momentProperty().get(),
             display.selected());
-    new TimelinePainter(canvas.getGraphicsContext2D(), pen, scene, frame, i18n)
-        .paint(canvas.getHeight());
+    new TimelinePainter(canvas.getGraphicsContext2D(), pen, scene, frame, i18n).paint();
     updateAccessibleText();
     showHoverDetails();
   }

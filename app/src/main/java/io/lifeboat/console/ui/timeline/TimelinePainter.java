@@ -68,8 +68,9 @@ final class TimelinePainter {
     this.bands = new BandPainter(pen, scene.window(), scene.nowMicros(), i18n);
   }
 
-  void paint(double canvasHeight) {
-    g.clearRect(0, 0, frame.width(), canvasHeight);
+  void paint() {
+    // The canvas is wider than the frame while the scroll bar is shown.
+    g.clearRect(0, 0, g.getCanvas().getWidth(), g.getCanvas().getHeight());
     g.save();
     Canvases.clipToRectangle(g, 0, 0, frame.width(), frame.bottom());
     g.translate(0, -frame.scroll());
