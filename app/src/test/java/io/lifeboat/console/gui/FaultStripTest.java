@@ -84,6 +84,7 @@ class FaultStripTest extends GuiTest {
     click("quick-kill-leader");
     awaitLeader(N2);
     cluster.calm(120);
+    click("show-alarms");
 
     click("replay-slowly");
     await(
@@ -91,9 +92,11 @@ class FaultStripTest extends GuiTest {
         () -> textOf("past-mark").startsWith("Replay") && describe("n1").contains("Leader"));
     await("the marked alarm", () -> textOf("banner-title").startsWith("Live: n1 is down"));
     assertThat(textOf("banner-news")).startsWith("At the time shown: ");
+    await("the marked list", () -> textOf("alarms-summary").startsWith("Live alarms"));
     shot("band-replay");
     press(KeyCode.ESCAPE);
     await("the present", () -> !isThere("past-mark") && describe("n2").contains("Leader"));
     await("the plain alarm", () -> !textOf("banner-title").startsWith("Live"));
+    await("the plain list", () -> textOf("alarms-summary").endsWith("unacknowledged"));
   }
 }

@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists active alarms by priority, shelved alarms, and the history. A row expands to show cause,
- * consequence and guidance. The list stays live while the display is frozen.
+ * consequence and guidance. The list stays live while the display is frozen or replayed, and says
+ * so.
  */
 public final class AlarmListView extends BorderPane {
   private static final KeysByName<Filter> EMPTY_TEXTS =
@@ -64,6 +65,7 @@ public final class AlarmListView extends BorderPane {
   private @Nullable Long originMicros;
   private boolean floodOpened;
   private boolean replacing;
+  private boolean displayIsLive = true;
 
   public AlarmListView(Display display, AlarmOperator operator, I18n i18n) {
     this.display = display;
@@ -179,8 +181,9 @@ public final class AlarmListView extends BorderPane {
     boolean moved = !Objects.equals(origin, originMicros);
     originMicros = origin;
     AlarmsView now = latest.visibleAlarms();
-    if (moved || !now.equals(alarms)) {
+    if (moved || !now.equals(alarms) || displayIsLive != display.isLive()) {
       alarms = now;
+      displayIsLive = display.isLive();
       floodOpened = floodOpened && alarms.flood();
       update();
       if (moved) {
@@ -232,13 +235,20 @@ public final class AlarmListView extends BorderPane {
         AlarmBoardMsg.ACKNOWLEDGE_ALL,
         waiting ? AlarmBoardMsg.ACKNOWLEDGE_ALL_LINE : AlarmBoardMsg.ACKNOWLEDGE_ALL_NOT,
         waiting);
-    summary.setText(
-        alarms.flood()
-            ? i18n.text(AlarmBoardMsg.BANNER_FLOOD, alarms.recent())
-            : alarms.active().isEmpty()
-                ? ""
-                : i18n.text(AlarmBoardMsg.WAITING, alarms.unacknowledgedCount()));
+    summary.setText(summaryText());
     empty.setText(i18n.text(EMPTY_TEXTS.key(selectedFilter())));
+  }
+
+  private String summaryText() {
+    if (!displayIsLive) {
+      return i18n.text(AlarmBoardMsg.LIST_LIVE);
+    }
+    if (alarms.flood()) {
+      return i18n.text(AlarmBoardMsg.BANNER_FLOOD, alarms.recent());
+    }
+    return alarms.active().isEmpty()
+        ? ""
+        : i18n.text(AlarmBoardMsg.WAITING, alarms.unacknowledgedCount());
   }
 
   private void showDetail() {
