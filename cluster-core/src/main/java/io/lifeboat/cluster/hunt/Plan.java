@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -130,11 +131,15 @@ public record Plan(
 
   /** Whether the file can be read. A step may name a node or a step that was dropped. */
   boolean isValid() {
+    return validScenario().isPresent();
+  }
+
+  /** The scenario in the file, or nothing if the plan is not {@linkplain #isValid valid}. */
+  Optional<Scenario> validScenario() {
     try {
-      parseScenario();
-      return true;
+      return Optional.of(parseScenario());
     } catch (BadScenarioException e) {
-      return false;
+      return Optional.empty();
     }
   }
 

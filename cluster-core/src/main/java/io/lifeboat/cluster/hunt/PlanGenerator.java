@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.Check;
 import io.lifeboat.cluster.scenario.EventKind;
+import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -308,19 +309,22 @@ public final class PlanGenerator {
   }
 
   private boolean isRunnable(Plan plan) {
-    return plan.isValid()
-        && plan.scenario().steps().stream()
-            .map(
-                step ->
-                    new Step(
-                        step.atMs(),
-                        step.word(),
-                        step.action(),
-                        Step.Expectation.OK,
-                        null,
-                        step.when()))
-            .flatMap(step -> step.notOfferedBy(engine, placement).stream())
-            // No hunt has hosts, so it can only check that such a step is refused without effect.
-            .allMatch(reason -> reason == Explanation.NEEDS_HOSTS);
+    return plan.validScenario().filter(this::isOffered).isPresent();
+  }
+
+  private boolean isOffered(Scenario scenario) {
+    return scenario.steps().stream()
+        .map(
+            step ->
+                new Step(
+                    step.atMs(),
+                    step.word(),
+                    step.action(),
+                    Step.Expectation.OK,
+                    null,
+                    step.when()))
+        .flatMap(step -> step.notOfferedBy(engine, placement).stream())
+        // No hunt has hosts, so it can only check that such a step is refused without effect.
+        .allMatch(reason -> reason == Explanation.NEEDS_HOSTS);
   }
 }
