@@ -88,9 +88,9 @@ public final class ChecksumLab {
    */
   long countMisses(ErrorModel errors, long trials, long[] missed) {
     ChecksumAlgorithm[] algorithms = ChecksumAlgorithm.values();
-    byte[][] sound = new byte[algorithms.length][];
+    byte[][] original = new byte[algorithms.length][];
     for (int i = 0; i < algorithms.length; i++) {
-      sound[i] = algorithms[i].of(input);
+      original[i] = algorithms[i].of(input);
     }
     long counted = 0;
     for (long trial = 0; trial < trials; trial++) {
@@ -100,7 +100,7 @@ public final class ChecksumLab {
       }
       counted++;
       for (int i = 0; i < algorithms.length; i++) {
-        if (Arrays.equals(algorithms[i].of(damaged), sound[i])) {
+        if (Arrays.equals(algorithms[i].of(damaged), original[i])) {
           missed[i]++;
         }
       }

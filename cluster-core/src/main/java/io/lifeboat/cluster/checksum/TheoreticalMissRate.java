@@ -61,8 +61,8 @@ public record TheoreticalMissRate(@Nullable Double rate, Basis ground) {
       List<byte[]> others) {
     List<byte[]> all = ErrorModel.allErrors(data, kind, others);
     if (!all.isEmpty()) {
-      byte[] sound = algorithm.of(data);
-      long missed = all.stream().filter(bad -> Arrays.equals(algorithm.of(bad), sound)).count();
+      byte[] original = algorithm.of(data);
+      long missed = all.stream().filter(bad -> Arrays.equals(algorithm.of(bad), original)).count();
       return new TheoreticalMissRate(missed / (double) all.size(), Basis.COUNTED);
     }
     return switch (algorithm) {

@@ -235,7 +235,7 @@ public sealed interface NemesisCommand extends Command {
    * @param index the index of the damaged record, where one record is damaged; 0 lets the seed
    *     choose
    * @param bits how many bits are flipped, where bits are flipped; 0 counts as 1
-   * @param evenIfLast whether fewer than a majority of sound copies may remain
+   * @param evenIfLast whether fewer than a majority of intact copies may remain
    */
   @JsonTypeName("damage-files")
   record DamageFiles(NodeId node, FileDamage damage, long index, int bits, boolean evenIfLast)
@@ -250,7 +250,7 @@ public sealed interface NemesisCommand extends Command {
    * Kills a node if it runs, and deletes all its files. Reverting it starts the node without them;
    * only a rebuild brings the data back.
    *
-   * @param evenIfLast whether fewer than a majority of sound copies may remain
+   * @param evenIfLast whether fewer than a majority of intact copies may remain
    */
   @JsonTypeName("wipe-disk")
   record WipeDisk(NodeId node, boolean evenIfLast) implements Inject {
@@ -264,7 +264,7 @@ public sealed interface NemesisCommand extends Command {
    * Changes a value in the memory of one replica, without a log entry.
    *
    * @param key the key; empty lets the seed choose
-   * @param evenIfLast whether fewer than a majority of sound copies may remain
+   * @param evenIfLast whether fewer than a majority of intact copies may remain
    * @param initial the value to write first if no replica has the key, or null
    */
   @JsonTypeName("change-state")

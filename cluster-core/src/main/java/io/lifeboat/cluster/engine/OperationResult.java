@@ -61,7 +61,7 @@ public sealed interface OperationResult {
     QUEUED_TOO_LONG,
     /** Most recent requests failed, so the circuit breaker is open until probes succeed. */
     BREAKER_OPEN,
-    /** No running replica that is known to be sound could answer a stale read. */
+    /** No running replica that is known to be intact could answer a stale read. */
     NO_SOUND_REPLICA,
     /** Too many operations were waiting. */
     OVERLOADED,

@@ -692,7 +692,7 @@ public sealed interface Fact {
    * A scan of a node's files has ended.
    *
    * @param findings how many problems it found; {@link DamageFound} lists them
-   * @param snapshotIndex the last index that a sound snapshot covers, 0 for none
+   * @param snapshotIndex the last index that an intact snapshot covers, 0 for none
    * @param segments the last 64 of them
    */
   @JsonTypeName("node-scrubbed")
@@ -867,7 +867,7 @@ public sealed interface Fact {
   /**
    * A backup was verified, or could not be written.
    *
-   * @param damage which file is damaged and how, in English; null when it is sound
+   * @param damage which file is damaged and how, in English; null when it is intact
    */
   @JsonTypeName("backup-checked")
   record BackupChecked(String name, @Nullable String damage) implements Fact {}

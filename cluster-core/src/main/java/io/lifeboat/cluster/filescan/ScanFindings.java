@@ -99,7 +99,7 @@ public final class ScanFindings {
     return Optional.ofNullable(known.get(node));
   }
 
-  /** Forgets the damage of a node, because its files are sound or were replaced. */
+  /** Forgets the damage of a node, because its files are intact or were replaced. */
   public void clearDamage(NodeId node) {
     known.remove(node);
     damaged.markFilesIntact(node);

@@ -48,7 +48,7 @@ final class AuxiliaryFileChecker {
     }
   }
 
-  /** The highest index that a sound and complete snapshot covers; 0 when there is none. */
+  /** The highest index that an intact and complete snapshot covers; 0 when there is none. */
   long snapshotIndex() {
     return snapshotIndex;
   }

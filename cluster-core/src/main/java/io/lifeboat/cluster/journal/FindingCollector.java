@@ -18,7 +18,7 @@ final class FindingCollector {
   private static final long NOWHERE = -1;
 
   /** A problem for which the number of following records is computed at the end of the scan. */
-  private record PendingFinding(Finding finding, long soundBefore) {}
+  private record PendingFinding(Finding finding, long intactBefore) {}
 
   private final int most;
   private final List<PendingFinding> found = new ArrayList<>();
@@ -37,7 +37,7 @@ final class FindingCollector {
   /**
    * Adds a problem at a position in the log.
    *
-   * @param soundBefore how many sound records come before it
+   * @param intactBefore how many intact records come before it
    */
   void addInLog(
       FindingKind kind,
@@ -47,20 +47,20 @@ final class FindingCollector {
       long length,
       String stored,
       @Nullable String computed,
-      long soundBefore) {
+      long intactBefore) {
     add(
         new Finding(FilePart.JOURNAL, kind, file, index, offset, length, stored, computed, 0),
-        soundBefore);
+        intactBefore);
   }
 
-  private void add(Finding finding, long soundBefore) {
+  private void add(Finding finding, long intactBefore) {
     total++;
     Weight weight = finding.kind().weight();
     if (weight.compareTo(worst) > 0) {
       worst = weight;
     }
     if (found.size() < most) {
-      found.add(new PendingFinding(finding, soundBefore));
+      found.add(new PendingFinding(finding, intactBefore));
     }
   }
 
@@ -77,16 +77,19 @@ final class FindingCollector {
   }
 
   /**
-   * @param sound the number of sound records in the log
+   * @param intactRecords the number of intact records in the log
    */
-  List<Finding> list(long sound) {
+  List<Finding> list(long intactRecords) {
     return found.stream()
         .map(
-            open -> open.soundBefore == NOWHERE ? open.finding : withHiddenRecordCount(open, sound))
+            open ->
+                open.intactBefore == NOWHERE
+                    ? open.finding
+                    : withHiddenRecordCount(open, intactRecords))
         .toList();
   }
 
-  private static Finding withHiddenRecordCount(PendingFinding open, long sound) {
+  private static Finding withHiddenRecordCount(PendingFinding open, long intactRecords) {
     Finding f = open.finding;
     return new Finding(
         f.part(),
@@ -97,6 +100,6 @@ final class FindingCollector {
         f.length(),
         f.stored(),
         f.computed(),
-        Math.max(0, sound - open.soundBefore));
+        Math.max(0, intactRecords - open.intactBefore));
   }
 }

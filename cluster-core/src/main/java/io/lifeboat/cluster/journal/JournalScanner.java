@@ -32,7 +32,7 @@ public final class JournalScanner {
   private long ofBytes;
   private long bytesBefore;
   private long checked;
-  private long sound;
+  private long intactRecords;
   private long firstIndex;
   private long nextIndex;
   private long readable = -1;
@@ -73,7 +73,7 @@ public final class JournalScanner {
     }
     if (hasJournal || findings.total() > 0 || !files.snapshots().isEmpty()) {
       this.side = new AuxiliaryFileChecker(files, seals, findings, options.running());
-      side.check(lastTerm, sound > 0);
+      side.check(lastTerm, intactRecords > 0);
       long covered = side.snapshotIndex();
       if (firstIndex > 1 && covered < firstIndex - 1) {
         findings.addInLog(
@@ -90,7 +90,7 @@ public final class JournalScanner {
     long last = nextIndex - 1;
     return new ScanResult(
         hasJournal || findings.total() > 0 ? findings.verdict() : ScanVerdict.NO_JOURNAL,
-        sound,
+        intactRecords,
         checked,
         firstIndex,
         Math.max(0, last),
@@ -99,7 +99,7 @@ public final class JournalScanner {
         (System.nanoTime() - began) / 1e6,
         seals != null,
         summaries,
-        findings.list(sound),
+        findings.list(intactRecords),
         findings.total());
   }
 
@@ -130,7 +130,7 @@ public final class JournalScanner {
             0,
             "last index " + (nextIndex - 1),
             "last index " + seals.lastCoveredIndex(),
-            sound);
+            intactRecords);
       } else if (seals.stopped()
           && nextIndex - 1 > seals.lastCoveredIndex()
           && seals.lastCoveredIndex() > 0) {
@@ -142,7 +142,7 @@ public final class JournalScanner {
             0,
             "last index " + (nextIndex - 1),
             "last index " + seals.lastCoveredIndex(),
-            sound);
+            intactRecords);
       }
     }
   }
@@ -184,14 +184,14 @@ public final class JournalScanner {
           new StoredChecksums.Segment(
               piece.name(), first, walk.nextIndex() - 1, piece.checksum(), walk.chainedChecksum()));
       checked += walk.checkedBytes();
-      sound += walk.intactRecordCount();
+      intactRecords += walk.intactRecordCount();
       nextIndex = walk.nextIndex();
       Long term = walk.lastTerm();
       lastTerm = term == null ? lastTerm : term;
       bytesBefore += bytes.size();
     }
     // The listener may pause, which would delay a compaction while the file is open.
-    options.progress().onProgress(bytesBefore, ofBytes, sound);
+    options.progress().onProgress(bytesBefore, ofBytes, intactRecords);
   }
 
   private void markDamagedFrom(long index) {
@@ -211,7 +211,7 @@ public final class JournalScanner {
           SegmentHeader.BYTES,
           piece.describeHeader(),
           piece.describeExpectedHeader(),
-          sound);
+          intactRecords);
     }
   }
 
@@ -228,7 +228,7 @@ public final class JournalScanner {
           spot.length(),
           spot.stored(),
           spot.computed(),
-          sound + spot.soundBefore());
+          intactRecords + spot.intactBefore());
     }
   }
 
@@ -252,7 +252,7 @@ public final class JournalScanner {
           walk.end() - SegmentHeader.BYTES,
           chain,
           seal.chain(),
-          sound);
+          intactRecords);
     }
   }
 
@@ -271,7 +271,7 @@ public final class JournalScanner {
             0,
             piece.bytes() + " bytes",
             piece.describeHeader(),
-            sound + walk.intactRecordCount());
+            intactRecords + walk.intactRecordCount());
       }
       return;
     }
@@ -286,7 +286,7 @@ public final class JournalScanner {
           0,
           piece.bytes() + " bytes",
           piece.describeHeader(),
-          sound + walk.intactRecordCount());
+          intactRecords + walk.intactRecordCount());
     }
     boolean explained =
         piece.hasBadHeader() || next.hasBadHeader() || (!walk.isIndexCertain() && missing > 0);
@@ -300,7 +300,7 @@ public final class JournalScanner {
           0,
           "first index " + following,
           "first index " + walk.nextIndex(),
-          sound + walk.intactRecordCount());
+          intactRecords + walk.intactRecordCount());
     }
   }
 

@@ -106,7 +106,7 @@ final class MappedSegment implements AutoCloseable {
     return at == size || (at < size && (!hasRoomAt(at) || isZeroAt(at) || isIntactAt(at)));
   }
 
-  /** The position of the next sound record; the size of the file when there is none. */
+  /** The position of the next intact record; the size of the file when there is none. */
   long nextIntactOffset(long from) {
     long at = from;
     while (hasRoomAt(at)) {
@@ -175,7 +175,7 @@ final class MappedSegment implements AutoCloseable {
     return true;
   }
 
-  /** The term of a sound record; null when it cannot be decoded. */
+  /** The term of an intact record; null when it cannot be decoded. */
   @Nullable Long termAt(long at) {
     byte[] content = bytes.asSlice(at + RECORD_HEADER, lengthAt(at)).toArray(ValueLayout.JAVA_BYTE);
     return EntryDecoder.term(content);

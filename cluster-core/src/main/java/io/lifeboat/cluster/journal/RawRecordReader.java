@@ -37,7 +37,7 @@ public final class RawRecordReader {
       for (long index = name.firstIndex(); index < to && bytes.isPlausibleAt(at); index++) {
         int length = bytes.lengthAt(at);
         if (index >= from) {
-          boolean sound = bytes.isIntactAt(at) || bytes.isIntactOnReread(at);
+          boolean intact = bytes.isIntactAt(at) || bytes.isIntactOnReread(at);
           int stored = bytes.checksumAt(at);
           records.add(
               new JournalRecord(
@@ -46,7 +46,7 @@ public final class RawRecordReader {
                   at,
                   length,
                   SegmentScanner.hex(stored),
-                  SegmentScanner.hex(sound ? stored : bytes.computeChecksumAt(at, length)),
+                  SegmentScanner.hex(intact ? stored : bytes.computeChecksumAt(at, length)),
                   readContentAsHex(name.file(), at, Math.min(SHOWN, length))));
         }
         at += MappedSegment.RECORD_HEADER + (long) length;

@@ -8,17 +8,17 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads all records of a segment. Where there is no sound record, the log ends or is damaged. After
- * damage it continues with the next sound record, to count those that the engine would never read
- * again.
+ * Reads all records of a segment. Where there is no intact record, the log ends or is damaged.
+ * After damage it continues with the next intact record, to count those that the engine would never
+ * read again.
  */
 final class SegmentScanner {
 
   /**
-   * A region without a sound record.
+   * A region without an intact record.
    *
    * @param index the index of the record, null when it is not known
-   * @param soundBefore how many sound records of this segment come before it
+   * @param intactBefore how many intact records of this segment come before it
    */
   record DamagedRegion(
       @Nullable Long index,
@@ -27,7 +27,7 @@ final class SegmentScanner {
       String stored,
       @Nullable String computed,
       boolean torn,
-      long soundBefore) {}
+      long intactBefore) {}
 
   /**
    * Prior knowledge about the segment.
@@ -51,9 +51,9 @@ final class SegmentScanner {
   private long at = SegmentHeader.BYTES;
   private long index;
   private boolean indexSure = true;
-  private long sound;
+  private long intactRecords;
   private long checked;
-  private long lastSoundAt;
+  private long lastIntactAt;
   private long end = SegmentHeader.BYTES;
   private @Nullable String chainAtSeal;
   private final long sealedUpTo;
@@ -93,12 +93,12 @@ final class SegmentScanner {
     if (index == sealedUpTo) {
       chainAtSeal = chainedChecksum();
     }
-    lastSoundAt = at;
+    lastIntactAt = at;
     checked += length;
     at += MappedSegment.RECORD_HEADER + length;
     end = at;
     index++;
-    sound++;
+    intactRecords++;
   }
 
   private void flushChecksumBuffer() {
@@ -112,7 +112,7 @@ final class SegmentScanner {
         || (bounds.exactEnd() > 0 && index == bounds.exactEnd() + 1);
   }
 
-  /** Skips a region without a sound record; false when the log ends here. */
+  /** Skips a region without an intact record; false when the log ends here. */
   private boolean skipDamagedRegion() {
     boolean counted = true;
     boolean zero = bytes.isZeroAt(at);
@@ -148,7 +148,7 @@ final class SegmentScanner {
     return true;
   }
 
-  /** No sound record follows, so this is the end of the log, an incomplete write, or damage. */
+  /** No intact record follows, so this is the end of the log, an incomplete write, or damage. */
   private boolean end(boolean zero, int trueLength) {
     if (zero || (options.running() && index > bounds.known() && trueLength == 0)) {
       return false;
@@ -172,7 +172,7 @@ final class SegmentScanner {
     return false;
   }
 
-  /** The end of a damaged record without a sound one after it. */
+  /** The end of a damaged record without an intact one after it. */
   private long damagedRecordEnd(int trueLength) {
     if (trueLength > 0) {
       return at + MappedSegment.RECORD_HEADER + trueLength;
@@ -191,14 +191,14 @@ final class SegmentScanner {
   }
 
   /**
-   * Whether a sound record after the end was removed from the log. The terms in a log never
+   * Whether an intact record after the end was removed from the log. The terms in a log never
    * decrease (Raft §5.3), so a record with a lower term does not belong to it.
    */
   private boolean isStaleRecord(long next) {
-    if (sound == 0) {
+    if (intactRecords == 0) {
       return false;
     }
-    Long last = bytes.termAt(lastSoundAt);
+    Long last = bytes.termAt(lastIntactAt);
     Long following = bytes.termAt(next);
     return last != null && following != null && following < last;
   }
@@ -211,7 +211,7 @@ final class SegmentScanner {
             : "length " + Integer.toUnsignedString(bytes.lengthAt(at));
     String computed = plausible ? hex(bytes.computeChecksumAt(at, bytes.lengthAt(at))) : null;
     sure.add(indexSure);
-    spots.add(new DamagedRegion(index, at, behind - at, stored, computed, torn, sound));
+    spots.add(new DamagedRegion(index, at, behind - at, stored, computed, torn, intactRecords));
   }
 
   /**
@@ -232,7 +232,7 @@ final class SegmentScanner {
                   spot.stored(),
                   spot.computed(),
                   spot.torn(),
-                  spot.soundBefore()));
+                  spot.intactBefore()));
         }
       }
     }
@@ -257,7 +257,7 @@ final class SegmentScanner {
   }
 
   long intactRecordCount() {
-    return sound;
+    return intactRecords;
   }
 
   /** The number of bytes whose checksum was computed. */
@@ -270,9 +270,9 @@ final class SegmentScanner {
     return end;
   }
 
-  /** The term of the last sound record, null when there is none or it cannot be decoded. */
+  /** The term of the last intact record, null when there is none or it cannot be decoded. */
   @Nullable Long lastTerm() {
-    return sound == 0 ? null : bytes.termAt(lastSoundAt);
+    return intactRecords == 0 ? null : bytes.termAt(lastIntactAt);
   }
 
   /** The chained checksum of all lengths and checksums so far. */

@@ -34,7 +34,7 @@ final class KeyValueService implements PrimitiveService {
 
   /**
    * When memory is damaged, the engine answers that it cannot serve the request now. The client
-   * repeats it with the same number until another leader answers with a sound state.
+   * repeats it with the same number until another leader answers with an intact state.
    */
   @Override
   public byte[] apply(Commit<byte[]> commit) {

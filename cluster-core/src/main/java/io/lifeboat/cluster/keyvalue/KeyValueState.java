@@ -60,9 +60,9 @@ final class KeyValueState {
    */
   Versioned put(String key, String value, long index) {
     ChecksummedEntry before = entries.get(key);
-    boolean sound = isIntact(key, before);
+    boolean intact = isIntact(key, before);
     Versioned after = putNextRevision(key, before, value, index);
-    requireIntact(key, sound);
+    requireIntact(key, intact);
     return after;
   }
 
@@ -75,11 +75,11 @@ final class KeyValueState {
   @Nullable Versioned compareAndSet(
       String key, @Nullable String expected, String value, long index) {
     ChecksummedEntry before = entries.get(key);
-    boolean sound = isIntact(key, before);
+    boolean intact = isIntact(key, before);
     String present = before == null ? null : before.entry().value();
     Versioned after =
         Objects.equals(present, expected) ? putNextRevision(key, before, value, index) : null;
-    requireIntact(key, sound);
+    requireIntact(key, intact);
     return after;
   }
 
@@ -88,12 +88,12 @@ final class KeyValueState {
    */
   @Nullable Versioned delete(String key) {
     ChecksummedEntry before = entries.get(key);
-    boolean sound = isIntact(key, before);
+    boolean intact = isIntact(key, before);
     if (before != null) {
       entries.remove(key);
       digest.remove(key, before.entry());
     }
-    requireIntact(key, sound);
+    requireIntact(key, intact);
     return before == null ? null : before.entry();
   }
 
@@ -284,8 +284,8 @@ final class KeyValueState {
     return false;
   }
 
-  private static void requireIntact(String key, boolean sound) {
-    if (!sound) {
+  private static void requireIntact(String key, boolean intact) {
+    if (!intact) {
       throw new ChangedInMemoryException(key);
     }
   }

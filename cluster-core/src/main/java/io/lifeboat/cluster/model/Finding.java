@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param stored the stored value: for a record its CRC32 in hexadecimal, for a value in memory its
  *     CRC32C
  * @param computed the correct value, where it can be computed
- * @param hidden how many sound records follow that the engine would never read again
+ * @param hidden how many intact records follow that the engine would never read again
  */
 public record Finding(
     FilePart part,

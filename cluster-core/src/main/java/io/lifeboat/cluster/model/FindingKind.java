@@ -4,7 +4,7 @@ package io.lifeboat.cluster.model;
 public enum FindingKind {
   /** A record with a wrong checksum, or bytes in the middle of the log that are not a record. */
   CORRUPT_RECORD(Weight.DAMAGE),
-  /** The last record is incomplete, and no sound record follows. */
+  /** The last record is incomplete, and no intact record follows. */
   TORN_TAIL(Weight.TAIL),
   /** The header of a segment contains impossible values. */
   BAD_SEGMENT_HEADER(Weight.DAMAGE),

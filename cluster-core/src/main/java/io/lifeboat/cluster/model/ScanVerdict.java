@@ -4,7 +4,7 @@ package io.lifeboat.cluster.model;
 public enum ScanVerdict {
   /** No problem was found. */
   SOUND,
-  /** The last write is incomplete, as after a crash. Everything else is sound. */
+  /** The last write is incomplete, as after a crash. Everything else is intact. */
   TORN_TAIL,
   /** The node must not start with these files. */
   DAMAGED,

@@ -3,8 +3,8 @@ package io.lifeboat.cluster.model;
 /**
  * The result of a scan for one file of a log.
  *
- * @param lastIndex the index of the last sound record; {@code firstIndex - 1} when there is none
- * @param records the number of sound records
+ * @param lastIndex the index of the last intact record; {@code firstIndex - 1} when there is none
+ * @param records the number of intact records
  * @param bytes the size up to the end of the last record
  * @param damaged the number of damaged regions
  */

@@ -52,7 +52,7 @@ public final class DamagedReplicas {
     badFiles.add(node);
   }
 
-  /** Marks the files of a node as sound: a scan found no damage, or they were replaced. */
+  /** Marks the files of a node as intact: a scan found no damage, or they were replaced. */
   public void markFilesIntact(NodeId node) {
     badFiles.remove(node);
   }
@@ -65,7 +65,7 @@ public final class DamagedReplicas {
     badState.add(node);
   }
 
-  /** Marks the state of a node as sound: it agrees with the majority. */
+  /** Marks the state of a node as intact: it agrees with the majority. */
   public void markStateIntact(NodeId node) {
     badState.remove(node);
   }

@@ -46,7 +46,7 @@ public final class FileFaults {
     if (!command.evenIfLast() && !damaged.canDamage(handle.node(), context.topology())) {
       return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_FILES);
     }
-    boolean soundBefore = !damaged.areFilesDamaged(handle.node());
+    boolean intactBefore = !damaged.areFilesDamaged(handle.node());
     damaged.markFilesDamaged(handle.node());
     ActiveFault fault = faults.begin(FaultKind.FILES, handle.node(), id, 0, Injection.IRREVERSIBLE);
     long committed = highestCommitIndex();
@@ -55,7 +55,7 @@ public final class FileFaults {
     return CompletableFuture.supplyAsync(() -> applyDamage(directory, command, committed, seed))
         .handleAsync(
             (damage, error) -> {
-              if (error != null && soundBefore) {
+              if (error != null && intactBefore) {
                 damaged.markFilesIntact(handle.node()); // or it would count against the next damage
               }
               return report(id, fault, damage, error);

@@ -110,7 +110,7 @@ public final class StateFaults {
       return rejectAsUnsafe(handle);
     }
     ActiveFault fault = faults.begin(FaultKind.STATE, handle.node(), id, 0, Injection.IRREVERSIBLE);
-    boolean soundBefore = !damaged.isStateDamaged(handle.node());
+    boolean intactBefore = !damaged.isStateDamaged(handle.node());
     damaged.markStateDamaged(handle.node());
 
     return process
@@ -118,7 +118,7 @@ public final class StateFaults {
         .handleAsync(
             (changed, error) -> {
               StateCorruptor.Change change = error == null ? changed.orElse(null) : null;
-              if (soundBefore && change == null && isCertain(error)) {
+              if (intactBefore && change == null && isCertain(error)) {
                 damaged.markStateIntact(handle.node());
               }
               return complete(faults, id, handle, fault, change, error);

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * any of these:
  *
  * <ol>
- *   <li>The node holds a sound record at a later index j, with the same term as the committed entry
- *       at j. By Log Matching (§5.3) both logs are identical up to j.
+ *   <li>The node holds an intact record at a later index j, with the same term as the committed
+ *       entry at j. By Log Matching (§5.3) both logs are identical up to j.
  *   <li>The node itself knew i to be committed when its checksums were stored.
  *   <li>The content equals E's, so only the length or the checksum is damaged. The content includes
  *       index and term, and by Log Matching only one entry has them.
@@ -44,7 +44,7 @@ public final class RecordRepairPolicy {
    *
    * @param place all its bytes, including the {@value #HEAD} before the content
    * @param knownCommitted the highest index that the node knew to be committed
-   * @param laterSameTerm a later index at which the node's sound record has the committed term;
+   * @param laterSameTerm a later index at which the node's intact record has the committed term;
    *     null when there is none
    */
   public record DamagedRecord(

@@ -147,7 +147,7 @@ public final class RecordRepairer {
     return copies;
   }
 
-  /** The next sound record after a damaged one, if its term is the committed one. */
+  /** The next intact record after a damaged one, if its term is the committed one. */
   private @Nullable Long findLaterRecordInSameTerm(Finding from) throws IOException {
     Path file = directory.resolve(from.file());
     long index = Objects.requireNonNull(from.index());

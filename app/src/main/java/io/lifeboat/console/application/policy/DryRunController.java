@@ -156,7 +156,7 @@ public final class DryRunController {
 
   /** Evaluates again if anything has changed. Call it whenever something may have changed. */
   public void refresh() {
-    if (editor.state() != PolicyEditor.CheckState.SOUND) {
+    if (editor.state() != PolicyEditor.CheckState.VALID) {
       clear();
       return;
     }

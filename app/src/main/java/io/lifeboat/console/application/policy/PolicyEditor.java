@@ -29,7 +29,7 @@ public final class PolicyEditor {
     WAITING,
     /** Python is starting. */
     PYTHON_STARTS,
-    SOUND,
+    VALID,
     FAULTY,
     /** The engine could not check the text. */
     NOT_KNOWN
@@ -215,7 +215,7 @@ public final class PolicyEditor {
     }
     faults = found;
     if (found.isEmpty()) {
-      state = CheckState.SOUND;
+      state = CheckState.VALID;
     } else {
       boolean own = found.stream().anyMatch(DraftFault::isOwn);
       state = own ? CheckState.FAULTY : CheckState.NOT_KNOWN;

@@ -3,9 +3,9 @@ package io.lifeboat.console.application.settings;
 /** The last position of the window, in JavaFX units. Its screen may no longer be connected. */
 public record WindowBounds(double x, double y, double width, double height, boolean maximized) {
   public WindowBounds {
-    boolean sound =
+    boolean valid =
         Double.isFinite(x) && Double.isFinite(y) && isValidLength(width) && isValidLength(height);
-    if (!sound) {
+    if (!valid) {
       throw new IllegalArgumentException("no place for a window");
     }
   }

@@ -64,7 +64,7 @@ public record DetectionView(
 
   /** The three values of a verdict. */
   public enum Integrity {
-    SOUND,
+    INTACT,
     DAMAGED,
     NOT_KNOWN
   }
@@ -76,7 +76,7 @@ public record DetectionView(
    * @param changedKey the key of an entry that was changed in memory, or null; this is damage until
    *     the node is restarted, whatever comparisons say
    */
-  public record StateVerdict(Integrity soundness, long index, @Nullable String changedKey) {
+  public record StateVerdict(Integrity integrity, long index, @Nullable String changedKey) {
     static final StateVerdict NONE = new StateVerdict(Integrity.NOT_KNOWN, 0, null);
 
     /** The result of a comparison. */
@@ -105,7 +105,7 @@ public record DetectionView(
   /**
    * A backup.
    *
-   * @param damage the problem with it, or null when it was sound at the last verification
+   * @param damage the problem with it, or null when it was intact at the last verification
    * @param beforeRestore whether a restore wrote it, to save the data that it replaced
    */
   public record BackupView(BackupInfo backup, @Nullable String damage, boolean beforeRestore) {}
@@ -133,6 +133,6 @@ public record DetectionView(
 
   /** Whether this node has known damage that is not repaired. */
   public boolean isDamaged(NodeId node) {
-    return filesOf(node).isDamaged() || stateOf(node).soundness() == Integrity.DAMAGED;
+    return filesOf(node).isDamaged() || stateOf(node).integrity() == Integrity.DAMAGED;
   }
 }

@@ -111,7 +111,7 @@ public record ReplicaChecksum(Standing standing, @Nullable String digits, long b
   }
 
   private static boolean isSuspect(ConsoleState state, NodeView node) {
-    return state.detection().stateOf(node.node()).soundness() == DetectionView.Integrity.DAMAGED
+    return state.detection().stateOf(node.node()).integrity() == DetectionView.Integrity.DAMAGED
         || state.ledger().hasDamaged(node.node(), FaultKind.STATE);
   }
 

@@ -115,7 +115,7 @@ final class FilesCard extends Card {
     }
     NodeId node = model.node().node();
     Labels.setShown(
-        memory, state.detection().stateOf(node).soundness() == DetectionView.Integrity.DAMAGED);
+        memory, state.detection().stateOf(node).integrity() == DetectionView.Integrity.DAMAGED);
     inspect.setDisable(kept.isEmpty());
     scan.show(Text.of(DetectionPanelMsg.FILES_SCAN), actions.item("scrub", new ScrubNode(node)));
     // Without a scan, only the way in which a member has exited shows that it needs a repair.

@@ -220,7 +220,7 @@ public final class DrillEditor extends BorderPane {
     }
     boolean blank = area.getText().isBlank();
     ParseError at = mistake;
-    boolean sound = !blank && at == null;
+    boolean valid = !blank && at == null;
     verdict.setText(
         blank
             ? i18n.text(DrillMsg.EDIT_EMPTY)
@@ -231,13 +231,13 @@ public final class DrillEditor extends BorderPane {
     verdict.pseudoClassStateChanged(ERROR, at != null);
     status.show(null);
     create.show(i18n, DrillFormMsg.NEW, DrillFormMsg.NEW_MEANS, true);
-    boolean fitsForm = sound || shownDraft != null;
+    boolean fitsForm = valid || shownDraft != null;
     DrillMsg obstacle = blank ? DrillMsg.EDIT_EMPTY : DrillMsg.EDIT_CANNOT;
     asForm.show(
         i18n, DrillFormMsg.AS_FORM, fitsForm ? DrillFormMsg.AS_FORM_MEANS : obstacle, fitsForm);
     open.show(i18n, DrillMsg.EDIT_OPEN, DrillMsg.EDIT_OPEN_MEANS, from.getValue() != null);
     save.show(
-        i18n, DrillMsg.EDIT_SAVE, sound ? DrillMsg.EDIT_SAVE_MEANS : DrillMsg.EDIT_CANNOT, sound);
-    start.show(i18n, DrillMsg.EDIT_TRY, sound ? DrillMsg.START_MEANS : DrillMsg.EDIT_CANNOT, sound);
+        i18n, DrillMsg.EDIT_SAVE, valid ? DrillMsg.EDIT_SAVE_MEANS : DrillMsg.EDIT_CANNOT, valid);
+    start.show(i18n, DrillMsg.EDIT_TRY, valid ? DrillMsg.START_MEANS : DrillMsg.EDIT_CANNOT, valid);
   }
 }

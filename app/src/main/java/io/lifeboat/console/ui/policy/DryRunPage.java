@@ -161,7 +161,7 @@ final class DryRunPage extends VBox {
     showChoices();
     recorded.show();
     PolicyComparison comparison = dryRun.comparison();
-    boolean done = comparison != null && editor.state() == CheckState.SOUND;
+    boolean done = comparison != null && editor.state() == CheckState.VALID;
     Labels.setShown(tables, done);
     Labels.setShown(health, done);
     Labels.setShown(floor, done);

@@ -215,11 +215,11 @@ final class EditorPage extends BorderPane {
   private void showActivate() {
     PolicyMsg line =
         switch (editor.state()) {
-          case SOUND -> PolicyMsg.ACTIVATE_LINE;
+          case VALID -> PolicyMsg.ACTIVATE_LINE;
           case FAULTY -> PolicyMsg.ACTIVATE_FAULTY;
           case WAITING, PYTHON_STARTS, NOT_KNOWN -> PolicyMsg.ACTIVATE_WAITING;
         };
-    activate.show(i18n, PolicyMsg.ACTIVATE, line, editor.state() == CheckState.SOUND);
+    activate.show(i18n, PolicyMsg.ACTIVATE, line, editor.state() == CheckState.VALID);
   }
 
   private void showBars(Draft draft) {
@@ -239,7 +239,7 @@ final class EditorPage extends BorderPane {
     return switch (editor.state()) {
       case WAITING -> i18n.text(PolicyMsg.STATE_WAITING);
       case PYTHON_STARTS -> i18n.text(PolicyMsg.STATE_PYTHON);
-      case SOUND -> "✓ " + i18n.text(PolicyMsg.STATE_SOUND);
+      case VALID -> "✓ " + i18n.text(PolicyMsg.STATE_SOUND);
       case FAULTY -> "✕ " + i18n.text(PolicyMsg.STATE_FAULTY, editor.faults().size());
       case NOT_KNOWN -> {
         DraftFault first = editor.faults().getFirst();

@@ -165,13 +165,13 @@ class PolicyControllerTest {
     assertThat(checked).isEmpty();
     editor.open(Draft.empty(PolicyLanguage.LUA), null);
     work();
-    assertThat(editor.state()).isEqualTo(CheckState.SOUND);
+    assertThat(editor.state()).isEqualTo(CheckState.VALID);
     editor.setLanguage(PolicyLanguage.PYTHON);
     work();
     assertThat(editor.state()).isEqualTo(CheckState.PYTHON_STARTS);
     python.complete(true);
     work();
-    assertThat(editor.state()).isEqualTo(CheckState.SOUND);
+    assertThat(editor.state()).isEqualTo(CheckState.VALID);
   }
 
   @Test
@@ -371,7 +371,7 @@ class PolicyControllerTest {
     work();
     assertThat(next.editor().draft().text()).isEqualTo(SHED_ALL);
     assertThat(next.editor().isChanged()).isTrue();
-    assertThat(next.editor().state()).isEqualTo(CheckState.SOUND);
+    assertThat(next.editor().state()).isEqualTo(CheckState.VALID);
 
     next.files().save(folder.resolve("mine.lua"));
     work();

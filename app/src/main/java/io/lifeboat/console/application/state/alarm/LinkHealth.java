@@ -78,26 +78,27 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
   }
 
   private LinkHealth withTraffic(
-      Fact.Traffic traffic, long at, AlarmContext after, ValidSince sound) {
+      Fact.Traffic traffic, long at, AlarmContext after, ValidSince validSince) {
     LinkMap.Builder<LinkWindow> windows = new LinkMap.Builder<>();
     long from = at - traffic.periodMs() * MICROS_PER_MS;
     for (LinkTraffic counted : traffic.links()) {
       Link link = new Link(counted.from(), counted.to());
-      long soundFrom = sound.from(link);
-      if (from >= soundFrom && !after.cut().contains(link)) {
+      long validFrom = validSince.from(link);
+      if (from >= validFrom && !after.cut().contains(link)) {
         long sent = MessageCounts.copyOf(counted.sent()).sum();
         LinkWindow known = windows.get(link);
         windows.put(
             link,
             (known == null ? window(link) : known)
                 .next(
-                    Math.max(at - WINDOW_MICROS, soundFrom),
+                    Math.max(at - WINDOW_MICROS, validFrom),
                     new Period(at, sent, counted.lost(), counted.rttMicros())));
       }
     }
     for (Link link : periods.links()) {
       if (windows.get(link) == null && !after.cut().contains(link)) {
-        LinkWindow left = window(link).next(Math.max(at - WINDOW_MICROS, sound.from(link)), null);
+        LinkWindow left =
+            window(link).next(Math.max(at - WINDOW_MICROS, validSince.from(link)), null);
         if (!left.isEmpty()) {
           windows.put(link, left);
         }

@@ -119,7 +119,7 @@ final class AlarmDataExtractor {
         nodes(state, node -> view.filesOf(node.node()).isDamaged()),
         nodes(state, node -> node.status() == NodeStatus.QUARANTINED),
         nodes(state, node -> view.filesOf(node.node()).isDiskEmpty()),
-        nodes(state, node -> view.stateOf(node.node()).soundness() == Integrity.DAMAGED),
+        nodes(state, node -> view.stateOf(node.node()).integrity() == Integrity.DAMAGED),
         difference != null && difference.suspects().isEmpty(),
         nodes(state, node -> hasRepairFailed(view.repairs().get(node.node()))),
         state.switchesOn().contains(SwitchName.SCRUBBING) ? scannedMicros(state) : NodeMap.empty());

@@ -101,12 +101,12 @@ final class DetectionReducer {
     f.nodes()
         .forEach(
             node ->
-                states.put(node, before.stateOf(node).withComparison(Integrity.SOUND, f.index())));
+                states.put(node, before.stateOf(node).withComparison(Integrity.INTACT, f.index())));
     boolean settled =
         states.entrySet().stream()
             .allMatch(
                 each ->
-                    each.getValue().soundness() == Integrity.SOUND
+                    each.getValue().integrity() == Integrity.INTACT
                         || f.nodes().contains(each.getKey()));
     return with(
         before,
@@ -124,11 +124,11 @@ final class DetectionReducer {
     Map<NodeId, StateVerdict> states = new HashMap<>(before.states());
     for (DigestGroup group : f.groups()) {
       for (NodeId node : group.nodes()) {
-        Integrity soundness =
+        Integrity integrity =
             f.suspects().isEmpty()
                 ? Integrity.NOT_KNOWN
-                : f.suspects().contains(node) ? Integrity.DAMAGED : Integrity.SOUND;
-        states.put(node, before.stateOf(node).withComparison(soundness, f.index()));
+                : f.suspects().contains(node) ? Integrity.DAMAGED : Integrity.INTACT;
+        states.put(node, before.stateOf(node).withComparison(integrity, f.index()));
       }
     }
     return with(

@@ -68,8 +68,8 @@ final class FaultLedgerReducer {
 
   /** A scan that started after the damage and found nothing proves that it is repaired. */
   static FaultsView onScanCompleted(FaultsView before, Fact.NodeScrubbed f, long at) {
-    boolean sound = f.verdict() == ScanVerdict.SOUND || f.verdict() == ScanVerdict.TORN_TAIL;
-    return !sound
+    boolean intact = f.verdict() == ScanVerdict.SOUND || f.verdict() == ScanVerdict.TORN_TAIL;
+    return !intact
         ? before
         : without(
             before,

@@ -83,8 +83,8 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
         && state.nodes().stream()
             .allMatch(
                 node ->
-                    state.detection().stateOf(node.node()).soundness()
-                        == DetectionView.Integrity.SOUND);
+                    state.detection().stateOf(node.node()).integrity()
+                        == DetectionView.Integrity.INTACT);
   }
 
   private static boolean isNormal(ConsoleState state) {

@@ -45,7 +45,7 @@ class DetectionReducerTest {
 
     assertThat(view.filesOf(N2).scan()).isNull();
     assertThat(view.filesOf(N2).findings()).isEmpty();
-    assertThat(view.stateOf(N2).soundness()).isEqualTo(Integrity.NOT_KNOWN);
+    assertThat(view.stateOf(N2).integrity()).isEqualTo(Integrity.NOT_KNOWN);
     assertThat(view.isDamaged(N2)).isFalse();
   }
 
@@ -88,9 +88,9 @@ class DetectionReducerTest {
     DetectionView majority = after(DamageRun.differ(600, List.of(N3)));
     DetectionView none = after(DamageRun.differ(700, List.of()));
 
-    assertThat(majority.stateOf(N3).soundness()).isEqualTo(Integrity.DAMAGED);
-    assertThat(majority.stateOf(N1).soundness()).isEqualTo(Integrity.SOUND);
-    assertThat(none.stateOf(N1).soundness()).isEqualTo(Integrity.NOT_KNOWN);
+    assertThat(majority.stateOf(N3).integrity()).isEqualTo(Integrity.DAMAGED);
+    assertThat(majority.stateOf(N1).integrity()).isEqualTo(Integrity.INTACT);
+    assertThat(none.stateOf(N1).integrity()).isEqualTo(Integrity.NOT_KNOWN);
     assertThat(none.isDamaged(N1)).isFalse();
   }
 
@@ -111,7 +111,7 @@ class DetectionReducerTest {
     Fact.DamageFound changed = changedValue();
     DetectionView view = after(changed, new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)));
 
-    assertThat(view.stateOf(N3).soundness()).isEqualTo(Integrity.DAMAGED);
+    assertThat(view.stateOf(N3).integrity()).isEqualTo(Integrity.DAMAGED);
     assertThat(view.stateOf(N3).changedKey()).isEqualTo("k7");
     assertThat(view.filesOf(N3).findings()).as("its files are sound").isEmpty();
     assertThat(after(changed, new Fact.NodeStarting(N3)).isDamaged(N3)).isFalse();
