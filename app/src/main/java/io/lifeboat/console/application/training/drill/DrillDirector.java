@@ -303,8 +303,12 @@ final class DrillDirector {
         progress.tasks().stream()
             .filter(task -> task.task().standard() instanceof Standard.Timed)
             .toList();
+    boolean allOver = asked.stream().allMatch(task -> task.stage().isOver());
+    // On a busy machine, a fault such as a full quota takes longer than the wait for its cue.
+    boolean injecting = malfunctions.stream().anyMatch(each -> !each.unanswered.isEmpty());
     boolean quiet =
         stepsLeft == 0
+            && (allOver || !injecting)
             && !asked.isEmpty()
             && asked.stream()
                 .allMatch(task -> task.stage() == Stage.WAITING || task.stage().isOver());
@@ -317,7 +321,6 @@ final class DrillDirector {
       since = now;
       quietSince = since;
     }
-    boolean allOver = asked.stream().allMatch(task -> task.stage().isOver());
     return allOver || progress.holds().elapsedMicros(since, now) >= UNCUED_MICROS;
   }
 }

@@ -184,6 +184,20 @@ class DrillSessionTest {
   }
 
   @Test
+  void slowFaultIsNotTakenForMissingOne() {
+    begin();
+    cluster.delay(KillNode.class);
+    passAndAwait(6_100);
+    passAndAwait(30_000);
+    assertThat(session.view().phase()).isEqualTo(Phase.RUNNING);
+
+    cluster.catchUp();
+    pass(1_100);
+
+    until("the alarm's cue", () -> asked(new LogbookCommand.GiveCue("acknowledge")));
+  }
+
+  @Test
   void repeatsPreparedWriteThatFailed() {
     session.close();
     session = DrillSession.of(cluster, BuiltInDrills.load("the-article"), 7, nanos::get, false);
