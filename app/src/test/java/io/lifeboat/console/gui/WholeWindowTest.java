@@ -132,8 +132,8 @@ abstract class WholeWindowTest extends GuiTest {
                     .filter(node -> node instanceof ToggleButton && !node.isDisabled())
                     .filter(node -> node.getId() != null && OPENER.matcher(node.getId()).matches())
                     .map(Node::getId)
-                    .sorted(Comparator.comparingInt(this::levelOf))
                     .filter(known::add)
+                    .sorted(Comparator.comparingInt(this::levelOf))
                     .toList());
     for (String id : openers) {
       if (!onFx(() -> ((ToggleButton) find(id)).isSelected())) {
