@@ -10,8 +10,10 @@ import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.drill.BuiltInDrills;
+import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.frame.Page;
 import io.lifeboat.console.ui.theme.Theme;
+import io.lifeboat.console.ui.theme.Themes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -147,6 +150,22 @@ class PagesFitTest extends WholeWindowTest {
     shot("class-detached");
     assertThat(onFx(() -> Clipping.in(find("class-table").getScene())))
         .noneMatch(line -> line.contains("class-table"));
+  }
+
+  @Test
+  void columnsStackWhenLargerTextLeavesThemNoRoom() throws Exception {
+    Label left = new Label("left");
+    Label right = new Label("right");
+    openAlone(() -> new ResponsiveColumns(200, left, right), 450, 200);
+    await("columns side by side", () -> right.getLayoutX() > left.getLayoutX());
+
+    onFx(
+        () -> {
+          Themes.apply(stage().getScene(), Theme.LIGHT, 1.2);
+          return null;
+        });
+
+    await("stacked columns", () -> right.getLayoutY() > left.getLayoutY());
   }
 
   private void openOverlay(String how) {

@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.control;
 
+import io.lifeboat.console.ui.theme.Themes;
+import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 
 /** Lays out equally wide columns side by side if they all fit, and stacks them otherwise. */
@@ -8,6 +10,9 @@ public final class ResponsiveColumns extends HeightForWidthPane {
 
   private final double leastWidth;
   private final Region[] columns;
+
+  /** Never shown. Its font has the size of the text in the columns. */
+  private final Label sample = new Label();
 
   /**
    * Creates one column for each child.
@@ -18,7 +23,10 @@ public final class ResponsiveColumns extends HeightForWidthPane {
   public ResponsiveColumns(double leastWidth, Region... columns) {
     this.leastWidth = leastWidth;
     this.columns = columns.clone();
+    sample.setVisible(false);
+    sample.fontProperty().addListener(_ -> requestLayout());
     getChildren().addAll(columns);
+    getChildren().add(sample);
   }
 
   private double innerWidth(double width) {
@@ -26,7 +34,9 @@ public final class ResponsiveColumns extends HeightForWidthPane {
   }
 
   private boolean isWide(double width) {
-    return innerWidth(width) >= columns.length * leastWidth + (columns.length - 1) * GAP;
+    double textScale = sample.getFont().getSize() / Themes.textPx(1);
+    return innerWidth(width)
+        >= columns.length * leastWidth * textScale + (columns.length - 1) * GAP;
   }
 
   private double columnWidth(double width) {

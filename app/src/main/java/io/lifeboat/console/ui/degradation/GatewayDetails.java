@@ -72,7 +72,7 @@ final class GatewayDetails extends VBox {
             retries);
     queue
         .getChildren()
-        .addAll(Labels.line(i18n.bind(DegradationPanelMsg.QUEUE), "panel-heading"), createGrid());
+        .addAll(Labels.bound(i18n.bind(DegradationPanelMsg.QUEUE), "panel-heading"), createGrid());
     parts = new ResponsiveColumns(260, limits, queue);
     getChildren().addAll(silent, parts);
   }
