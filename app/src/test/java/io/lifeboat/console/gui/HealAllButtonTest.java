@@ -32,4 +32,25 @@ class HealAllButtonTest extends GuiTest {
             scripted.asked().stream().filter(NemesisCommand.HealAll.class::isInstance).count()
                 == 2);
   }
+
+  @Test
+  void messageOfRepeatedClickEndsWithHealing() throws Exception {
+    ScriptedCluster scripted = new ScriptedCluster(5, true);
+    open(scripted, 1440, 900);
+    awaitLeader(NodeId.of(1));
+    List<NodeId> nodes = List.of(NodeId.of(5));
+    scripted.tell(
+        new Fact.FaultChanged("slow", FaultKind.FREEZE, nodes, FaultPhase.INJECTING, null, null));
+    await("the fault", () -> state().faults().size() == 1);
+    click("heal-all");
+    await("the healing", () -> textOf("headline").startsWith("Healing: a fault"));
+    click("heal-all");
+    await("its echo", () -> textOf("message").startsWith("Healing"));
+
+    scripted.tell(
+        new Fact.FaultChanged("slow", FaultKind.FREEZE, nodes, FaultPhase.COMPLETED, null, null));
+    scripted.calm(10);
+
+    await("the result", () -> textOf("message").startsWith("Back to normal"));
+  }
 }

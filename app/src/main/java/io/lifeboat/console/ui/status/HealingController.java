@@ -35,6 +35,10 @@ public final class HealingController {
   private @Nullable HealingProcedure healing;
   private @Nullable HealingProcedure finished;
   private @Nullable Headline report;
+
+  /** The progress that a repeated click has shown as a message. It must not outlast its truth. */
+  private @Nullable Text echoed;
+
   private long lookedNanos;
   private long clearsUntilNanos;
 
@@ -80,6 +84,7 @@ public final class HealingController {
         && (isAfter(report, display.shown())
             || (before != null && before.sentence().equals(report.sentence())))) {
       say.accept(report.sentence());
+      echoed = healing == null ? null : report.sentence();
     }
   }
 
@@ -95,13 +100,19 @@ public final class HealingController {
       healing = null;
       finished = null;
       report = null;
+      echoed = null;
       clearsUntilNanos = 0;
     }
     HealingProcedure current = healing;
     if (current != null) {
       current.nextCommands(state, now).forEach(actions::submit);
       report = current.headline(state, state.nowMicros());
+      if (echoed != null && !echoed.equals(report.sentence())) {
+        echoed = report.sentence();
+        say.accept(echoed);
+      }
       if (current.isFinished()) {
+        echoed = null;
         healing = null;
         finished = current;
         clearsUntilNanos = now + CLEARING_NANOS;
