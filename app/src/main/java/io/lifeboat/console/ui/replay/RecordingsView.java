@@ -39,7 +39,7 @@ import javafx.scene.layout.VBox;
 
 /** Lists the recordings and their actions. */
 public final class RecordingsView extends BorderPane {
-  private static final double DETAILS_FROM_EMS = 85;
+  private static final double DETAILS_FROM_EMS = 97;
 
   private final I18n i18n;
   private final RecordingsController desk;
@@ -103,7 +103,7 @@ public final class RecordingsView extends BorderPane {
     addColumn(
         RecordingMsg.COLUMN_SIZE, 80, one -> i18n.text(RecordingSummary.formatSize(one.bytes())));
     addColumn(RecordingMsg.COLUMN_STATE, 100, one -> i18n.text(one.state()));
-    addColumn(RecordingMsg.COLUMN_NAME, 150, RecordingSummary::name);
+    addColumn(RecordingMsg.COLUMN_NAME, 200, RecordingSummary::name);
     Label empty = Labels.plain("empty-words");
     empty.textProperty().bind(note.textProperty());
     table.setPlaceholder(empty);
