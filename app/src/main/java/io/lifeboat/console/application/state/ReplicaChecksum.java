@@ -65,7 +65,8 @@ public record ReplicaChecksum(Standing standing, @Nullable String digits, long b
 
   private static ReplicaChecksum ofMemory(ConsoleState state, NodeView node) {
     if (!node.canParticipate() && node.status() != NodeStatus.FROZEN) {
-      return new ReplicaChecksum(Standing.NOT_RUNNING, null, 0);
+      return new ReplicaChecksum(
+          node.status().isUp() ? Standing.NOT_COMPARED : Standing.NOT_RUNNING, null, 0);
     }
     String digest = node.digest();
     List<String> witnesses = digests(state, other -> !isSuspect(state, other));
