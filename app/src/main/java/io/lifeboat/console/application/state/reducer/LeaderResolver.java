@@ -82,7 +82,8 @@ public final class LeaderResolver {
       return null;
     }
     for (NodeView node : nodes) {
-      if (node.node().equals(elected.node())) {
+      // A leader reports a later term before it reports that it has stepped down.
+      if (node.node().equals(elected.node()) && node.term() <= elected.term()) {
         return node;
       }
     }

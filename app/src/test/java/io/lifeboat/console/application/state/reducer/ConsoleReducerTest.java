@@ -421,6 +421,14 @@ class ConsoleReducerTest {
   }
 
   @Test
+  void leaderThatEntersLaterTermNoLongerLeads() {
+    ConsoleState state = Facts.healthy(3).add(new Fact.TermAdvanced(N1, 2)).state();
+
+    assertThat(state.service().leader()).isNull();
+    assertThat(state.service().term()).isEqualTo(2);
+  }
+
+  @Test
   void earlierStateIsUnchangedByLaterFacts() {
     Facts facts = Facts.healthy(3);
     ConsoleReducer fold = facts.fold();
