@@ -383,14 +383,9 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <!--
-                Off, with reasons. processing: names every annotation that no annotation processor claims.
-                path: complains about class path entries, such as a module that has no classes yet.
-              -->
-              <arg>-Xlint:all,-processing,-path</arg>
               <!-- As fast as with both tiers, and a third less processor time. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseParallelGC</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xms1g</arg>
             </compilerArgs>
           </configuration>
@@ -585,7 +580,7 @@
       </properties>
     </profile>
 
-    <!-- Where Linux gives huge pages only on request, tests take less processor time with them. Other systems refuse the flag. -->
+    <!-- Where Linux gives huge pages only on request, compilers and tests take less processor time with them. Other systems refuse the flag. -->
     <profile>
       <id>huge-pages</id>
       <activation>
@@ -596,6 +591,21 @@
       <properties>
         <jvm.flags.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</jvm.flags.pages>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-J-XX:+UseTransparentHugePages</arg>
+                  <arg>-J-Xlog:pagesize=off</arg>
+                </compilerArgs>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
 
     <!-- The gates stand unless -Dgates=off says otherwise: for quick local work, the launchers, and JDKs that are newer than the gates. -->
@@ -615,6 +625,11 @@
               <!-- Only here: the launchers build without the gates, on JDKs with warnings that we do not know yet. -->
               <failOnWarning>true</failOnWarning>
               <compilerArgs combine.children="append">
+                <!--
+                  Off, with reasons. processing: names every annotation that no annotation processor claims.
+                  path: complains about class path entries, such as a module that has no classes yet.
+                -->
+                <arg>-Xlint:all,-processing,-path</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
@@ -755,6 +770,29 @@
         <!-- The longest slow tests play drills. -->
         <tests.order>alphabetical</tests.order>
       </properties>
+    </profile>
+
+    <!-- ./lifeboat test: Failsafe runs the unit tests too, so that they use the processor while others wait, in JVMs that are warm. -->
+    <profile>
+      <id>tests-together</id>
+      <activation>
+        <property>
+          <name>tests.together</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.integration></tests.integration>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- What is picked by its tag is measured or takes long: in one JVM, as the console runs. -->

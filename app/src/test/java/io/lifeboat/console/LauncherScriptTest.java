@@ -295,7 +295,7 @@ class LauncherScriptTest {
     assertThat(ended.text()).contains("11 tests passed, 0 failed, 1 skipped").hasLineCount(2);
     assertThat(root.resolve("target/launcher/test.log"))
         .content()
-        .contains("verify -Dgates=off -Dtests.exclude=bench -Dtests.all=true -o");
+        .contains("verify -Dgates=off -Dtests.together -Dtests.exclude=bench -Dtests.all=true -o");
     assertThat(root.resolve("target/launcher/gates.log"))
         .content()
         .contains("verify -DskipTests")

@@ -36,7 +36,7 @@ final class ConsoleArchitectureTest {
   private static final String CONSOLE = "io.lifeboat.console";
   private static final String CLUSTER = "io.lifeboat.cluster";
   private static final JavaClasses CLASSES =
-      House.MAIN.that(JavaClass.Predicates.resideInAPackage(CONSOLE + ".."));
+      House.mainCode().that(JavaClass.Predicates.resideInAPackage(CONSOLE + ".."));
 
   @TestFactory
   Stream<DynamicTest> noJavaFxOutsideUi() {

@@ -1,6 +1,8 @@
 package io.lifeboat.console.architecture;
 
+import com.google.common.base.Suppliers;
 import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
@@ -12,26 +14,34 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Where the classes and sources of the modules lie, seen from this test class. */
-final class House {
+public final class House {
   private static final List<String> MODULES = List.of("cluster-core", "app");
 
-  /** The main classes of both modules, imported once for all rules. */
-  static final JavaClasses MAIN =
-      bare(
-          () ->
-              new ClassFileImporter()
-                  .importPaths(
-                      allClasses().stream()
-                          .filter(each -> each.endsWith(mainClasses().getFileName()))
-                          .toList()));
+  private static final List<Path> MAIN_FOLDERS =
+      allClasses().stream().filter(each -> each.endsWith(mainClasses().getFileName())).toList();
+  private static final Supplier<JavaClasses> MAIN = Suppliers.memoize(House::importMain);
 
   private House() {}
+
+  /** The main classes of both modules, imported once for all rules. */
+  static JavaClasses mainCode() {
+    return MAIN.get();
+  }
+
+  private static JavaClasses importMain() {
+    return bare(() -> new ClassFileImporter().importPaths(MAIN_FOLDERS));
+  }
+
+  static boolean isMain(JavaClass type) {
+    Path file = Path.of(type.getSource().orElseThrow().getUri());
+    return MAIN_FOLDERS.stream().anyMatch(file::startsWith);
+  }
 
   /**
    * Imports classes without those they use: enough for rules that ask for names only, and much
    * quicker.
    */
-  static JavaClasses bare(Supplier<JavaClasses> importing) {
+  public static JavaClasses bare(Supplier<JavaClasses> importing) {
     return ArchConfiguration.withThreadLocalScope(
         configuration -> {
           configuration.setResolveMissingDependenciesFromClassPath(false);

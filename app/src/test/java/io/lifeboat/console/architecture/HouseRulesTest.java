@@ -1,5 +1,6 @@
 package io.lifeboat.console.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -88,8 +89,9 @@ final class HouseRulesTest {
         dynamicTest(
             "holds",
             () -> {
-              assertThat(House.MAIN.contain("io.lifeboat.cluster.Cluster")).isTrue();
-              rule.check(House.MAIN);
+              JavaClasses main = CLASSES.that(describe("are no tests", House::isMain));
+              assertThat(main.contain("io.lifeboat.cluster.Cluster")).isTrue();
+              rule.check(main);
             }),
         dynamicTest(
             "finds its canary",

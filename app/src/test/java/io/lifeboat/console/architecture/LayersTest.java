@@ -34,7 +34,7 @@ final class LayersTest {
             .toList();
 
     assertThat(drawing).isNotEmpty();
-    assertThat(violations(House.MAIN, root, drawing)).isEmpty();
+    assertThat(violations(House.mainCode(), root, drawing)).isEmpty();
   }
 
   @Test

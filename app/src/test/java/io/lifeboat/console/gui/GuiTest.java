@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -26,6 +27,7 @@ import javafx.application.Platform;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.Cell;
 import javafx.scene.control.Labeled;
@@ -36,6 +38,7 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +60,9 @@ abstract class GuiTest {
 
   /** Pictures are for a person to look at, who asks for them: -Dscreenshots=true. */
   private static final boolean TAKES_SHOTS = Boolean.getBoolean("screenshots");
+
+  /** JavaFX parses a style sheet again once no scene uses it. */
+  private static Scene styleKeeper;
 
   private final FxRobot robot = new FxRobot();
   final List<String> said = new ArrayList<>();
@@ -114,8 +120,7 @@ abstract class GuiTest {
   }
 
   /** Opens a part of the window alone, as in a window of its own. */
-  void openAlone(Callable<? extends javafx.scene.Parent> part, int width, int height)
-      throws Exception {
+  void openAlone(Callable<? extends Parent> part, int width, int height) throws Exception {
     FxToolkit.registerPrimaryStage();
     onFx(
         () -> {
@@ -144,6 +149,12 @@ abstract class GuiTest {
     onFx(
         () -> {
           List.copyOf(Window.getWindows()).forEach(Window::hide);
+          if (styleKeeper == null) {
+            Fonts.load();
+            styleKeeper = new Scene(new Pane());
+            Themes.apply(styleKeeper, io.lifeboat.console.ui.theme.Theme.LIGHT, 1);
+            styleKeeper.getRoot().applyCss();
+          }
           return null;
         });
   }
@@ -212,15 +223,34 @@ abstract class GuiTest {
   }
 
   Node find(String id) {
-    Node node = robot.lookup("#" + id).tryQuery().orElse(null);
-    if (node == null) {
-      throw new NotThereException(id);
-    }
-    return node;
+    return lookUp(id).orElseThrow(() -> new NotThereException(id));
   }
 
   boolean isThere(String id) {
-    return robot.lookup("#" + id).tryQuery().filter(GuiTest::isShown).isPresent();
+    return lookUp(id).filter(GuiTest::isShown).isPresent();
+  }
+
+  /** The first node with this id. TestFX would match a selector against every node there is. */
+  private Optional<Node> lookUp(String id) {
+    return robot.listTargetWindows().stream()
+        .map(window -> lookUp(window.getScene().getRoot(), id))
+        .filter(Objects::nonNull)
+        .findFirst();
+  }
+
+  private static @Nullable Node lookUp(Node node, String id) {
+    if (id.equals(node.getId())) {
+      return node;
+    }
+    if (node instanceof Parent parent) {
+      for (Node child : parent.getChildrenUnmodifiable()) {
+        Node found = lookUp(child, id);
+        if (found != null) {
+          return found;
+        }
+      }
+    }
+    return null;
   }
 
   static boolean isShown(Node node) {

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.console.application.state.alarm.AlarmMsg;
 import io.lifeboat.console.application.state.narration.CommandKey;
+import io.lifeboat.console.architecture.House;
 import io.lifeboat.console.ui.faults.FaultType;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,7 +62,7 @@ class MessageKeysTest {
   static void importMainClasses() throws URISyntaxException, IllegalAccessException {
     Path mainClasses =
         Path.of(MessageKey.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    classes = new ClassFileImporter().importPath(mainClasses);
+    classes = House.bare(() -> new ClassFileImporter().importPath(mainClasses));
     ofConstants = keysOfConstants();
     helpTexts =
         classes.stream()

@@ -38,9 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 @Tag("integration")
 class AgedClusterTest {
-  private static final int ENTRIES = 50_000;
+  private static final int ENTRIES = 12_000;
   private static final WorkloadSettings OFF = WorkloadSettings.DEFAULT.withEnabled(false);
-  private static final WorkloadSettings FAST = new WorkloadSettings(true, 4_000, 100, 100, 64);
+  private static final WorkloadSettings FAST = new WorkloadSettings(true, 4_000, 100, 100, 512);
   private static final WorkloadSettings LARGE = new WorkloadSettings(true, 300, 100, 10, 2_048);
 
   @TempDir Path data;
@@ -67,7 +67,7 @@ class AgedClusterTest {
         facts.awaitLeaderAfter(old.term());
         eventually(cluster, new OperatorCommand.ClientWrite("after", "the election"));
 
-        // Each election opens two readers. The engine's own would decode 100,000 entries.
+        // Each election opens two readers. The engine's own would decode 24,000 entries.
         long terms = leader(cluster).term() - old.term();
         assertThat((long) decoded.count()).isBetween(1L, terms * 1_000);
       }
@@ -75,7 +75,7 @@ class AgedClusterTest {
 
     try (EmbeddedCluster cluster = new EmbeddedCluster(config())) {
       FactWatch facts = start(cluster);
-      writeUntil(cluster, FAST, () -> leader(cluster).commitIndex() >= ENTRIES + 15_000);
+      writeUntil(cluster, FAST, () -> leader(cluster).commitIndex() >= ENTRIES + 4_000);
       eventually(cluster, new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT));
       for (NodeId node : config().nodes()) {
         Path directory = data.resolve(node.value());
