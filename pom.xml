@@ -81,6 +81,8 @@
     <tests.integration.forks>3</tests.integration.forks>
     <!-- The longest classes come early, so that no JVM works alone at the end. -->
     <tests.order>reversealphabetical</tests.order>
+    <!-- Whether windows paint their frames, which no test looks at. -->
+    <tests.paint>false</tests.paint>
 
     <!-- Not named javafx.version: surefire hands user properties to the test JVM, and JavaFX reads that one. -->
     <openjfx.version>26.0.2</openjfx.version>
@@ -769,6 +771,7 @@
         <tests.exclude>bench</tests.exclude>
         <!-- The longest slow tests play drills. -->
         <tests.order>alphabetical</tests.order>
+        <tests.paint>true</tests.paint>
       </properties>
     </profile>
 
@@ -806,6 +809,7 @@
       <properties>
         <tests.forks>1</tests.forks>
         <jvm.flags.quick></jvm.flags.quick>
+        <tests.paint>true</tests.paint>
         <tests.unit.exclude>${tests.exclude}</tests.unit.exclude>
         <skipITs>true</skipITs>
       </properties>

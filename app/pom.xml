@@ -14,7 +14,7 @@
   <properties>
     <run.arguments></run.arguments>
     <!-- Wide: the headless screen of the tests, larger than JavaFX's own (com.sun.glass in the test sources). -->
-    <jvm.flags.headless>-Dglass.platform=Wide -Dheadless.geometry=1920x1200 -Dprism.order=sw -Djava.awt.headless=true -Djava.util.logging.config.file=src/test/resources/logging.properties</jvm.flags.headless>
+    <jvm.flags.headless>-Dglass.platform=Wide -Dheadless.geometry=1920x1200 -Dheadless.paints=${tests.paint} -Dprism.order=sw -Djava.awt.headless=true -Djava.util.logging.config.file=src/test/resources/logging.properties</jvm.flags.headless>
   </properties>
 
   <dependencies>

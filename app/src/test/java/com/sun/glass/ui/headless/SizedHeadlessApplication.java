@@ -16,6 +16,7 @@ public final class SizedHeadlessApplication extends HeadlessApplication {
   private static final int BYTES_PER_PIXEL = 4;
   private static final int DEPTH_BITS = 32;
   private static final int DOTS_PER_INCH = 100;
+  private static final boolean PAINTS = Boolean.getBoolean("headless.paints");
 
   private Screen[] screens;
 
@@ -31,12 +32,18 @@ public final class SizedHeadlessApplication extends HeadlessApplication {
     return screens;
   }
 
-  /** Frames are rendered, but not copied to that screen: it took half of a window test's time. */
+  /** No test reads that screen, so frames are not copied to it. */
   @Override
   public View createView() {
     return new HeadlessView() {
       @Override
       protected void _uploadPixels(long pointer, Pixels pixels) {}
+
+      // JavaFX paints no frames for a closed view. Layout, input and snapshots go on.
+      @Override
+      public boolean isClosed() {
+        return !PAINTS || super.isClosed();
+      }
     };
   }
 
