@@ -5,6 +5,8 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.cluster.model.RepairPhase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -52,5 +54,28 @@ class HealAllButtonTest extends GuiTest {
     scripted.calm(10);
 
     await("the result", () -> textOf("message").startsWith("Back to normal"));
+  }
+
+  @Test
+  void newFaultEndsHealingAndItsMessage() throws Exception {
+    ScriptedCluster scripted = new ScriptedCluster(5, true);
+    open(scripted, 1440, 900);
+    awaitLeader(NodeId.of(1));
+    scripted.submit(new NemesisCommand.KillNode(NodeId.of(4), 0));
+    scripted.tell(
+        new Fact.RepairChanged(NodeId.of(5), RepairKind.REBUILD, RepairPhase.STARTED, "", null));
+    await("the repair", () -> state().isUnderRepair(NodeId.of(5)));
+    click("heal-all");
+    await(
+        "the unlocking",
+        () ->
+            state().commands().stream()
+                .anyMatch(each -> each.command() instanceof NemesisCommand.RearmFaults));
+    click("heal-all");
+    await("its echo", () -> textOf("message").startsWith("Healing"));
+
+    scripted.submit(new NemesisCommand.IsolateNode(NodeId.of(3), 0));
+
+    await("the end", () -> textOf("message").startsWith("Heal all has stopped"));
   }
 }

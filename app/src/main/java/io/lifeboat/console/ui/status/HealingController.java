@@ -5,6 +5,7 @@ import io.lifeboat.console.application.healing.HealingProcedure;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
@@ -97,6 +98,9 @@ public final class HealingController {
     ConsoleState state = display.latest();
     HealingProcedure last = healing == null ? finished : healing;
     if (last != null && last.isSuperseded(state)) {
+      if (healing != null) {
+        say.accept(Text.of(HealingMsg.SUPERSEDED));
+      }
       healing = null;
       finished = null;
       report = null;
