@@ -2,6 +2,8 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.state.alarm.AlarmNames;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.KeysByName;
@@ -150,7 +152,9 @@ public final class DrillFormatter {
 
   /** The acknowledged alarm, with the person who acknowledged it. */
   static Text acknowledgement(DrillReducer.Acknowledgement acknowledged) {
-    return LogbookEvents.withName(acknowledged.name(), acknowledged.alarm().title());
+    AlarmKey alarm = acknowledged.alarm();
+    return LogbookEvents.withName(
+        acknowledged.name(), AlarmNames.title(alarm.kind(), alarm.subject()));
   }
 
   /** A short name of a command with its nodes, and with the person who submitted it. */

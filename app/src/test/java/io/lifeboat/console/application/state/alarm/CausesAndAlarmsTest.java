@@ -329,9 +329,19 @@ class CausesAndAlarmsTest {
 
   @Test
   void resolvesAlarmIdToTitle() {
-    assertThat(Stream.of("quorum-margin-zero/cluster", "link-degraded/n1-n2", "node-down/n3"))
+    assertThat(
+            Stream.of(
+                "quorum-margin-zero/cluster",
+                "link-degraded/n1-n2",
+                "link-degraded/n1+n2",
+                "link-degraded/cluster",
+                "node-down/n3"))
         .map(id -> Messages.strict(Language.ENGLISH).format(AlarmNames.title(id).orElseThrow()))
         .containsExactly(
-            "No further failure tolerated", "The link n1–n2 is degraded", "n3 is down");
+            "No further failure tolerated",
+            "The link n1–n2 is degraded or cut",
+            "Links of n1 and n2 are degraded or cut",
+            "All links are degraded or cut",
+            "n3 is down");
   }
 }
