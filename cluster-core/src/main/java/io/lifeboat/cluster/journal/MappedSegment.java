@@ -19,10 +19,7 @@ final class MappedSegment implements AutoCloseable {
       ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
   private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED;
 
-  /**
-   * How often a record is read. While the engine decodes a string, it briefly changes one of its
-   * bytes in the file.
-   */
+  /** How often a record is read, because a running node may be writing it. */
   private static final int ATTEMPTS = 5;
 
   /** The size of a sector, which a disk writes as a whole. */

@@ -37,10 +37,7 @@ public final class SegmentFile implements AutoCloseable {
   private static final int FIRST_INDEX_AT = 12;
   private static final int ENTRY_HEADER = 8;
 
-  /**
-   * How often an entry is read. While the engine decodes a string, it briefly changes one of its
-   * bytes in the file.
-   */
+  /** How often an entry is read, because a running node may be writing it. */
   private static final int ATTEMPTS = 5;
 
   /**

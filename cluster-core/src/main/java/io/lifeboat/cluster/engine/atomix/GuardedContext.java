@@ -3,7 +3,6 @@ package io.lifeboat.cluster.engine.atomix;
 import io.atomix.cluster.ClusterMembershipService;
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.impl.RaftContext;
-import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.protocols.raft.storage.log.RaftLogReader;
@@ -109,12 +108,12 @@ final class GuardedContext extends RaftContext {
     setHeartbeatInterval(Duration.ofMillis(config.heartbeatMs()));
   }
 
-  private static RaftStorage storage(NodeId self, ClusterConfig config, Path directory) {
+  static RaftStorage storage(NodeId self, ClusterConfig config, Path directory) {
     return RaftStorage.builder()
         .withPrefix(self.value())
         .withDirectory(directory.toFile())
         .withStorageLevel(StorageLevel.MAPPED)
-        .withNamespace(RaftNamespaces.RAFT_STORAGE)
+        .withNamespace(JournalNamespace.NAMESPACE)
         .withMaxSegmentSize(config.segmentKb() * 1024)
         .withMaxEntrySize(maxEntryBytes(config))
         .withFlushOnCommit(config.flushOnCommit())
