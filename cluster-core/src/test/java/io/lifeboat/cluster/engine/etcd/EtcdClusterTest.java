@@ -25,6 +25,7 @@ import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.runtime.FactWatch;
@@ -74,6 +75,17 @@ class EtcdClusterTest {
     facts = new FactWatch(cluster);
     cluster.start().toCompletableFuture().join();
     leader = facts.await(Fact.FirstWriteAcknowledged.class, first -> true).leader();
+    // A majority acknowledges that write. The others may not have reported their leader yet.
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () ->
+                cluster.report().nodes().stream()
+                    .filter(
+                        node ->
+                            node.status() == NodeStatus.RUNNING
+                                || node.status() == NodeStatus.STARTING)
+                    .allMatch(node -> node.leader() != null));
   }
 
   @AfterEach
