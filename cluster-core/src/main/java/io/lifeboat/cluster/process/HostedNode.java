@@ -28,6 +28,7 @@ import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.security.Credentials;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,6 +58,9 @@ final class HostedNode implements LeaderListener {
   private volatile Set<SwitchName> switchesOn = Set.of(SwitchName.values());
   private volatile boolean isProtected;
 
+  /** A file limit can end the node at once, but the console must first hear that it is set. */
+  private volatile CompletableFuture<Void> limitReported = CompletableFuture.completedFuture(null);
+
   HostedNode(ToNode.Open open, ConsoleChannel console) throws IOException {
     this.self = open.node();
     this.console = console;
@@ -83,15 +87,7 @@ final class HostedNode implements LeaderListener {
     handle = context.addNode(self);
     handle.restoreMembership(false, open.tookPart());
     handle.wipeAtStart(open.wipe());
-    process =
-        (LocalNodeProcess)
-            factory.open(
-                handle,
-                open.cause(),
-                reason -> {
-                  console.send(new FromNode.Broken(reason));
-                  console.exit(1);
-                });
+    process = (LocalNodeProcess) factory.open(handle, open.cause(), this::exitBroken);
     handle.attach(process);
     replica = new ReplicaReporter(process.probe(), console);
     var _ = new RecordChecksumWriter(context);
@@ -131,17 +127,34 @@ final class HostedNode implements LeaderListener {
         handle.terminate(NodeStatus.STOPPED);
         factory.close(self, process).whenComplete((closed, error) -> console.exit(0));
       }
-      case ToNode.Ask(long id, NodeRequest request) ->
-          CompletableFuture.completedFuture(request)
-              .thenCompose(this::handleRequest)
-              .whenComplete(
-                  (result, error) ->
-                      console.send(
-                          error == null
-                              ? new FromNode.Answer(id, LineJson.write(result))
-                              : new FromNode.Failed(
-                                  id, RequestFailure.of(error), Outcomes.reasonOf(error))));
+      case ToNode.Ask(long id, NodeRequest request) -> answer(id, request);
     }
+  }
+
+  private void answer(long id, NodeRequest request) {
+    CompletableFuture<Void> answered = new CompletableFuture<>();
+    if (request instanceof NodeRequest.LimitFiles) {
+      limitReported = answered;
+    }
+    CompletableFuture.completedFuture(request)
+        .thenCompose(this::handleRequest)
+        .whenComplete(
+            (result, error) -> {
+              console.send(
+                  error == null
+                      ? new FromNode.Answer(id, LineJson.write(result))
+                      : new FromNode.Failed(
+                          id, RequestFailure.of(error), Outcomes.reasonOf(error)));
+              answered.complete(null);
+            });
+  }
+
+  private void exitBroken(Phrase reason) {
+    limitReported.thenRun(
+        () -> {
+          console.send(new FromNode.Broken(reason));
+          console.exit(1);
+        });
   }
 
   private CompletableFuture<?> handleRequest(NodeRequest request) {

@@ -9,11 +9,15 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Host;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.runtime.FactWatch;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(600)
 @EnabledOnOs(OS.LINUX)
@@ -85,6 +90,39 @@ class ProcessesTest {
                   && children.stream().allMatch(child -> status(child).contains("(zombie)")));
     } finally {
       agent.close(Duration.ZERO);
+    }
+  }
+
+  @Test
+  void fullDiskIsRevertedEvenIfItEndsTheNodeAtOnce(@TempDir Path programs) throws IOException {
+    // As on a busy machine, a write fails before the node hears that the limit is set.
+    Path slow =
+        Files.writeString(
+            programs.resolve("prlimit"), "#!/bin/sh\nPATH=${PATH#*:} prlimit \"$@\" && sleep 1\n");
+    assertThat(slow.toFile().setExecutable(true)).isTrue();
+    List<String> agent =
+        new ArrayList<>(List.of("env", "PATH=" + programs + ":" + System.getenv("PATH")));
+    agent.addAll(JavaCommand.of(Agent.class, "agent"));
+    Host host = new Host("a", "127.0.0.1", freePort() - 1, agent, List.of());
+
+    try (Driven run =
+        new Driven(
+            Driven.three()
+                .withSize(1)
+                .withAlgorithm(Algorithm.PAXOS)
+                .withHosting(Hosting.on(List.of(host))))) {
+      run.ok(new NemesisCommand.CauseHazard(NodeId.of(1), Hazard.FILL_DISK, 0, 0));
+      run.facts.await(Fact.NodeDied.class, any -> true);
+
+      run.ok(new NemesisCommand.HealAll(""));
+
+      run.assertNothingIsLost();
+    }
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
     }
   }
 
