@@ -280,8 +280,18 @@ final class EtcdCluster implements ExternalCluster {
 
   @Override
   public ObservedNodeProcess open(NodeSetup node) throws IOException {
+    EtcdFiles files = new EtcdFiles();
+    boolean hadLog = files.hasLog(node.directory());
     EtcdMember member = launch(node);
-    member.awaitStart();
+    try {
+      member.awaitStart();
+    } catch (IOException e) {
+      // etcd writes a log under its ID first, and can exit before it has ever answered.
+      if (!hadLog && files.hasLog(node.directory())) {
+        history.markStarted(member.node, node.directory());
+      }
+      throw e;
+    }
     try {
       history.markStarted(member.node, node.directory());
     } catch (IOException e) {

@@ -324,6 +324,24 @@ class EtcdClusterTest {
     facts.await(Fact.ReplicasAgree.class, f -> f.nodes().size() == 3);
   }
 
+  /** The member fails at the leader's first heartbeat, before or after it has answered us. */
+  @Test
+  @Tag("slow")
+  void filesOfFailedStartAreMarkedAsUsed(@TempDir Path data) {
+    start(CONFIG.withDataDirectory(data));
+    NodeId wiped = FactWatch.otherThan(leader, 3);
+    carryOut(new NemesisCommand.WipeDisk(wiped, false));
+
+    for (int attempt = 0; attempt < 20; attempt++) {
+      String directory = wiped + "-" + attempt;
+      List<String> flags = List.of("--initial-cluster-state=existing", "--data-dir", directory);
+
+      assertThat(run(new OperatorCommand.StartWithFlags(wiped, flags)).detail())
+          .contains("tocommit");
+      assertThat(data.resolve(directory).resolve(History.MARKER)).exists();
+    }
+  }
+
   @Test
   @Tag("slow")
   void wipedMemberIsRefusedUntilRebuilt() {
