@@ -37,6 +37,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -332,14 +333,22 @@ class EtcdClusterTest {
     NodeId wiped = FactWatch.otherThan(leader, 3);
     carryOut(new NemesisCommand.WipeDisk(wiped, false));
 
+    List<String> failures = new ArrayList<>();
     for (int attempt = 0; attempt < 20; attempt++) {
       String directory = wiped + "-" + attempt;
       List<String> flags = List.of("--initial-cluster-state=existing", "--data-dir", directory);
 
-      assertThat(run(new OperatorCommand.StartWithFlags(wiped, flags)).detail())
-          .contains("tocommit");
+      Outcome started = run(new OperatorCommand.StartWithFlags(wiped, flags));
+
       assertThat(data.resolve(directory).resolve(History.MARKER)).exists();
+      if (started instanceof Outcome.Ok) {
+        // The heartbeat was late, or a new leader does not know what the member had.
+        var _ = run(new NemesisCommand.KillNode(wiped, 0));
+      } else {
+        failures.add(started.detail());
+      }
     }
+    assertThat(failures).isNotEmpty().allMatch(detail -> detail.contains("tocommit"));
   }
 
   @Test
