@@ -78,7 +78,10 @@ public enum QuickFault {
     };
   }
 
-  /** The leader and its neighbours on the ring, so that each side is one region. */
+  /**
+   * The leader and its neighbours on the ring, so that each side is one region. Learners join the
+   * majority, because they would otherwise connect both sides.
+   */
   private static Optional<Command> leaderInMinority(
       ConsoleState state, NodeId leader, long durationMs) {
     List<NodeId> voters = new ArrayList<>(new TreeSet<>(state.members().voters()));
@@ -87,10 +90,9 @@ public enum QuickFault {
       return Optional.empty();
     }
     Collections.rotate(voters, -voters.indexOf(leader));
-    return Optional.of(
-        new PartitionNodes(
-            Set.copyOf(voters.subList(0, minority)),
-            Set.copyOf(voters.subList(minority, voters.size())),
-            durationMs));
+    Set<NodeId> withLeader = Set.copyOf(voters.subList(0, minority));
+    Set<NodeId> others = new TreeSet<>(state.members().all());
+    others.removeAll(withLeader);
+    return Optional.of(new PartitionNodes(withLeader, others, durationMs));
   }
 }

@@ -24,6 +24,8 @@ import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
+import io.lifeboat.cluster.model.Member;
+import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TargetRole;
@@ -63,6 +65,23 @@ class NemesisViewModelsTest {
         .map(NumberInput::new)
         .findFirst()
         .orElseThrow();
+  }
+
+  @Test
+  void splitNetworkPutsLearnerWithMajority() {
+    NodeId n3 = NodeId.of(3);
+    NodeId n4 = NodeId.of(4);
+    List<Member> members =
+        List.of(
+            new Member(N1, MemberType.VOTER),
+            new Member(N2, MemberType.PROMOTABLE),
+            new Member(n3, MemberType.VOTER),
+            new Member(n4, MemberType.VOTER));
+    ConsoleState state =
+        Facts.healthy(4).add(new Fact.ConfigurationChanged(N1, 50, 1, members)).state();
+
+    assertThat(QuickFault.SPLIT_NETWORK.command(state, 0))
+        .contains(new PartitionNodes(Set.of(N1), Set.of(N2, n3, n4), 0));
   }
 
   @Test
