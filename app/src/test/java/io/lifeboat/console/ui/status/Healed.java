@@ -16,6 +16,11 @@ import java.util.List;
 public final class Healed {
   private Healed() {}
 
+  /** The state that the status band shows, in English. */
+  public static String band(ConsoleState state) {
+    return Messages.of(Language.ENGLISH).format(StatusModel.of(state).state());
+  }
+
   /**
    * Only two alarms may remain, and only if the report names them, because they are about the past:
    * frequent elections, and wrong answers of a leader that applied a write wrongly. The number of
@@ -37,7 +42,7 @@ public final class Healed {
         problems.add("alarm " + alarm.key().id());
       }
     }
-    String band = Messages.of(Language.ENGLISH).format(StatusModel.of(state).state());
+    String band = band(state);
     if (!band.equals(answeredWrongly ? "At risk" : "Up")) {
       problems.add("band " + band);
     }

@@ -1,4 +1,4 @@
-package io.lifeboat.console.ui.status;
+package io.lifeboat.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -36,6 +36,7 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.faults.OfferedFault;
+import io.lifeboat.console.ui.status.Healed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -52,7 +53,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Injects each fault into a real cluster, waits for its effect, and runs Heal all. */
+/**
+ * Injects each fault into a real cluster, waits for its effect, and runs Heal all. It is among the
+ * longest slow tests, and this package runs first.
+ */
 @Timeout(400)
 @Tag("integration")
 class EveryFaultEndsTest {
@@ -127,7 +131,7 @@ class EveryFaultEndsTest {
     run(
         new SwitchCommand.ActivatePolicy(
             PolicySource.of("closed", PolicyLanguage.LUA, script), "Ada"));
-    awaitState("the refusal", state -> english(StatusModel.of(state).state()).equals("No writes"));
+    awaitState("the refusal", state -> Healed.band(state).equals("No writes"));
 
     HealingProcedure healing = healAll();
     Headline report = healing.headline(store.latest(), 0);
