@@ -58,22 +58,19 @@ class DamageCampaignTest {
       rows.add(result.row());
       Files.write(table, rows);
     }
-    List<MemoryDamageRun.Result> left = results.stream().filter(r -> !r.gone()).toList();
     rows.add("");
     rows.add(
-        "%d runs, in %d a later write came first; of the other %d: found %d, judged right %d, rebuilt %d; served %d; acknowledged %d, lost %d; ms to detect %s, ms to repair %s"
+        "%d runs: found %d, judged right %d, rebuilt %d; served %d; acknowledged %d, lost %d; ms to detect %s, ms to repair %s"
             .formatted(
                 results.size(),
-                results.size() - left.size(),
-                left.size(),
-                left.stream().filter(r -> r.found() != null).count(),
-                left.stream().filter(MemoryDamageRun.Result::judged).count(),
-                left.stream().filter(MemoryDamageRun.Result::rebuilt).count(),
+                results.stream().filter(r -> r.found() != null).count(),
+                results.stream().filter(MemoryDamageRun.Result::judged).count(),
+                results.stream().filter(MemoryDamageRun.Result::rebuilt).count(),
                 results.stream().mapToLong(MemoryDamageRun.Result::served).sum(),
                 results.stream().mapToLong(MemoryDamageRun.Result::acknowledged).sum(),
                 results.stream().mapToLong(MemoryDamageRun.Result::lost).sum(),
-                spread(left.stream().mapToLong(MemoryDamageRun.Result::detectMs).toArray()),
-                spread(left.stream().mapToLong(MemoryDamageRun.Result::repairMs).toArray())));
+                spread(results.stream().mapToLong(MemoryDamageRun.Result::detectMs).toArray()),
+                spread(results.stream().mapToLong(MemoryDamageRun.Result::repairMs).toArray())));
     Files.write(table, rows);
     assertThat(results).allSatisfy(result -> assertThat(result.isGood()).as(result.row()).isTrue());
   }

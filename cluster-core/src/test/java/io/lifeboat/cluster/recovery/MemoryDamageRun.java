@@ -43,6 +43,9 @@ final class MemoryDamageRun {
   /** The values of the load are digits and dots; a dot with one bit changed is a slash. */
   private static final String WRONG = "/";
 
+  /** The load never writes it. A later write would correct the value and cancel the repair. */
+  private static final String MISAPPLIED_KEY = "ledger";
+
   private final long seed;
   private final Random random;
   private final int size;
@@ -53,7 +56,6 @@ final class MemoryDamageRun {
   /**
    * What became of it.
    *
-   * @param gone a later write put the wrongly applied value right before it was compared
    * @param found what came upon it first; null for nothing
    * @param judged whether nobody but the damaged replica was called wrong
    * @param served how many answers held the changed value
@@ -63,7 +65,6 @@ final class MemoryDamageRun {
       int nodes,
       boolean silent,
       boolean leader,
-      boolean gone,
       @Nullable String found,
       boolean judged,
       long served,
@@ -77,7 +78,7 @@ final class MemoryDamageRun {
 
     boolean isGood() {
       boolean caught = found != null && judged && rebuilt;
-      return (gone || caught) && served == 0 && lost == 0 && agree && trouble.isEmpty();
+      return caught && served == 0 && lost == 0 && agree && trouble.isEmpty();
     }
 
     String row() {
@@ -87,7 +88,7 @@ final class MemoryDamageRun {
               nodes,
               silent ? "silent change" : "wrongly applied",
               leader ? "leader" : "follower",
-              gone ? "overwritten" : found,
+              found,
               judged ? "yes" : "NO",
               served,
               detectMs,
@@ -119,7 +120,7 @@ final class MemoryDamageRun {
         ClusterConfig.defaults(seed)
             .withSize(size)
             .withDataDirectory(directory)
-            .withWorkload(new WorkloadSettings(true, 200, 60, silent ? 200 : 5_000, 60));
+            .withWorkload(new WorkloadSettings(true, 200, 60, 200, 60));
     try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
       FactWatch watch = new FactWatch(cluster);
       cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
@@ -136,11 +137,12 @@ final class MemoryDamageRun {
   private Result damaged(EmbeddedCluster cluster, FactWatch watch, NodeId node, boolean leader)
       throws Exception {
     long before = watch.lastSequence();
-    submit(
-        cluster,
-        silent
-            ? new NemesisCommand.ChangeState(node, "", false)
-            : new NemesisCommand.ApplyWrongly(node, false));
+    if (silent) {
+      submit(cluster, new NemesisCommand.ChangeState(node, "", false));
+    } else {
+      submit(cluster, new NemesisCommand.ApplyWrongly(node, false, MISAPPLIED_KEY));
+      submit(cluster, new OperatorCommand.ClientWrite(MISAPPLIED_KEY, "1250"));
+    }
     FactRecord verified =
         awaited(
                 watch,
@@ -151,16 +153,11 @@ final class MemoryDamageRun {
     Matcher words = KEY.matcher(String.valueOf(((Fact.FaultChanged) verified.fact()).evidence()));
     String key = words.find() ? words.group(1) : "";
     long served = silent && random.nextBoolean() ? wrongAnswers(cluster, node, key) : 0;
-    boolean gone = false;
     if (!silent) {
       pause(random.nextInt(300));
-      gone =
-          !submit(cluster, new OperatorCommand.CompareReplicas())
-              .detail()
-              .contains("differs from the majority");
+      submit(cluster, new OperatorCommand.CompareReplicas());
     }
-    Optional<FactRecord> found =
-        gone ? Optional.empty() : awaited(watch, before, f -> isAbout(f, node, key), 45_000);
+    Optional<FactRecord> found = awaited(watch, before, f -> isAbout(f, node, key), 45_000);
     Optional<FactRecord> rebuilt =
         found.isEmpty()
             ? Optional.empty()
@@ -173,6 +170,13 @@ final class MemoryDamageRun {
                         && r.repair() == RepairKind.REBUILD
                         && r.phase() == RepairPhase.COMPLETED,
                 60_000);
+    if (rebuilt.isEmpty()) {
+      trouble +=
+          watch.seen().stream()
+              .map(FactRecord::fact)
+              .filter(f -> f instanceof Fact.RepairChanged || f instanceof Fact.RepairWaiting)
+              .toList();
+    }
     served += silent ? wrongAnswers(cluster, node, key) : 0;
     pause(random.nextInt(1_000));
     submit(cluster, new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false)));
@@ -205,7 +209,6 @@ final class MemoryDamageRun {
         size,
         silent,
         leader,
-        gone,
         found
             .map(r -> r.fact() instanceof Fact.DamageFound ? "checksum" : "comparison")
             .orElse(null),
@@ -262,7 +265,7 @@ final class MemoryDamageRun {
     }
   }
 
-  private Outcome submit(EmbeddedCluster cluster, Command command) throws Exception {
+  private void submit(EmbeddedCluster cluster, Command command) throws Exception {
     Outcome outcome;
     try {
       outcome = cluster.submit(command).outcome().toCompletableFuture().get(60, TimeUnit.SECONDS);
@@ -272,7 +275,6 @@ final class MemoryDamageRun {
     if (!(outcome instanceof Outcome.Ok)) {
       trouble += command + ": " + outcome.detail() + " ";
     }
-    return outcome;
   }
 
   private static void pause(long ms) {
