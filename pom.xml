@@ -771,7 +771,6 @@
         <tests.exclude>bench</tests.exclude>
         <!-- The longest slow tests play drills and faults in real time. -->
         <tests.order>alphabetical</tests.order>
-        <tests.integration.forks>4</tests.integration.forks>
         <tests.paint>true</tests.paint>
       </properties>
     </profile>

@@ -201,6 +201,19 @@ commit=${commit}
   </build>
 
   <profiles>
+    <!-- The slow tests of this module mostly wait. Maven in an older JVM can use only one fork. -->
+    <profile>
+      <id>all-tests</id>
+      <activation>
+        <jdk>[25,)</jdk>
+        <property>
+          <name>tests.all</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.integration.forks>4</tests.integration.forks>
+      </properties>
+    </profile>
     <profile>
       <id>run</id>
       <build>
