@@ -213,6 +213,31 @@ commit=${commit}
       <properties>
         <tests.integration.forks>4</tests.integration.forks>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <excludedGroups>exclusive,${tests.exclude}</excludedGroups>
+            </configuration>
+            <executions>
+              <!-- Tests that need the whole processor run last, and alone. -->
+              <execution>
+                <id>exclusive</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>exclusive</groups>
+                  <excludedGroups>${tests.exclude}</excludedGroups>
+                  <forkCount>1</forkCount>
+                  <reportNameSuffix>exclusive</reportNameSuffix>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>run</id>

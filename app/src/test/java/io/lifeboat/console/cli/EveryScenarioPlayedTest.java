@@ -133,9 +133,13 @@ class EveryScenarioPlayedTest {
     assertSentencesAreTrue();
   }
 
-  /** {@code -Detcd.runs=10} repeats them. */
+  /**
+   * Five members and their proxies use most of two cores, and would miss the limits for
+   * unavailability next to other tests. {@code -Detcd.runs=10} repeats the scenarios.
+   */
   @Test
   @Tag("slow")
+  @Tag("exclusive")
   void scenariosHoldOnEtcd() throws IOException {
     assumeTrue(
         CommandSupport.of(EngineKind.ETCD).unavailableReason().isEmpty(), "etcd is not installed");
