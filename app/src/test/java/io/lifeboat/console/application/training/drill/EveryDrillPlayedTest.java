@@ -90,7 +90,10 @@ class EveryDrillPlayedTest {
                 .replace("\"cluster\": {", "\"cluster\": {\"processes\": true,"));
     assertThat(drill.beginning().hosting()).isEqualTo(Hosting.PROCESSES);
     for (int seed = 1; seed <= Integer.getInteger("drill.runs", 1); seed++) {
-      assertThat(play(drill, seed).live().percent()).isGreaterThanOrEqualTo(LEAST_PERCENT);
+      PlayedDrill played = play(drill, seed);
+      assertThat(played.live().percent())
+          .as(played.live() + String.join("\n", played.notes()))
+          .isGreaterThanOrEqualTo(LEAST_PERCENT);
     }
   }
 

@@ -130,6 +130,8 @@ final class ModelTrainee implements FactListener {
       case Fact.Suspicions f ->
           f.links().forEach(link -> spokeMicros.put(link.by(), seen.atMicros()));
       case Fact.LeaderElected f -> lastLeader = f.node();
+      // The time that a node was down is not silence, however long its start takes.
+      case Fact.NodeStarting f -> spokeMicros.remove(f.node());
       case Fact.ConnectionRefused f -> refusal = f;
       case Fact.NodeKilled f -> ledBeforeItEnded.put(f.node(), f.node().equals(lastLeader));
       case Fact.Traffic f ->
