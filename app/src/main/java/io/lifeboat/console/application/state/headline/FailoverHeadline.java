@@ -27,6 +27,9 @@ final class FailoverHeadline {
   /** A shorter time would read "after 0.0 s". */
   private static final int LEAST_SHOWN_MS = 50;
 
+  /** Events are in the order of their arrival, so an earlier one can follow a later one. */
+  private static final long MAX_REPORT_DELAY_MICROS = 15_000_000;
+
   private FailoverHeadline() {}
 
   static Headline of(Failover failover, ConsoleState state) {
@@ -105,8 +108,10 @@ final class FailoverHeadline {
 
   /** The events since the start of the failover, the latest first. */
   private static Stream<ClusterEvent> eventsSince(Failover failover, ConsoleState state) {
+    long start = failover.startedAtMicros();
     return state.events().reversed().stream()
-        .takeWhile(event -> event.atMicros() >= failover.startedAtMicros());
+        .takeWhile(event -> event.atMicros() >= start - MAX_REPORT_DELAY_MICROS)
+        .filter(event -> event.atMicros() >= start);
   }
 
   private static Text withoutMajority(Text what, NodeId leader) {

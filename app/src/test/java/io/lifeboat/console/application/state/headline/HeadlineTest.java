@@ -229,6 +229,15 @@ class HeadlineTest {
   }
 
   @Test
+  void delayedFactDoesNotMakeLeaderDead() {
+    Facts facts = Facts.healthy(3).pause(5_000).killed(2).pause(5_000).killed(3);
+
+    facts.pause(-100).silent(1, 2, MessageKind.CONFIGURE, 1);
+
+    assertThat(said(facts)).startsWith("n3 is killed. The leader n1 lost its majority.");
+  }
+
+  @Test
   void newFaultReplacesRepairHeadline() {
     Facts facts =
         Facts.healthy(5)
