@@ -165,7 +165,6 @@ final class DamageRun {
       cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
       Fact.LeaderReady first = watch.awaitLeaderAfter(0);
       watch.await(Fact.FirstWriteAcknowledged.class, ack -> true);
-      submit(cluster, new SwitchCommand.SetSwitch(SwitchName.AUTO_REPAIR, true));
       boolean leader = random.nextInt(3) == 0;
       NodeId node = leader ? first.node() : FactWatch.otherThan(first.node(), size);
       pause(1_200 + random.nextInt(1_500));
@@ -198,6 +197,8 @@ final class DamageRun {
     }
     byte[] later = place(node, done.detail());
     boolean overwritten = !Arrays.equals(left, later);
+    // Any earlier, a background scan could start a repair that stops the node before the kill.
+    submit(cluster, new SwitchCommand.SetSwitch(SwitchName.AUTO_REPAIR, true));
     long asked = atMicros(watch);
     Command matters =
         moment == Moment.RUNNING
