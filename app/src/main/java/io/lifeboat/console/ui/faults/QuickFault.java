@@ -80,7 +80,7 @@ public enum QuickFault {
 
   /**
    * The leader and its neighbours on the ring, so that each side is one region. Learners join the
-   * majority, because they would otherwise connect both sides.
+   * majority, so that they do not connect both sides.
    */
   private static Optional<Command> leaderInMinority(
       ConsoleState state, NodeId leader, long durationMs) {
