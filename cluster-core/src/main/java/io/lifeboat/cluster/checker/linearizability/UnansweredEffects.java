@@ -97,6 +97,12 @@ final class UnansweredEffects {
     return numbers.getOrDefault(new Effect(ClientAction.WRITE, value, null), -1);
   }
 
+  /** Whether a plain write of this value is still unused in this configuration. */
+  boolean mayWrite(@Nullable String value, SearchState configuration) {
+    int number = indexOfWrite(value);
+    return number >= 0 && isAvailable(number, configuration, total);
+  }
+
   /** Whether all of them are plain writes of different values. */
   boolean areUniqueWrites() {
     return !appends && expected.isEmpty() && total == effects.size();

@@ -88,7 +88,12 @@ final class UniqueWriteChecker {
       return false;
     }
     Set<@Nullable String> written = new HashSet<>();
-    start.forEach(one -> written.add(one.value()));
+    for (SearchState state : start) {
+      if (unanswered.mayWrite(state.value(), state)) {
+        return false;
+      }
+      written.add(state.value());
+    }
     for (ClientOperation operation : segment) {
       if (operation.action() == ClientAction.READ) {
         continue;
@@ -151,12 +156,11 @@ final class UniqueWriteChecker {
       }
       Value value = values.get(read.result());
       if (value == null) {
-        int effect = earlier.indexOfWrite(read.result());
-        if (effect < 0 || !earlier.isAvailable(effect, now, earlier.total())) {
+        if (!earlier.mayWrite(read.result(), now)) {
           contradiction = List.of(read);
           return;
         }
-        now = now.withSpentEffect(effect);
+        now = now.withSpentEffect(earlier.indexOfWrite(read.result()));
         value = new Value(read.result(), null);
         values.put(read.result(), value);
       }

@@ -93,6 +93,17 @@ class LinearizabilityMonitorTest {
   }
 
   @Test
+  void unansweredWriteMayRestoreAnEarlierValue() {
+    LinearizabilityMonitor monitor = monitor();
+    monitor.add(List.of(lostWrite("a", "1", 1), write("b", "1", 2, 3)), 4);
+    monitor.add(List.of(write("b", "2", 10, 11), read("b", "1", 12, 13)), 14);
+    assertThat(monitor.result().verdict()).isEqualTo(Verdict.HOLDS);
+
+    monitor.add(List.of(write("b", "3", 20, 21), read("b", "1", 22, 23)), END);
+    assertThat(monitor.result().verdict()).as("it takes effect once").isEqualTo(Verdict.BROKEN);
+  }
+
+  @Test
   void givesUpRatherThanDropUnansweredWrites() {
     LinearizabilityMonitor monitor = monitor();
     monitor.add(List.of(lostWrite("a", "late", 1)), 2);
