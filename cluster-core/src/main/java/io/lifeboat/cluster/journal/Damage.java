@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param offset the position of the first byte that may have changed
  * @param length the number of such bytes
  * @param changedBits how many bits differ
- * @param before SHA-256 of these bytes before the damage, in hexadecimal
- * @param after SHA-256 of these bytes after the damage
+ * @param firstChangeOffset the position of the first byte that differs
+ * @param firstChangeValue that byte after the damage
  */
 public record Damage(
     Path file,
@@ -20,11 +20,14 @@ public record Damage(
     long offset,
     int length,
     int changedBits,
-    String before,
-    String after) {
+    long firstChangeOffset,
+    byte firstChangeValue) {
 
-  /** Reads the file again and compares it with the damage. */
+  /**
+   * Reads the first changed byte again. The rest of the range is no evidence, because a running
+   * node may append records there.
+   */
   public boolean isPresentOnDisk() throws IOException {
-    return FileHash.of(FileCorruptor.read(file, offset, length)).equals(after);
+    return changedBits > 0 && FileCorruptor.read(file, firstChangeOffset, 1)[0] == firstChangeValue;
   }
 }

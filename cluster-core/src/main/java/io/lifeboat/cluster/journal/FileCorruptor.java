@@ -182,8 +182,8 @@ public final class FileCorruptor {
       }
       channel.force(false);
     }
-    return new Damage(
-        file, index, offset, bytes.length, changed, FileHash.of(before), FileHash.of(bytes));
+    int first = Math.max(0, Arrays.mismatch(before, bytes));
+    return new Damage(file, index, offset, bytes.length, changed, offset + first, bytes[first]);
   }
 
   /** A range of bytes in a file. */

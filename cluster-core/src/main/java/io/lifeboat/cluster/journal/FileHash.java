@@ -21,9 +21,4 @@ final class FileHash {
           file.getFileName().toString(), bytes, in.hash().toString());
     }
   }
-
-  /** The hash in hexadecimal. */
-  static String of(byte[] bytes) {
-    return Hashing.sha256().hashBytes(bytes).toString();
-  }
 }

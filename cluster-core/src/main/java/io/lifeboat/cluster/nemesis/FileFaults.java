@@ -96,7 +96,7 @@ public final class FileFaults {
       Path directory, NemesisCommand.DamageFiles command, long committed, long seed) {
     try {
       Damage damage = context.engine.files().damage(directory, command, committed, seed);
-      if (damage.changedBits() == 0 || !damage.isPresentOnDisk()) {
+      if (!damage.isPresentOnDisk()) {
         throw new ExplainedIOException(
             Explanation.READS_AS_BEFORE.of(damage.file().getFileName(), damage.offset()));
       }

@@ -40,7 +40,6 @@ class FileCorruptorTest {
 
   private Finding detected(Damage damage, FilePart part) throws IOException {
     assertThat(damage.changedBits()).isPositive();
-    assertThat(damage.before()).isNotEqualTo(damage.after());
     assertThat(damage.isPresentOnDisk()).isTrue();
     ScanResult result = JournalScanner.scan(node, ScanOptions.forStoppedNode());
     assertThat(result.verdict()).isEqualTo(ScanVerdict.DAMAGED);
@@ -127,6 +126,25 @@ class FileCorruptorTest {
       FileCorruptor.flipBits(node, 442, 1, 1);
       assertThat(journal.log().openReader(442).hasNext()).as("at once").isFalse();
     }
+  }
+
+  @Test
+  void zeroedPageIsConfirmedAfterEngineAppendsToIt() throws IOException {
+    try (TestJournal journal = new TestJournal(node)) {
+      Damage damage = FileCorruptor.zeroPage(node, 442);
+      journal.put(3, 1, 20, 20);
+      assertThat(FileCorruptor.read(damage.file(), damage.offset(), damage.length()))
+          .as("the page with the new record")
+          .isNotEqualTo(new byte[damage.length()]);
+      assertThat(damage.isPresentOnDisk()).isTrue();
+    }
+  }
+
+  @Test
+  void unchangedBytesAreNoDamage() throws IOException {
+    Path file = NodeFiles.list(node).promiseFile();
+    Damage damage = FileCorruptor.overwrite(file, null, 0, Files.readAllBytes(file));
+    assertThat(damage.isPresentOnDisk()).isFalse();
   }
 
   @Test
