@@ -9,13 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The members of the cluster (Raft §6).
+ * The members of the cluster (Raft §6). It has no term, because nodes report different ones: a node
+ * that missed the change reports the term in which it caught up.
  *
  * @param index the log index of the configuration; 0 for the initial one
  * @param members sorted by their numbers
  */
-public record MemberConfiguration(long index, long term, List<Member> members) {
-  public static final MemberConfiguration NONE = new MemberConfiguration(0, 0, List.of());
+public record MemberConfiguration(long index, List<Member> members) {
+  public static final MemberConfiguration NONE = new MemberConfiguration(0, List.of());
 
   public MemberConfiguration {
     members = members.stream().sorted().toList();
@@ -24,7 +25,7 @@ public record MemberConfiguration(long index, long term, List<Member> members) {
   /** The initial configuration, in which all members vote. */
   public static MemberConfiguration initial(List<NodeId> voters) {
     return new MemberConfiguration(
-        0, 0, voters.stream().map(node -> new Member(node, MemberType.VOTER)).toList());
+        0, voters.stream().map(node -> new Member(node, MemberType.VOTER)).toList());
   }
 
   /** The members that count for the quorum. */

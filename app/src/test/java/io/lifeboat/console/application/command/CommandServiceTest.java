@@ -208,7 +208,17 @@ class CommandServiceTest {
             .levels(2, 1, 1, 11)
             .levels(3, 1, 1, 11)
             .add(new Fact.NodeRemoved(N4));
+    Facts ledByNodeThatMissedRemoval =
+        Facts.healthy(4)
+            .add(new Fact.ConfigurationChanged(N1, 11, 1, voters(1, 2, 3)))
+            .levels(1, 1, 1, 11)
+            .add(new Fact.NodeRemoved(N4))
+            .add(new Fact.ConfigurationChanged(N2, 11, 2, voters(1, 2, 3)))
+            .elected(2, 3)
+            .ready(2, 3)
+            .levels(2, 3, 2, 12);
     return Stream.of(
+        Arguments.of(ledByNodeThatMissedRemoval, new AddNode(N5), null, "allowed"),
         Arguments.of(healthy, new AddNode(N4), null, "allowed"),
         Arguments.of(healthy, new AddNode(N2), FailReason.NOTHING_TO_DO, "n2 is already a member."),
         Arguments.of(

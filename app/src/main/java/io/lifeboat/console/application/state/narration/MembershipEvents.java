@@ -44,7 +44,7 @@ final class MembershipEvents {
             .group(FactGroup.Key.of(FactGroup.Kind.CONFIGURED, f.index(), f.term(), f.members()))
             .with(f.node());
     List<NodeId> takers = group.sortedNodes();
-    MemberConfiguration now = new MemberConfiguration(f.index(), f.term(), f.members());
+    MemberConfiguration now = new MemberConfiguration(f.index(), f.members());
     if (f.index() == 0) {
       return event(
           group,
@@ -85,7 +85,7 @@ final class MembershipEvents {
     if (own != null && !own.contains(f.node())) {
       List<Member> others =
           f.members().stream().filter(each -> !each.node().equals(f.node())).toList();
-      return new MemberConfiguration(own.index(), own.term(), others);
+      return new MemberConfiguration(own.index(), others);
     }
     MemberConfiguration current = context.before().members().current();
     return own != null && own.index() < f.index()

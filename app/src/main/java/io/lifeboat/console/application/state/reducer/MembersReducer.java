@@ -30,7 +30,7 @@ final class MembersReducer {
 
   static MembersView onConfigurationChanged(MembersView before, Fact.ConfigurationChanged f) {
     Map<NodeId, MemberConfiguration> reported = new HashMap<>(before.reported());
-    MemberConfiguration own = new MemberConfiguration(f.index(), f.term(), f.members());
+    MemberConfiguration own = new MemberConfiguration(f.index(), f.members());
     reported.put(f.node(), own.equals(before.current()) ? before.current() : own);
     return new MembersView(
         before.current(), before.currentFrom(), before.committed(), reported, before.change());
