@@ -6,13 +6,13 @@ import static io.lifeboat.cluster.command.Description.Effect.PAUSES_NODE;
 import static io.lifeboat.cluster.command.Description.Effect.STARTS_NODE;
 import static io.lifeboat.cluster.command.Description.Effect.STOPS_NODE;
 import static io.lifeboat.cluster.command.Description.Precondition.ALIVE;
-import static io.lifeboat.cluster.command.Description.Precondition.CUT_OFF;
 import static io.lifeboat.cluster.command.Description.Precondition.DOWN;
 import static io.lifeboat.cluster.command.Description.Precondition.EMBEDDED;
 import static io.lifeboat.cluster.command.Description.Precondition.EXISTS;
 import static io.lifeboat.cluster.command.Description.Precondition.FROZEN;
 import static io.lifeboat.cluster.command.Description.Precondition.HAS_LEADER;
 import static io.lifeboat.cluster.command.Description.Precondition.INTACT_MAJORITY;
+import static io.lifeboat.cluster.command.Description.Precondition.ISOLATED;
 import static io.lifeboat.cluster.command.Description.Precondition.MEMBER;
 import static io.lifeboat.cluster.command.Description.Precondition.RUNNING;
 import static io.lifeboat.cluster.command.Description.Precondition.TLS;
@@ -90,7 +90,7 @@ public enum CommandKind {
           .in(Family.LINKS)
           .when(EXISTS)
           .effect(ISOLATES_NODE)),
-  REJOIN(on(NODES, NemesisCommand.RejoinNode.class).in(Family.LINKS).when(CUT_OFF)),
+  REJOIN(on(NODES, NemesisCommand.RejoinNode.class).in(Family.LINKS).when(ISOLATED)),
   PARTITION(on(GROUPS, NemesisCommand.PartitionNodes.class).in(Family.LINKS).effect(CUTS_LINKS)),
   BRIDGE(on(NODE, NemesisCommand.BridgeNodes.class).in(Family.LINKS).effect(CUTS_LINKS)),
   MAJORITIES_RING(

@@ -66,8 +66,8 @@ public record Description(
     /** The node is new, stopped, killed or quarantined. */
     DOWN,
     FROZEN,
-    /** At least one of the node's links is cut. */
-    CUT_OFF,
+    /** The node has an isolation to end. */
+    ISOLATED,
     /** A majority of the copies is intact without the node's, unless {@code evenIfLast} is set. */
     INTACT_MAJORITY,
     HAS_LEADER,

@@ -151,7 +151,7 @@ final class DescribedSteps {
       return Target.DOWN;
     } else if (description.requires(Precondition.FROZEN)) {
       return EnumSet.of(ByRole.FROZEN);
-    } else if (description.requires(Precondition.CUT_OFF)) {
+    } else if (description.requires(Precondition.ISOLATED)) {
       return EnumSet.of(ByRole.ISOLATED);
     }
     return description.requires(Precondition.MEMBER)

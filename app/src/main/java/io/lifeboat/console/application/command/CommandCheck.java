@@ -80,7 +80,8 @@ final class CommandCheck {
               arguments.node(),
               state,
               state.ledger().hidden() ? NodeChecks::requireRunning : NodeChecks::requireFrozen);
-      case CUT_OFF -> NodeChecks.of(arguments.node(), state, LinkChecks::requireCutOff);
+      case ISOLATED ->
+          NodeChecks.of(arguments.node(), state, node -> LinkChecks.requireIsolated(node, state));
       case INTACT_MAJORITY ->
           arguments.isTrue(Arguments.EVEN_IF_LAST)
               ? ALLOWED

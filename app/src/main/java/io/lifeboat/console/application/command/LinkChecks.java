@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.narration.KindNames;
@@ -28,14 +29,17 @@ final class LinkChecks {
   private LinkChecks() {}
 
   static Availability checkIsolate(NodeId node, ConsoleState state) {
+    if (state.node(node).filter(each -> each.status() == NodeStatus.REMOVED).isPresent()) {
+      return refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_REMOVED, node);
+    }
     boolean already = state.topology().withIsolated(node).cut().equals(state.cutLinks());
     return already
         ? refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_ISOLATED_ALREADY, node)
         : ALLOWED;
   }
 
-  static Availability requireCutOff(NodeView node) {
-    return node.cutOff() || node.partlyCut()
+  static Availability requireIsolated(NodeView node, ConsoleState state) {
+    return state.isIsolated(node)
         ? ALLOWED
         : refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOT_ISOLATED, node.node());
   }

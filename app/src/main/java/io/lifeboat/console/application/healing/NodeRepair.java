@@ -29,7 +29,7 @@ public final class NodeRepair {
         .anyMatch(link -> link.from().equals(id))) {
       return new OperatorCommand.RenewCertificates();
     }
-    if (node.cutOff() || node.partlyCut()) {
+    if (state.isIsolated(node)) {
       return new RejoinNode(id);
     }
     return state.isDamaged(node) || EngineAdapter.of(state).hasLostFiles(node)

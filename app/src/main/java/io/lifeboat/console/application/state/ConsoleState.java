@@ -265,6 +265,19 @@ public record ConsoleState(
         || ledger.damage().stream().anyMatch(left -> left.node().equals(node.node()));
   }
 
+  /**
+   * Whether a node has an isolation to end. A partition is a different fault. A trainee does not
+   * see the faults, so any cut link may be one.
+   */
+  public boolean isIsolated(NodeView node) {
+    return ledger.hidden()
+        ? node.cutOff() || node.partlyCut()
+        : faults().stream()
+            .anyMatch(
+                fault ->
+                    fault.kind() == FaultKind.ISOLATE && fault.targets().contains(node.node()));
+  }
+
   /** Whether two running replicas report different digests for one index. */
   public boolean hasDifferentDigests() {
     return nodes.stream()

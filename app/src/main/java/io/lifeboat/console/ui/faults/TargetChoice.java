@@ -42,11 +42,11 @@ public record TargetChoice(@Nullable TargetRole role, Set<NodeId> named, long se
   Targets resolve(ConsoleState state, FaultType type) {
     return role == null
         ? new Targets(List.copyOf(named), null)
-        : RoleTargets.resolve(role, state, eligibilityFilter(type), seed);
+        : RoleTargets.resolve(role, state, eligibilityFilter(type, state), seed);
   }
 
   /** The nodes that this fault type can target. For example, running nodes cannot be started. */
-  private static Predicate<NodeView> eligibilityFilter(FaultType type) {
+  private static Predicate<NodeView> eligibilityFilter(FaultType type, ConsoleState state) {
     Description description = type.kind().description();
     if (description.requires(Precondition.DOWN)) {
       return node ->
@@ -55,8 +55,8 @@ public record TargetChoice(@Nullable TargetRole role, Set<NodeId> named, long se
               || node.status() == NodeStatus.KILLED;
     } else if (description.requires(Precondition.FROZEN)) {
       return node -> node.status() == NodeStatus.FROZEN;
-    } else if (description.requires(Precondition.CUT_OFF)) {
-      return node -> node.cutOff() || node.partlyCut();
+    } else if (description.requires(Precondition.ISOLATED)) {
+      return state::isIsolated;
     }
     return NodeView::canParticipate;
   }

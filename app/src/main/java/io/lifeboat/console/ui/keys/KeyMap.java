@@ -49,7 +49,7 @@ final class KeyMap {
     Optional<NodeView> node = selected == null ? Optional.empty() : state.node(selected);
     return switch (character) {
       case "k", "K" -> node.map(n -> killOrRestart(n, durationMs));
-      case "i", "I" -> node.map(n -> isolateOrRejoin(n, durationMs));
+      case "i", "I" -> node.map(n -> isolateOrRejoin(n, state, durationMs));
       case "t", "T" -> node.map(n -> new TransferLeadership(n.node()));
       default -> Optional.empty();
     };
@@ -63,8 +63,8 @@ final class KeyMap {
     return ended ? new StartNode(node.node()) : new KillNode(node.node(), durationMs);
   }
 
-  private static Command isolateOrRejoin(NodeView node, long durationMs) {
-    return node.cutOff() || node.partlyCut()
+  private static Command isolateOrRejoin(NodeView node, ConsoleState state, long durationMs) {
+    return state.isIsolated(node)
         ? new RejoinNode(node.node())
         : new IsolateNode(node.node(), durationMs);
   }

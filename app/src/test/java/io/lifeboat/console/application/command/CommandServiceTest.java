@@ -44,6 +44,8 @@ import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.command.SwitchCommand.SetTolerance;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
@@ -153,7 +155,16 @@ class CommandServiceTest {
         Arguments.of(Facts.healthy(3).cut(N2, N3), new IsolateNode(N2, 0), null, "allowed"),
         Arguments.of(
             Facts.healthy(3), new RejoinNode(N2), FailReason.NOTHING_TO_DO, "n2 is not isolated."),
-        Arguments.of(Facts.healthy(3).cut(N2, N3), new RejoinNode(N2), null, "allowed"),
+        Arguments.of(
+            Facts.healthy(3).cut(N2, N3),
+            new RejoinNode(N2),
+            FailReason.NOTHING_TO_DO,
+            "n2 is not isolated."),
+        Arguments.of(
+            Facts.healthy(3).fault("f1", FaultKind.ISOLATE, 2, FaultPhase.VERIFIED, null),
+            new RejoinNode(N2),
+            null,
+            "allowed"),
         Arguments.of(Facts.healthy(3), partition("client", "1"), null, "allowed"),
         Arguments.of(
             Facts.healthy(3),
@@ -218,6 +229,11 @@ class CommandServiceTest {
             .ready(2, 3)
             .levels(2, 3, 2, 12);
     return Stream.of(
+        Arguments.of(
+            removed,
+            new IsolateNode(N4, 0),
+            FailReason.WRONG_STATE,
+            "n4 is no longer a member. Add it first."),
         Arguments.of(ledByNodeThatMissedRemoval, new AddNode(N5), null, "allowed"),
         Arguments.of(healthy, new AddNode(N4), null, "allowed"),
         Arguments.of(healthy, new AddNode(N2), FailReason.NOTHING_TO_DO, "n2 is already a member."),

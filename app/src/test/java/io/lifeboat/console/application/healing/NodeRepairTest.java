@@ -3,8 +3,11 @@ package io.lifeboat.console.application.healing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.NemesisCommand.RejoinNode;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
@@ -18,6 +21,18 @@ class NodeRepairTest {
         .killed(2)
         .add(new Fact.NodeStartRefused(N2, Explanation.ETCD_EXITED.of(error)))
         .state();
+  }
+
+  @Test
+  void onlyTheIsolatedNodeRejoins() {
+    ConsoleState state =
+        Facts.healthy(3)
+            .fault("f1", FaultKind.ISOLATE, 2, FaultPhase.RUNNING, null)
+            .isolated(2, 3)
+            .state();
+
+    assertThat(NodeRepair.of(N2, state)).isEqualTo(new RejoinNode(N2));
+    assertThat(NodeRepair.of(NodeId.of(3), state)).isNull();
   }
 
   @Test

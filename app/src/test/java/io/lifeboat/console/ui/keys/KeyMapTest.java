@@ -7,6 +7,8 @@ import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.RejoinNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.OperatorCommand.TransferLeadership;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
@@ -37,8 +39,11 @@ class KeyMapTest {
   @Test
   void keyIIsolatesAndRejoinsNode() {
     assertThat(KeyMap.fault("i", Facts.healthy(3).state(), N2, 0)).contains(new IsolateNode(N2, 0));
-    assertThat(KeyMap.fault("I", Facts.healthy(3).isolated(2, 3).state(), N2, 0))
-        .contains(new RejoinNode(N2));
+    Facts isolated =
+        Facts.healthy(3).fault("f1", FaultKind.ISOLATE, 2, FaultPhase.RUNNING, null).isolated(2, 3);
+    assertThat(KeyMap.fault("I", isolated.state(), N2, 0)).contains(new RejoinNode(N2));
+    assertThat(KeyMap.fault("i", isolated.state(), NodeId.of(3), 0))
+        .contains(new IsolateNode(NodeId.of(3), 0));
   }
 
   @Test
