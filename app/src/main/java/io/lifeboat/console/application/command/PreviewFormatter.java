@@ -136,6 +136,8 @@ final class PreviewFormatter {
     return switch (command) {
       case NemesisCommand.UnfreezeNode _ when state.ledger().hidden() ->
           Text.of(CommandMsg.PREVIEW_UNFREEZE_UNSEEN, Wording.of(nodes));
+      case NemesisCommand.RejoinNode _ when state.ledger().hidden() ->
+          Text.of(CommandMsg.PREVIEW_REJOIN_UNSEEN, Wording.of(nodes));
       case NemesisCommand.PartitionNodes c ->
           Text.of(CommandMsg.PREVIEW_PARTITION, Wording.of(c.groupA()), Wording.of(c.groupB()));
       case NemesisCommand.BridgeNodes c ->

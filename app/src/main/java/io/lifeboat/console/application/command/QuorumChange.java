@@ -92,9 +92,8 @@ record QuorumChange(Effect effect, Topology after) {
 
   /** Rejoining reverts only the isolation, if that fault is known. */
   private static Topology afterRejoin(NodeId node, Topology now, ConsoleState state) {
-    return state.faults().stream()
-        .filter(fault -> fault.kind() == FaultKind.ISOLATE && fault.targets().contains(node))
-        .findFirst()
+    return state
+        .isolationOf(node)
         .map(fault -> afterRevert(fault.id(), now, state))
         .orElseGet(() -> state.ledger().hidden() ? now.withRejoined(node) : now);
   }

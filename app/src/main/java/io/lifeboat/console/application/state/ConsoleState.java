@@ -272,10 +272,14 @@ public record ConsoleState(
   public boolean isIsolated(NodeView node) {
     return ledger.hidden()
         ? node.cutOff() || node.partlyCut()
-        : faults().stream()
-            .anyMatch(
-                fault ->
-                    fault.kind() == FaultKind.ISOLATE && fault.targets().contains(node.node()));
+        : isolationOf(node.node()).isPresent();
+  }
+
+  /** The fault that isolates a node, if this console may know it. */
+  public Optional<FaultView> isolationOf(NodeId node) {
+    return faults().stream()
+        .filter(fault -> fault.kind() == FaultKind.ISOLATE && fault.targets().contains(node))
+        .findFirst();
   }
 
   /** Whether two running replicas report different digests for one index. */

@@ -79,6 +79,14 @@ class TraineesPictureTest {
   }
 
   @Test
+  void rejoinDoesNotClaimThatNodeIsIsolated() {
+    ConsoleState picture = picture(report(healthy(), 1, 5, Set.of(4, 5), 900));
+
+    assertThat(preview(new NemesisCommand.RejoinNode(NodeId.of(4)), picture))
+        .startsWith("If n4 is isolated, it rejoins. A partition stays.");
+  }
+
+  @Test
   void marginRecoversWhenLeaderHearsNodeAgain() {
     Facts facts = healthy();
     report(facts, 1, 5, Set.of(5), 900);
