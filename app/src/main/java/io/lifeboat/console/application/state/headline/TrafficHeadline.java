@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state.headline;
 
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** Says which requests are given up and which still work, from what has happened to them. */
 final class TrafficHeadline {
@@ -85,12 +87,12 @@ final class TrafficHeadline {
       losses.add(Text.of(HeadlineMsg.TRAFFIC_STALE));
     }
     if (losses.isEmpty()) {
-      return Text.of(
-          all.offered() > 1.2 * all.ended() || traffic.isCongested()
-              ? HeadlineMsg.TRAFFIC_QUEUED
-              : all.served() == all.ended()
-                  ? HeadlineMsg.TRAFFIC_SERVED
-                  : HeadlineMsg.TRAFFIC_NEARLY_SERVED);
+      if (all.offered() > 1.2 * all.ended() || traffic.isCongested()) {
+        return Text.of(HeadlineMsg.TRAFFIC_QUEUED);
+      }
+      return all.served() == all.ended()
+          ? describeServed(state.degradation())
+          : Text.of(HeadlineMsg.TRAFFIC_NEARLY_SERVED);
     }
     RequestRates critical = traffic.of(RequestPriority.CRITICAL);
     boolean hasRoom = losses.size() == 1;
@@ -98,6 +100,18 @@ final class TrafficHeadline {
       losses.add(Text.of(HeadlineMsg.TRAFFIC_CRITICAL_ANSWERED));
     }
     return losses.stream().reduce(Wording::joinSentences).orElseThrow();
+  }
+
+  /** A switch that affects no current request still explains why the service is degraded. */
+  private static Text describeServed(DegradationView degradation) {
+    List<Text> switchesOn =
+        Stream.of(DegradeSwitch.values())
+            .filter(degradation::isOn)
+            .map(DegradationFormatter::of)
+            .toList();
+    return switchesOn.isEmpty()
+        ? Text.of(HeadlineMsg.TRAFFIC_SERVED)
+        : Text.of(HeadlineMsg.TRAFFIC_SERVED_DESPITE, switchesOn);
   }
 
   /** "Refused: all batch and some normal requests." */

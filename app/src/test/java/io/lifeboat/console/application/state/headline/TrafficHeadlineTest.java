@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.ClassFigures;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Degradations;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class TrafficHeadlineTest {
   /** A second in which the writes of each priority ended as given: served, refused, timed out. */
-  private static String sentenceAfter(int[] critical, int[] batch) {
+  private static String sentenceAfter(int[] critical, int[] batch, Fact... earlier) {
     Fact.GatewayFigures second =
         new Fact.GatewayFigures(
             1_000,
@@ -31,8 +33,10 @@ class TrafficHeadlineTest {
             32,
             0,
             10);
+    Facts facts = Facts.healthy(3);
+    List.of(earlier).forEach(facts::add);
     ConsoleState state =
-        Facts.healthy(3)
+        facts
             .pause(20_000)
             .add(Degradations.level(ServiceLevel.REDUCED, TreatmentCause.POLICY))
             .add(second)
@@ -74,5 +78,13 @@ class TrafficHeadlineTest {
   void claimsNoRefusalThatPolicyOnlyIntends() {
     assertThat(sentenceAfter(new int[] {90, 0, 0}, new int[] {300, 0, 0}))
         .isEqualTo("Every request is served.");
+  }
+
+  @Test
+  void namesSwitchThatAffectsNoCurrentRequest() {
+    Fact paused = Degradations.turned(DegradeSwitch.PAUSE_SCANS, SwitchPosition.FORCED_ON);
+
+    assertThat(sentenceAfter(new int[] {90, 0, 0}, new int[] {300, 0, 0}, paused))
+        .isEqualTo("Every request is served. Switched on: pause scans.");
   }
 }
