@@ -2,9 +2,11 @@ package io.lifeboat.console.ui.faults;
 
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
+import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.NemesisMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
@@ -179,7 +181,8 @@ final class LedgerView extends BorderPane {
       detail.setText(i18n.text(UiMsg.LEDGER_DETAIL, entry.id(), entry.phase(), entry.timeLeft()));
       Labels.showOrHide(evidence, entry.evidence());
       ActionItem item = actions.item("revert", entry.revert());
-      revert.show(i18n.text(UiMsg.REVERT), i18n.text(item.statusText()), item.isPossible());
+      Text label = entry.revert() instanceof RevertFault ? Text.of(UiMsg.REVERT) : item.name();
+      revert.show(i18n.text(label), i18n.text(item.statusText()), item.isPossible());
       pseudoClassStateChanged(VERIFIED, entry.verified());
     }
   }

@@ -2,16 +2,23 @@ package io.lifeboat.console.ui.faults;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.InjectedDamage;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.FaultFormatter;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The ledger of active faults, with whole seconds left. */
+/** The ledger of active faults, with whole seconds left, and of the damage that faults left. */
 record LedgerViewModel(List<Entry> entries) {
 
   /**
@@ -29,11 +36,24 @@ record LedgerViewModel(List<Entry> entries) {
       Command revert) {}
 
   static LedgerViewModel of(ConsoleState state) {
-    return new LedgerViewModel(
+    Stream<Entry> faults =
         state.faults().stream()
             .filter(fault -> fault.phase().isActive())
-            .map(fault -> entry(fault, state))
-            .toList());
+            .map(fault -> entry(fault, state));
+    Map<NodeId, Entry> latestDamage = new TreeMap<>();
+    state.ledger().damage().forEach(damage -> latestDamage.put(damage.node(), entry(damage)));
+    return new LedgerViewModel(Stream.concat(faults, latestDamage.values().stream()).toList());
+  }
+
+  private static Entry entry(InjectedDamage damage) {
+    return new Entry(
+        damage.node().value(),
+        FaultKindNames.noun(damage.kind(), List.of(damage.node())),
+        Text.of(UiMsg.LEDGER_DAMAGED),
+        Text.of(UiMsg.LEFT_UNTIL_REPAIRED),
+        true,
+        null,
+        new RebuildNode(damage.node()));
   }
 
   private static Entry entry(FaultView fault, ConsoleState state) {

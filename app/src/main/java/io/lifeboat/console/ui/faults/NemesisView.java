@@ -74,18 +74,18 @@ public final class NemesisView extends BorderPane implements Foldable {
 
   /** "Active · 2 · 8 s": the number of faults, and the time until the next one expires. */
   private String activeTabTitle(ConsoleState state) {
-    List<FaultView> active =
-        state.faults().stream().filter(fault -> fault.phase().isActive()).toList();
-    if (active.isEmpty()) {
+    int count = LedgerViewModel.of(state).entries().size();
+    if (count == 0) {
       return i18n.text(NemesisMsg.PAGE_ACTIVE_NONE);
     }
-    return active.stream()
+    return state.faults().stream()
+        .filter(fault -> fault.phase().isActive())
         .map(FaultView::expiresAtMicros)
         .filter(Objects::nonNull)
         .min(Comparator.naturalOrder())
         .map(next -> LedgerViewModel.secondsLeft(next, state.nowMicros()))
-        .map(left -> i18n.text(NemesisMsg.PAGE_ACTIVE_LEFT, active.size(), left))
-        .orElseGet(() -> i18n.text(NemesisMsg.PAGE_ACTIVE, active.size()));
+        .map(left -> i18n.text(NemesisMsg.PAGE_ACTIVE_LEFT, count, left))
+        .orElseGet(() -> i18n.text(NemesisMsg.PAGE_ACTIVE, count));
   }
 
   /** Opens and focuses the fault form with these contents. */

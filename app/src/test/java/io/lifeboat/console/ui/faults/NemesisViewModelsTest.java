@@ -15,6 +15,7 @@ import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.cluster.command.NemesisCommand.WipeDisk;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DelayShape;
@@ -253,6 +254,19 @@ class NemesisViewModelsTest {
     assertThat(entry.timeLeft().arguments()).containsExactly(5L);
     assertThat(entry.verified()).isFalse();
     assertThat(entry.revert()).isEqualTo(new RevertFault(entry.id()));
+  }
+
+  @Test
+  void ledgerListsEachDamagedNodeOnceAfterItsFaultsHaveEnded() {
+    Facts facts = Facts.healthy(3);
+    for (String id : List.of("f1", "f2")) {
+      facts.fault(id, FaultKind.FILES, 2, FaultPhase.VERIFIED, null, "1 bit", "c1");
+      facts.fault(id, FaultKind.FILES, 2, FaultPhase.COMPLETED, null);
+    }
+
+    assertThat(LedgerViewModel.of(facts.state()).entries())
+        .extracting(Entry::revert)
+        .containsExactly(new RebuildNode(NodeId.of(2)));
   }
 
   @Test
