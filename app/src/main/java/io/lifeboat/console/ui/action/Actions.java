@@ -38,6 +38,7 @@ import io.lifeboat.cluster.command.SwitchCommand.SetTolerance;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
@@ -98,12 +99,14 @@ public final class Actions {
     onDataLoss = listener;
   }
 
-  /** All actions on one node, always in the same order. */
+  /** All actions on one node, always in the same order. A removed node starts by being added. */
   public List<ActionItem> forNode(NodeId node, long durationMs) {
+    boolean isRemoved =
+        latest.get().node(node).filter(view -> view.status() == NodeStatus.REMOVED).isPresent();
     return List.of(
         item("kill", new KillNode(node, durationMs)),
         item("stop", new StopNode(node)),
-        item("start", new StartNode(node)),
+        item("start", isRemoved ? new AddNode(node) : new StartNode(node)),
         item("restart", CommandKind.RESTART.createUsual(node, 0)),
         item("freeze", new FreezeNode(node, durationMs)),
         item("unfreeze", new UnfreezeNode(node)),
