@@ -78,7 +78,7 @@ class AlarmBoardTest {
     AlarmBannerModel banner = AlarmBannerModel.of(alarms, 17_400_000).orElseThrow();
 
     assertThat(banner.line().key().subject().id()).isEqualTo("n2");
-    assertThat(text(banner.since())).isEqualTo("for 12 s");
+    assertThat(text(banner.since())).isEqualTo("alarm for 12 s");
     assertThat(text(Objects.requireNonNull(banner.more()))).isEqualTo("one more alarm");
     assertThat(banner.flood()).isNull();
   }
