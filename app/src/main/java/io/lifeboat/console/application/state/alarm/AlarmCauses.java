@@ -106,10 +106,21 @@ final class AlarmCauses {
 
   /** Whether the first alarm is a cause of the second. */
   boolean isCause(Span cause, Span of) {
+    if (hasAbsorbed(cause, of)) {
+      return true;
+    }
     return !cause.key().equals(of.key())
         && (cause.raisedMicros() <= of.raisedMicros() + EARLIER_MICROS || isSameOverload(cause, of))
         && cause.clearedMicros() >= of.raisedMicros() - EARLIER_MICROS
         && canCause(cause, of);
+  }
+
+  /** The alarm of a single link clears when it becomes part of a partition, not when it heals. */
+  private static boolean hasAbsorbed(Span partition, Span link) {
+    return isPartition(partition.key())
+        && link.key().subject() instanceof AlarmSubject.Link
+        && hasCommonSubject(partition, link)
+        && Math.abs(link.clearedMicros() - partition.raisedMicros()) <= TOGETHER_MICROS;
   }
 
   /** Under overload, the service level may fall long after the first requests were refused. */

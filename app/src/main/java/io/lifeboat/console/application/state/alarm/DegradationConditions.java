@@ -42,7 +42,9 @@ public record DegradationConditions(
   }
 
   void addSignalsTo(SignalCollector found) {
-    found.addClusterCondition(AlarmKind.DEGRADED, degraded);
+    // An emergency does not raise "degraded" as well, but must not clear it.
+    found.addClusterCondition(
+        AlarmKind.DEGRADED, degraded || (emergency && found.wasRaised(AlarmKind.DEGRADED)));
     found.addClusterCondition(AlarmKind.EMERGENCY, emergency);
     found.addClusterCondition(AlarmKind.POLICY_FAULTED, policyFaulted);
     found.addClusterCondition(AlarmKind.BREAKER_OPEN, breakerOpen);

@@ -49,6 +49,12 @@ final class SignalCollector {
     }
   }
 
+  /** Whether a condition of the whole cluster has held for its on-delay until now. */
+  boolean wasRaised(AlarmKind kind) {
+    Signal last = before.get(AlarmKey.cluster(kind));
+    return last != null && last.fromMicros() + last.onDelayMicros() <= at;
+  }
+
   void addServiceUnavailable(@Nullable Long sinceMicros) {
     if (sinceMicros != null) {
       put(

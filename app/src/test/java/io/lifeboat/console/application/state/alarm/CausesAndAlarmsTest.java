@@ -279,6 +279,15 @@ class CausesAndAlarmsTest {
   }
 
   @Test
+  void linkThatBecomesPartOfIsolationIsNotListedAsCleared() {
+    Facts facts = Facts.healthy(5).pause(5_000).cut(N1, N3).pause(20_000).isolated(3, 5);
+    ConsoleReducer fold = after(facts, 5_000);
+
+    assertThat(shown(fold)).singleElement().asString().startsWith("All links of n3 are cut");
+    assertThat(fold.state().alarms().groupedByCause(true).active()).as("for a trainee").hasSize(1);
+  }
+
+  @Test
   void listsOngoingAlarmsFirst() {
     Facts facts = Facts.healthy(5).pause(5_000).killed(4).killed(5).pause(20_000);
     facts.add(new Fact.NodeStarting(NodeId.of(4))).add(new Fact.NodeStarted(NodeId.of(4), 1, 10));

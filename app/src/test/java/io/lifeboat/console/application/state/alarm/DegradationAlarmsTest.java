@@ -86,6 +86,20 @@ class DegradationAlarmsTest {
     assertThat(lines(facts, 5_000).getFirst().priority()).isEqualTo(priority);
   }
 
+  @ParameterizedTest(name = "reduced for {0} ms")
+  @CsvSource({"6000, true", "100, false"})
+  void emergencyNeitherClearsNorRaisesDegraded(long reducedMs, boolean holds) {
+    Facts facts =
+        calm()
+            .add(Degradations.level(ServiceLevel.REDUCED, TreatmentCause.POLICY))
+            .pause(reducedMs)
+            .add(Degradations.level(ServiceLevel.EMERGENCY, TreatmentCause.NO_QUORUM));
+    assertThat(holding(facts, 10_000)).contains("emergency/cluster");
+    assertThat(holding(facts, 10_000).contains("degraded/cluster")).isEqualTo(holds);
+    facts.pause(10_000).add(Degradations.level(ServiceLevel.NORMAL, null));
+    assertThat(holding(facts, 1_000)).isEmpty();
+  }
+
   @Test
   void policyFaultRaisesAlarmUntilRecovery() {
     Facts facts =
