@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RenewCertificates;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
@@ -191,10 +192,9 @@ public record Headline(
 
   private static Headline ofDamage(InjectedDamage damage, ConsoleState state) {
     boolean detected = state.detection().isDamaged(damage.node());
-    Text what =
-        Text.of(
-            damage.isInMemory() ? HeadlineMsg.MEMORY_CHANGED : HeadlineMsg.FILES_CHANGED,
-            damage.node());
+    HeadlineMsg onDisk =
+        damage.kind() == FaultKind.WIPED_DISK ? HeadlineMsg.DISK_WIPED : HeadlineMsg.FILES_CHANGED;
+    Text what = Text.of(damage.isInMemory() ? HeadlineMsg.MEMORY_CHANGED : onDisk, damage.node());
     Command look = damage.isInMemory() ? new CompareReplicas() : new ScrubNode(damage.node());
     return new Headline(
         Wording.joinSentences(

@@ -200,6 +200,16 @@ class HeadlineTest {
   }
 
   @Test
+  void doesNotCallWipedDiskPartlyDamaged() {
+    Facts wiped =
+        Facts.healthy(5)
+            .pause(5_000)
+            .fault("f1", FaultKind.WIPED_DISK, 2, FaultPhase.VERIFIED, null, "deleted", "c1")
+            .fault("f1", FaultKind.WIPED_DISK, 2, FaultPhase.COMPLETED, null);
+    assertThat(said(wiped)).startsWith("All of n2’s files were deleted.");
+  }
+
+  @Test
   void offersScanThenRebuildForSilentCorruption() {
     Facts damaged =
         Facts.healthy(5)
