@@ -103,6 +103,29 @@ class StatusBandTest extends GuiTest {
   }
 
   @Test
+  void lateReturnToNormalIsNotDatedBackToHealAll() throws Exception {
+    closeWindow();
+    ScriptedCluster scripted = new ScriptedCluster(5, true);
+    open(scripted, 1440, 900);
+    awaitLeader(NodeId.of(1));
+    for (int leader = 2; leader <= 4; leader++) {
+      scripted.elect(NodeId.of(leader));
+      scripted.calm(1);
+    }
+    awaitLeader(NodeId.of(4));
+    await("the alarm", () -> isThere("alarm-banner"));
+    click("heal-all");
+    await(
+        "the report",
+        () -> (textOf("banner-title") + textOf("banner-news")).contains("Not healed"));
+
+    scripted.calm(61);
+
+    await("the end", () -> largeSentence().equals("Back to normal."));
+    assertThat(textOf("headline-when")).doesNotContain("min").doesNotMatch("[3-9]\\d s ago");
+  }
+
+  @Test
   void bandNamesRestoreAfterHealAll() throws Exception {
     closeWindow();
     cluster =

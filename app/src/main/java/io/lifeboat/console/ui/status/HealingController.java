@@ -128,7 +128,9 @@ public final class HealingController {
     }
     if (finished != null && report != null && report.abnormal()) {
       // What remains may end by itself, or through the offered command.
-      report = finished.headline(state, Objects.requireNonNull(report.atMicros()));
+      long at =
+          finished.isNormal(state) ? state.nowMicros() : Objects.requireNonNull(report.atMicros());
+      report = finished.headline(state, at);
       clearsUntilNanos = report.abnormal() ? clearsUntilNanos : now + CLEARING_NANOS;
     }
     if (clearsUntilNanos != 0) {
