@@ -120,6 +120,7 @@ class ReturnFromDrillTest extends GuiTest {
 
     startDrill();
     await("the briefing", () -> isThere("drill-begin"));
+    assertThat(onFx(() -> isThere("drill-pane"))).as("the page before the drill").isFalse();
     click("drill-begin");
     await("the drill has started", () -> isThere("drill-task-serve"));
     click("node-n1");

@@ -440,6 +440,8 @@ public final class ConsoleWindow {
     // Esc leaves the presentation mode, and with it the full screen.
     stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
     stage.setFullScreenExitHint("");
+    // The user's role decides which page is open. It must not change after the first frame.
+    user.show();
     stage.show();
     // A stage that is already showing lays out a new scene later. Until then the ring is not in it.
     root.applyCss();
