@@ -5,8 +5,6 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.RepairKind;
-import io.lifeboat.cluster.model.RepairPhase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -62,15 +60,11 @@ class HealAllButtonTest extends GuiTest {
     open(scripted, 1440, 900);
     awaitLeader(NodeId.of(1));
     scripted.submit(new NemesisCommand.KillNode(NodeId.of(4), 0));
-    scripted.tell(
-        new Fact.RepairChanged(NodeId.of(5), RepairKind.REBUILD, RepairPhase.STARTED, "", null));
-    await("the repair", () -> state().isUnderRepair(NodeId.of(5)));
+    // This node never joins, and no command changes that, so the healing goes on.
+    scripted.tell(new Fact.NodeStarting(NodeId.of(5)));
+    await("the fault", () -> state().faults().size() == 1);
     click("heal-all");
-    await(
-        "the unlocking",
-        () ->
-            state().commands().stream()
-                .anyMatch(each -> each.command() instanceof NemesisCommand.RearmFaults));
+    await("the wait for n5", () -> textOf("headline").startsWith("Healing: n5 has not joined"));
     click("heal-all");
     await("its echo", () -> textOf("message").startsWith("Healing"));
 
