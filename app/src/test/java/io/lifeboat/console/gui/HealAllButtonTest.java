@@ -1,5 +1,7 @@
 package io.lifeboat.console.gui;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
@@ -52,6 +54,27 @@ class HealAllButtonTest extends GuiTest {
     scripted.calm(10);
 
     await("the result", () -> textOf("message").startsWith("Back to normal"));
+  }
+
+  @Test
+  void showsResultThatHasNoRoomUnderAlarm() throws Exception {
+    ScriptedCluster scripted = new ScriptedCluster(5, true);
+    open(scripted, 1000, 640);
+    for (int leader = 2; leader <= 4; leader++) {
+      scripted.elect(NodeId.of(leader));
+      scripted.calm(1);
+    }
+    awaitLeader(NodeId.of(4));
+    await("the alarm", () -> isThere("alarm-banner"));
+
+    click("heal-all");
+
+    awaitFrames();
+    assertThat(onFx(() -> textOf("banner-title") + textOf("banner-news")))
+        .doesNotContain("Not healed");
+    await("the result", () -> textOf("message").startsWith("Not healed: the leader changed"));
+    scripted.calm(61);
+    await("its correction", () -> textOf("message").equals("Back to normal."));
   }
 
   @Test

@@ -159,6 +159,10 @@ public final class HealingProcedure {
     return state.faults().stream().anyMatch(fault -> fault.sinceMicros() > unlockedMicros);
   }
 
+  public boolean hasGivenCommands() {
+    return !given.isEmpty();
+  }
+
   /** Whether everything is back to normal or the remaining steps were abandoned. */
   public boolean isFinished() {
     return over;

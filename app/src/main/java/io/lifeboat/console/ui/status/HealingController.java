@@ -70,8 +70,8 @@ public final class HealingController {
       actions.refuse(new HealAll(reason), Objects.requireNonNull(all.refusal()));
       return;
     }
-    Headline before = report;
-    if (healing == null || healing.isOvertaken(display.latest())) {
+    boolean isNew = healing == null || healing.isOvertaken(display.latest());
+    if (isNew) {
       long now = System.nanoTime();
       acknowledged.clear();
       healing =
@@ -80,10 +80,9 @@ public final class HealingController {
       lookedNanos = now - PERIOD_NANOS;
       advance(now);
     }
-    // If the band does not change, the click would seem to be lost.
-    if (report != null
-        && (isAfter(report, display.shown())
-            || (before != null && before.sentence().equals(report.sentence())))) {
+    // The band may not change, or may have no room under an alarm. The click would seem lost.
+    boolean hasActed = isNew && healing != null && healing.hasGivenCommands();
+    if (report != null && (!hasActed || isAfter(report, display.shown()))) {
       say.accept(report.sentence());
       echoed = healing == null ? null : report.sentence();
     }
@@ -120,7 +119,7 @@ public final class HealingController {
         healing = null;
         finished = current;
         clearsUntilNanos = now + CLEARING_NANOS;
-        if (isAfter(report, display.shown())) {
+        if (report.abnormal() || isAfter(report, display.shown())) {
           say.accept(report.sentence());
         }
       }
@@ -128,10 +127,13 @@ public final class HealingController {
     }
     if (finished != null && report != null && report.abnormal()) {
       // What remains may end by itself, or through the offered command.
-      long at =
-          finished.isNormal(state) ? state.nowMicros() : Objects.requireNonNull(report.atMicros());
-      report = finished.headline(state, at);
-      clearsUntilNanos = report.abnormal() ? clearsUntilNanos : now + CLEARING_NANOS;
+      if (finished.isNormal(state)) {
+        report = finished.headline(state, state.nowMicros());
+        clearsUntilNanos = now + CLEARING_NANOS;
+        say.accept(report.sentence());
+      } else {
+        report = finished.headline(state, Objects.requireNonNull(report.atMicros()));
+      }
     }
     if (clearsUntilNanos != 0) {
       acknowledge(state, now);
