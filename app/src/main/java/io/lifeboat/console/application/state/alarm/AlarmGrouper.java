@@ -51,7 +51,7 @@ final class AlarmGrouper {
    * @param keepsBrief whether every cleared alarm needs an acknowledgement, as for a trainee
    */
   static AlarmsView of(AlarmsView all, boolean keepsBrief) {
-    if (all.active().isEmpty() && all.shelved().isEmpty()) {
+    if (all.active().isEmpty() && all.shelved().isEmpty() && !all.flood()) {
       return all;
     }
     AlarmGrouper folding = new AlarmGrouper(all, keepsBrief);

@@ -334,6 +334,12 @@ class CausesAndAlarmsTest {
     assertThat(state.alarms().flood()).as("if every alarm counted").isTrue();
     assertThat(state.visibleAlarms().flood()).isFalse();
     assertThat(state.visibleAlarms().recent()).isEqualTo(4);
+
+    long later = state.nowMicros() + 5_000_000;
+    ConsoleState acknowledged =
+        after(facts, 0).next(new AlarmAction.AcknowledgeAll(), later).state();
+    assertThat(acknowledged.alarms().active()).isEmpty();
+    assertThat(acknowledged.visibleAlarms().flood()).as("with an empty list").isFalse();
   }
 
   @Test
