@@ -60,11 +60,7 @@ class HealAllButtonTest extends GuiTest {
   void showsResultThatHasNoRoomUnderAlarm() throws Exception {
     ScriptedCluster scripted = new ScriptedCluster(5, true);
     open(scripted, 1000, 640);
-    for (int leader = 2; leader <= 4; leader++) {
-      scripted.elect(NodeId.of(leader));
-      scripted.calm(1);
-    }
-    awaitLeader(NodeId.of(4));
+    awaitLeader(scripted.changeLeaderThreeTimes());
     await("the alarm", () -> isThere("alarm-banner"));
 
     click("heal-all");

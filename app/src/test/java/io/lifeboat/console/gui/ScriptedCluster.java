@@ -184,6 +184,15 @@ public final class ScriptedCluster implements Cluster {
     return nodes.stream().filter(node -> !silent.contains(node)).toList();
   }
 
+  /** Raises the alarm that the leader keeps changing, and returns the last leader. */
+  synchronized NodeId changeLeaderThreeTimes() {
+    for (int number = 2; number <= 4; number++) {
+      elect(NodeId.of(number));
+      calm(1);
+    }
+    return leader;
+  }
+
   /** That node wins the next term and is ready. */
   public synchronized void elect(NodeId winner) {
     term++;

@@ -108,11 +108,7 @@ class StatusBandTest extends GuiTest {
     ScriptedCluster scripted = new ScriptedCluster(5, true);
     open(scripted, 1440, 900);
     awaitLeader(NodeId.of(1));
-    for (int leader = 2; leader <= 4; leader++) {
-      scripted.elect(NodeId.of(leader));
-      scripted.calm(1);
-    }
-    awaitLeader(NodeId.of(4));
+    awaitLeader(scripted.changeLeaderThreeTimes());
     await("the alarm", () -> isThere("alarm-banner"));
     click("heal-all");
     await(
