@@ -30,10 +30,10 @@ final class AlarmCell extends ListCell<AlarmRow> {
   private final Label when = Labels.plain("alarm-cell-time");
   private final Label state = Labels.plain("alarm-cell-state");
   private final Label title = new Label();
-  private final Label repeats = Labels.plain("muted");
+  private final Label remarks = Labels.plain("muted");
   private final Button acknowledge = new Button();
   private final HBox box =
-      Boxes.centredRow(8, mark, priority, when, title, repeats, state, acknowledge);
+      Boxes.centredRow(8, mark, priority, when, title, remarks, state, acknowledge);
 
   /**
    * Creates a cell.
@@ -47,7 +47,7 @@ final class AlarmCell extends ListCell<AlarmRow> {
     this.time = time;
     this.compact = compact;
     getStyleClass().add("alarm-cell");
-    repeats.setMinWidth(USE_PREF_SIZE);
+    remarks.setMinWidth(USE_PREF_SIZE);
     acknowledge.getStyleClass().add("small");
     acknowledge.setMinWidth(USE_PREF_SIZE);
     acknowledge.setFocusTraversable(false);
@@ -76,7 +76,7 @@ final class AlarmCell extends ListCell<AlarmRow> {
   private void show(AlarmLine line) {
     show(line.priority(), line.state(), line.raisedMicros(), describeState(line), line.title());
     boolean narrow = compact.getAsBoolean();
-    Labels.showOrHide(repeats, narrow ? "" : AlarmFormatter.describeRepeats(line, i18n));
+    Labels.showOrHide(remarks, narrow ? "" : AlarmFormatter.describeRow(line, i18n));
     boolean waits = !narrow && line.state().needsAcknowledgement();
     Labels.showOrHide(acknowledge, waits ? i18n.text(AlarmBoardMsg.ACKNOWLEDGE) : "");
     acknowledge.setId("acknowledge-" + line.key().kind().id());
@@ -97,7 +97,7 @@ final class AlarmCell extends ListCell<AlarmRow> {
         happened.atMicros(),
         Text.of(AlarmFormatter.transitionLabel(happened.reason())),
         happened.title());
-    Labels.showOrHide(repeats, "");
+    Labels.showOrHide(remarks, "");
     Labels.showOrHide(acknowledge, "");
   }
 

@@ -37,6 +37,16 @@ final class AlarmFormatter {
     return line.raises() > 1 ? i18n.text(AlarmBoardMsg.RAISED_TIMES, line.raises()) : "";
   }
 
+  /** How many alarms a row includes and how often it was raised; empty for a single alarm. */
+  static String describeRow(AlarmLine line, I18n i18n) {
+    String repeats = describeRepeats(line, i18n);
+    if (line.consequences().isEmpty()) {
+      return repeats;
+    }
+    String includes = i18n.text(AlarmBoardMsg.INCLUDES, line.consequences().size());
+    return repeats.isEmpty() ? includes : includes + " · " + repeats;
+  }
+
   static AlarmBoardMsg shelveLabel(ShelvingPeriod time) {
     return switch (time) {
       case FIVE_MINUTES -> AlarmBoardMsg.SHELVE_FIVE;

@@ -19,6 +19,7 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.alarm.AlarmRow.Filter;
+import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -52,6 +53,18 @@ class AlarmBoardTest {
 
   private static String text(Text text) {
     return ENGLISH.format(text);
+  }
+
+  @Test
+  void rowSaysHowManyAlarmsItIncludes() {
+    I18n i18n = new I18n(Language.ENGLISH);
+    Facts facts = Facts.healthy(3).pause(5_000).killed(3);
+    AlarmsView alarms = facts.fold().next(10_000_000).state().visibleAlarms();
+
+    assertThat(AlarmFormatter.describeRow(alarms.active().getFirst(), i18n))
+        .isEqualTo("includes one more alarm");
+    AlarmLine single = line(AlarmKind.NODE_DOWN, 3, AlarmState.UNACKNOWLEDGED);
+    assertThat(AlarmFormatter.describeRow(single, i18n)).isEmpty();
   }
 
   @Test

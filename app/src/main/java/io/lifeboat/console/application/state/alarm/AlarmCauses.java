@@ -110,24 +110,32 @@ final class AlarmCauses {
       return true;
     }
     return !cause.key().equals(of.key())
-        && (cause.raisedMicros() <= of.raisedMicros() + EARLIER_MICROS || isSameOverload(cause, of))
+        && (cause.raisedMicros() <= of.raisedMicros() + EARLIER_MICROS || canFollowLate(cause, of))
         && cause.clearedMicros() >= of.raisedMicros() - EARLIER_MICROS
         && canCause(cause, of);
   }
 
-  /** The alarm of a single link clears when it becomes part of a partition, not when it heals. */
-  private static boolean hasAbsorbed(Span partition, Span link) {
-    return isPartition(partition.key())
-        && link.key().subject() instanceof AlarmSubject.Link
-        && hasCommonSubject(partition, link)
-        && Math.abs(link.clearedMicros() - partition.raisedMicros()) <= TOGETHER_MICROS;
+  /**
+   * Whether an alarm cleared because things got worse: a link became part of a partition, or the
+   * quorum without a margin was lost.
+   */
+  private static boolean hasAbsorbed(Span worse, Span of) {
+    boolean includes =
+        isPartition(worse.key())
+            ? of.key().subject() instanceof AlarmSubject.Link && hasCommonSubject(worse, of)
+            : worse.key().kind() == QUORUM_LOST && of.key().kind() == QUORUM_MARGIN_ZERO;
+    return includes && Math.abs(of.clearedMicros() - worse.raisedMicros()) <= TOGETHER_MICROS;
   }
 
-  /** Under overload, the service level may fall long after the first requests were refused. */
-  private static boolean isSameOverload(Span cause, Span of) {
+  /**
+   * Whether an alarm may be raised long after the one that it groups: nodes fail one by one, and
+   * under overload the service level may fall long after the first requests were refused.
+   */
+  private static boolean canFollowLate(Span cause, Span of) {
+    AlarmKind kind = of.key().kind();
     return cause.raisedMicros() <= of.clearedMicros()
-        && OVERLOAD.contains(cause.key().kind())
-        && OVERLOAD.contains(of.key().kind());
+        && (kind == NODE_DOWN
+            || (OVERLOAD.contains(kind) && OVERLOAD.contains(cause.key().kind())));
   }
 
   private boolean canCause(Span cause, Span of) {

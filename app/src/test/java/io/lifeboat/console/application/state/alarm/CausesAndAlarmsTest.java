@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One alarm for each cause, as the table in the manual says. */
 class CausesAndAlarmsTest {
@@ -219,6 +220,28 @@ class CausesAndAlarmsTest {
             AlarmKind.SERVICE_UNAVAILABLE,
             AlarmKind.EMERGENCY,
             AlarmKind.NODE_DOWN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4_500, 20_000})
+  void showsOneAlarmForNodesThatFailOneByOne(int apartMs) {
+    Facts facts = Facts.healthy(5).pause(5_000).killed(5).pause(apartMs).killed(4);
+    assertThat(shown(after(facts, 2_000))).containsExactly("No further failure tolerated");
+
+    unserved(facts.pause(apartMs).killed(1));
+    assertThat(shown(after(facts, 5_000))).containsExactly("Quorum lost");
+  }
+
+  @Test
+  void listsNodeThatStaysDownAfterQuorumReturns() {
+    Facts facts = Facts.healthy(3).pause(5_000).killed(3).pause(20_000).killed(2).pause(3_000);
+    facts.add(new Fact.NodeStarting(N2)).add(new Fact.NodeStarted(N2, 1, 10)).ready(1, 2);
+
+    assertThat(after(facts, 5_000).state().visibleAlarms().banner()).isPresent();
+    assertThat(shown(after(facts, 5_000)))
+        .singleElement()
+        .asString()
+        .containsIgnoringCase("no further failure tolerated");
   }
 
   @Test
