@@ -80,10 +80,13 @@ final class ClientEvents {
     return service.leaderReady() ? "" : Text.of(FactsMsg.SERVICE_NOT_READY, leader, service.term());
   }
 
+  /** Names the length of the whole outage. The fact leaves out the time with only refusals. */
   static EventText available(NarrationContext context, Fact.ServiceAvailable f) {
+    Long downSince = context.before().service().downSinceMicros();
+    long outageMs = Math.max(f.unavailableMs(), downSince == null ? 0 : context.msSince(downSince));
     return clientEvent(
             Severity.NOTICE,
-            Text.of(FactsMsg.SERVICE_AVAILABLE, Duration.ofMillis(f.unavailableMs())),
+            Text.of(FactsMsg.SERVICE_AVAILABLE, Duration.ofMillis(outageMs)),
             Text.of(FactsMsg.SERVICE_AVAILABLE_WHY))
         .withCauses(
             context

@@ -32,6 +32,8 @@ import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.state.trend.Series;
 import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -393,6 +395,17 @@ class ConsoleReducerTest {
         .contains(FactsMsg.NODE_EXITED)
         .doesNotContain(FactsMsg.NODE_KILLED);
     assertThat(node(facts.add(new Fact.NodeRemoved(N2)), 2).statusReason()).isNull();
+  }
+
+  @Test
+  void endOfOutageNamesItsWholeLengthIncludingRefusals() {
+    Facts facts = Facts.healthy(3).killed(1).killed(2);
+    facts.add(new Fact.ServiceUnavailable(facts.state().nowMicros())).pause(12_000);
+    ConsoleState served = facts.add(new Fact.ServiceAvailable(5_000)).state();
+
+    assertThat(served.events())
+        .extracting(event -> Messages.strict(Language.ENGLISH).format(event.title()))
+        .contains("Clients get answers again, after 12 s.");
   }
 
   @Test
