@@ -38,6 +38,24 @@ class StuckNodesTest {
   }
 
   @Test
+  void mergesPreVotesOnlyIfTheirTalliesAreEqual() {
+    Facts facts = Facts.healthy(5).killed(1);
+    for (int round = 1; round <= 3; round++) {
+      facts.pause(2_000).asks(3, 2, MessageKind.POLL, 1).asks(3, 4, MessageKind.POLL, 1);
+      if (round == 3) {
+        facts.answers(3, 4, MessageKind.POLL, 1, true);
+      }
+      facts.answers(3, 2, MessageKind.POLL, 1, true);
+    }
+
+    assertThat(told(facts))
+        .filteredOn(title -> title.startsWith("n2 would vote"))
+        .satisfiesExactly(
+            title -> assertThat(title).contains("has 2 pre-votes", "once more"),
+            title -> assertThat(title).endsWith("has 3 pre-votes and needs 3."));
+  }
+
+  @Test
   void summarizesRejectedPreVotesOnceWithReason() {
     Facts facts = Facts.healthy(3).levels(2, 1, 1, 500).levels(3, 1, 0, 20).cut(N1, N3);
     pollInVain(facts);

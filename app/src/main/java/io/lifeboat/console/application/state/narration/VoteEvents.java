@@ -314,10 +314,8 @@ final class VoteEvents {
 
   private static EventText createResponseEvent(
       NarrationContext context, Fact.MessageAnswered f, Text title, Text why, CauseFinder grounds) {
-    FactGroup group =
-        context.group(
-            FactGroup.Key.of(
-                FactGroup.Kind.REPEATED, f.message(), f.from(), f.to(), f.term(), f.granted()));
+    // A merged event has the time of its first fact, so only equal tallies may be merged.
+    FactGroup group = context.group(FactGroup.Key.of(FactGroup.Kind.REPEATED, title, f.term()));
     EventText event =
         EventText.election(
             Severity.NORMAL, MessageEvents.withRepeatCount(title, group), why, f.from(), f.to());
