@@ -93,7 +93,10 @@ final class AlarmAdvice extends StackPane {
 
   private void showFollowing(List<AlarmLine> lines) {
     String titles =
-        lines.stream().map(line -> i18n.text(line.title())).collect(Collectors.joining("; "));
+        lines.stream()
+            .map(AlarmFormatter::describeIncluded)
+            .map(i18n::text)
+            .collect(Collectors.joining("; "));
     Labels.showOrHide(
         following, titles.isEmpty() ? null : i18n.text(AlarmBoardMsg.FOLLOWING, titles));
   }

@@ -47,6 +47,13 @@ final class AlarmFormatter {
     return repeats.isEmpty() ? includes : includes + " · " + repeats;
   }
 
+  /** The title of an alarm that is listed under another one, marked if it has cleared. */
+  static Text describeIncluded(AlarmLine line) {
+    return line.clearedMicros() == null
+        ? line.title()
+        : Text.of(AlarmBoardMsg.FOLLOWING_CLEARED, line.title());
+  }
+
   static AlarmBoardMsg shelveLabel(ShelvingPeriod time) {
     return switch (time) {
       case FIVE_MINUTES -> AlarmBoardMsg.SHELVE_FIVE;

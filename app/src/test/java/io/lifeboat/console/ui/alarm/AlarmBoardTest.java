@@ -67,6 +67,13 @@ class AlarmBoardTest {
     assertThat(AlarmFormatter.describeRow(single, i18n)).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"UNACKNOWLEDGED, n3 is down", "RETURNED, n3 is down (cleared)"})
+  void marksIncludedAlarmThatHasCleared(AlarmState state, String words) {
+    assertThat(text(AlarmFormatter.describeIncluded(line(AlarmKind.NODE_DOWN, 3, state))))
+        .isEqualTo(words);
+  }
+
   @Test
   void hidesBannerWithoutPendingAlarms() {
     assertThat(AlarmBannerModel.of(AlarmsView.NONE, 1)).isEmpty();

@@ -36,6 +36,12 @@ final class AlarmGrouper {
           .reversed()
           .thenComparing(line -> line.key().id());
 
+  /** Of several causes, a lost quorum explains the most. After that, the earliest counts. */
+  private static final Comparator<AlarmLine> MAIN_CAUSE_FIRST =
+      Comparator.comparing((AlarmLine line) -> line.key().kind() != AlarmKind.QUORUM_LOST)
+          .thenComparingLong(AlarmLine::raisedMicros)
+          .thenComparing(line -> line.key().id());
+
   private final AlarmsView all;
   private final boolean keepsBrief;
   private final Map<AlarmKey, Span> spans = new LinkedHashMap<>();
@@ -153,18 +159,15 @@ final class AlarmGrouper {
   }
 
   /**
-   * The first cause of an alarm that is listed with it; null when the alarm is listed separately.
+   * The main cause of an alarm that is listed with it; null when the alarm is listed separately.
    */
   private @Nullable AlarmLine cause(
       AlarmLine line, Map<AlarmKey, AlarmLine> listed, AlarmCauses causes) {
-    AlarmLine first = null;
-    for (AlarmLine other : listed.values()) {
-      boolean fits = isActive(other) || !isActive(line);
-      if (fits && !isEscalation(line, other) && causes.isCause(span(other), span(line))) {
-        first = first == null || isEarlier(other, first) ? other : first;
-      }
-    }
-    return first;
+    return listed.values().stream()
+        .filter(other -> isActive(other) || !isActive(line))
+        .filter(other -> !isEscalation(line, other) && causes.isCause(span(other), span(line)))
+        .min(MAIN_CAUSE_FIRST)
+        .orElse(null);
   }
 
   /**
@@ -175,11 +178,6 @@ final class AlarmGrouper {
     return line.state().needsAcknowledgement()
         && cause.state() == AlarmState.ACKNOWLEDGED
         && (keepsBrief || line.priority().compareTo(cause.priority()) > 0);
-  }
-
-  private static boolean isEarlier(AlarmLine one, AlarmLine other) {
-    int order = Long.compare(one.raisedMicros(), other.raisedMicros());
-    return order < 0 || (order == 0 && one.key().id().compareTo(other.key().id()) < 0);
   }
 
   /** Whether a cleared alarm needs no acknowledgement. */

@@ -245,6 +245,21 @@ class CausesAndAlarmsTest {
   }
 
   @Test
+  void alarmsOfOutageStayUnderLostQuorumAfterPartialRecovery() {
+    Facts facts = Facts.healthy(5).pause(5_000).killed(5).pause(4_000).killed(4).pause(4_000);
+    unserved(facts.killed(1)).pause(15_000);
+    facts.add(new Fact.NodeStarting(N1)).add(new Fact.NodeStarted(N1, 1, 10)).ready(2, 2);
+    List<AlarmLine> lines = after(served(facts), 5_000).state().visibleAlarms().active();
+
+    assertThat(lines)
+        .extracting(line -> line.key().kind())
+        .containsExactly(AlarmKind.QUORUM_MARGIN_ZERO, AlarmKind.QUORUM_LOST);
+    assertThat(lines.getLast().consequences())
+        .extracting(line -> line.key().kind())
+        .contains(AlarmKind.NO_LEADER, AlarmKind.SERVICE_UNAVAILABLE);
+  }
+
+  @Test
   void showsTwoAlarmsForTwoCauses() {
     Facts facts = Facts.healthy(5).pause(5_000).killed(5).pause(60_000).cut(N1, N2);
     assertThat(shown(after(facts, 2_000))).hasSize(2);
