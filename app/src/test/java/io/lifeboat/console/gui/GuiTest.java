@@ -230,8 +230,14 @@ abstract class GuiTest {
     return lookUp(id).filter(GuiTest::isShown).isPresent();
   }
 
-  /** The first node with this id. TestFX would match a selector against every node there is. */
+  /**
+   * The first node with this id. TestFX would match a selector against every node there is. The
+   * search runs on the JavaFX thread, because a layout may replace children during it.
+   */
   private Optional<Node> lookUp(String id) {
+    if (!Platform.isFxApplicationThread()) {
+      return WaitForAsyncUtils.waitFor(WaitForAsyncUtils.asyncFx(() -> lookUp(id)));
+    }
     return robot.listTargetWindows().stream()
         .map(window -> lookUp(window.getScene().getRoot(), id))
         .filter(Objects::nonNull)
