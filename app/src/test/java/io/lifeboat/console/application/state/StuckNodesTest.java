@@ -137,14 +137,14 @@ class StuckNodesTest {
     cut.add(new Fact.ServiceUnavailable(1));
     assertThat(told(cut))
         .contains(
-            "Clients get no answer: n1 leads term 1 and is ready, but the link between clients and"
+            "Clients are not served: n1 leads term 1 and is ready, but the link between clients and"
                 + " n1 is cut.");
     // A cut elsewhere, or a leader that is lost, is another story.
     Facts elsewhere = Facts.healthy(3).add(new Fact.LinkCut(NodeId.CLIENT, N3));
     assertThat(told(elsewhere.add(new Fact.ServiceUnavailable(1))))
-        .contains("Clients get no answer.");
+        .contains("Clients are not served.");
     Facts lost = Facts.healthy(3).add(new Fact.LinkCut(NodeId.CLIENT, N1)).killed(1);
-    assertThat(told(lost.add(new Fact.ServiceUnavailable(1)))).contains("Clients get no answer.");
+    assertThat(told(lost.add(new Fact.ServiceUnavailable(1)))).contains("Clients are not served.");
   }
 
   @Test

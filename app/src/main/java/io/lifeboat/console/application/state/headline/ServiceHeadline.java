@@ -39,7 +39,7 @@ final class ServiceHeadline {
     return !state.topology().isLinked(NodeId.CLIENT, leader);
   }
 
-  /** Whether clients get no answer although a leader is ready. */
+  /** Whether clients are not served although a leader is ready. */
   static boolean isUnserved(ConsoleState state) {
     return state.service().leaderReady() && state.service().downSinceMicros() != null;
   }

@@ -82,8 +82,8 @@ final class ClientEvents {
 
   /** Names the length of the whole outage. The fact leaves out the time with only refusals. */
   static EventText available(NarrationContext context, Fact.ServiceAvailable f) {
-    Long downSince = context.before().service().downSinceMicros();
-    long outageMs = Math.max(f.unavailableMs(), downSince == null ? 0 : context.msSince(downSince));
+    long outageMicros = context.before().timeline().currentOutageMicros(context.atMicros());
+    long outageMs = Math.max(f.unavailableMs(), outageMicros / 1_000);
     return clientEvent(
             Severity.NOTICE,
             Text.of(FactsMsg.SERVICE_AVAILABLE, Duration.ofMillis(outageMs)),

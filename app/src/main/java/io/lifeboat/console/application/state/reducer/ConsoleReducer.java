@@ -26,7 +26,7 @@ import java.util.Set;
  *       lost: its process ended or is frozen, it stepped down, or it cannot reach a quorum. A node
  *       in the role of leader with a lower term than the highest won is a <em>stale leader</em>.
  *   <li>The service is <em>unknown</em> before the first leader is ready and after the end;
- *       <em>down</em> while clients get no answer, while there is no leader, while the leader is
+ *       <em>down</em> while clients are not served, while there is no leader, while the leader is
  *       not ready, or when the quorum is lost; <em>degraded</em> while the gateway restricts
  *       requests, or when members are missing and no further failure is tolerated; <em>up</em>
  *       otherwise. A healthy cluster of two tolerates no failure either, but that is its normal

@@ -68,6 +68,15 @@ public record TimelineView(
     return nodes.stream().filter(lanes -> lanes.node().equals(node)).findFirst();
   }
 
+  /** How long the current outage has lasted, without this machine's sleeps; 0 if there is none. */
+  public long currentOutageMicros(long nowMicros) {
+    return clients.within(0, Long.MAX_VALUE).reversed().stream()
+        .filter(each -> each.value() != ClientAvailability.PAUSED)
+        .takeWhile(each -> each.value() == ClientAvailability.UNAVAILABLE)
+        .mapToLong(each -> each.endMicros(nowMicros) - each.fromMicros())
+        .sum();
+  }
+
   /** How long this machine has slept since this moment. */
   public long sleptMicrosSince(long fromMicros) {
     return sleepsSince(fromMicros).mapToLong(TimelineView::length).sum();

@@ -255,10 +255,10 @@ class HeadlineTest {
             .add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "", null))
             .pause(1_000)
             .add(new Fact.ServiceUnavailable(5_500_000));
-    assertThat(said(facts)).isEqualTo("n1 leads, but clients get no answer.");
+    assertThat(said(facts)).isEqualTo("n1 leads, but clients are not served.");
 
     facts.fault("f1", FaultKind.LOAD_BURST, 1, FaultPhase.INJECTING, null);
-    assertThat(said(facts)).isEqualTo("Fault injected: load burst. Clients get no answer.");
+    assertThat(said(facts)).isEqualTo("Fault injected: load burst. Clients are not served.");
   }
 
   @Test

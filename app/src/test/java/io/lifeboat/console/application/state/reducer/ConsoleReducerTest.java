@@ -17,6 +17,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.ClientView;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.CommandView;
@@ -117,11 +118,11 @@ class ConsoleReducerTest {
             Facts.healthy(3).add(new Fact.LinkCut(N1, N2)).add(new Fact.LinkCut(N3, N1)),
             "DOWN nobody/1 2 of 3 margin 0"),
         Arguments.of(
-            "clients get no answer",
+            "clients are not served",
             Facts.healthy(3).add(new Fact.ServiceUnavailable(4_000)),
             "DOWN n1/1 ready 3 of 3 margin 1 since 4000"),
         Arguments.of(
-            "clients get answers again",
+            "clients are served again",
             Facts.healthy(3)
                 .add(new Fact.ServiceUnavailable(4_000))
                 .add(new Fact.ServiceAvailable(300)),
@@ -405,7 +406,20 @@ class ConsoleReducerTest {
 
     assertThat(served.events())
         .extracting(event -> Messages.strict(Language.ENGLISH).format(event.title()))
-        .contains("Clients get answers again, after 12 s.");
+        .contains("Clients are served again, after 12 s.");
+  }
+
+  @Test
+  void endOfOutageNamesItsWholeLengthAfterLoadWasStoppedAndMachineSlept() {
+    Facts facts = Facts.healthy(3).killed(1).killed(2);
+    facts.add(new Fact.ServiceUnavailable(facts.state().nowMicros())).pause(7_000);
+    facts.add(new Fact.MachinePaused(60_000)).pause(65_000);
+    facts.add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT.withEnabled(false)));
+    ConsoleState served = facts.add(new Fact.ServiceAvailable(5_000)).state();
+
+    assertThat(served.events())
+        .extracting(event -> Messages.strict(Language.ENGLISH).format(event.title()))
+        .contains("Clients are served again, after 12 s.");
   }
 
   @Test

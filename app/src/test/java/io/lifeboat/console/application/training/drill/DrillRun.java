@@ -132,7 +132,7 @@ public final class DrillRun {
     return this;
   }
 
-  /** Clients get no answer for so many seconds. */
+  /** Clients are not served for so many seconds. */
   DrillRun outage(int seconds) {
     tell(new Fact.ServiceUnavailable(records().getLast().atMicros())).calm(seconds);
     return tell(new Fact.ServiceAvailable(seconds * 1_000L));
