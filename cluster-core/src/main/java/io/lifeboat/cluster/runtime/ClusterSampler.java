@@ -27,6 +27,7 @@ final class ClusterSampler {
   private final DigestSampler digests;
   private final WriteLedger writes;
   private long lastTrafficMicros;
+  private boolean hadTraffic;
   private Fact.WritesCounted lastCounted = new Fact.WritesCounted(0, 0L);
 
   ClusterSampler(
@@ -59,7 +60,8 @@ final class ClusterSampler {
     long now = context.facts.nowMicros();
     List<LinkCount> counted =
         context.network.counters().drain(List.copyOf(context.network.endpoints()));
-    if (!counted.isEmpty()) {
+    // The first period without messages is reported too, so that the last rate does not stay.
+    if (hadTraffic || !counted.isEmpty()) {
       List<LinkTraffic> traffic = counted.stream().map(LinkCount::asTraffic).toList();
       context.facts.offer(
           FactRecord.CONDUCTOR,
@@ -68,6 +70,7 @@ final class ClusterSampler {
     links.publishInFlight();
     faults.verify(counted, lastTrafficMicros);
     lastTrafficMicros = now;
+    hadTraffic = !counted.isEmpty();
   }
 
   private void countWrites() {

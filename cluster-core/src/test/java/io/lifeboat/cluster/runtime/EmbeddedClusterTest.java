@@ -258,6 +258,24 @@ class EmbeddedClusterTest {
   }
 
   @Test
+  void reportsNoMessagesOnceEveryNodeIsKilled() throws Exception {
+    try (EmbeddedCluster cluster = new EmbeddedCluster(ClusterConfig.defaults(SEED).withSize(3))) {
+      FactWatch watch = new FactWatch(cluster);
+      cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
+      watch.awaitLeaderAfter(0);
+      ask(cluster, new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false)));
+      long running = watch.lastSequence();
+      watch.awaitAfter(running, Fact.Traffic.class, traffic -> !traffic.links().isEmpty());
+
+      for (int node = 1; node <= 3; node++) {
+        ask(cluster, new NemesisCommand.KillNode(NodeId.of(node), 0));
+      }
+
+      watch.awaitAfter(running, Fact.Traffic.class, traffic -> traffic.links().isEmpty());
+    }
+  }
+
+  @Test
   void closeDuringStartupLeavesNothingBehind() {
     EmbeddedCluster cluster = new EmbeddedCluster(ClusterConfig.defaults(SEED).withSize(3));
     var start = cluster.start().toCompletableFuture();
