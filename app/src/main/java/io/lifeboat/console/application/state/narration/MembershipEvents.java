@@ -36,7 +36,9 @@ final class MembershipEvents {
           Text.of(FactsMsg.MEMBERS_ROLLED_BACK_WHY),
           Set.of(f.node()));
     }
-    if (isReplayedChange(context.before().members(), own, f)) {
+    MemberConfiguration now = new MemberConfiguration(f.index(), f.members());
+    // A node that restarts reports the configuration that it already had.
+    if (now.equals(own) || isReplayedChange(context.before().members(), own, f)) {
       return null;
     }
     FactGroup group =
@@ -44,7 +46,6 @@ final class MembershipEvents {
             .group(FactGroup.Key.of(FactGroup.Kind.CONFIGURED, f.index(), f.term(), f.members()))
             .with(f.node());
     List<NodeId> takers = group.sortedNodes();
-    MemberConfiguration now = new MemberConfiguration(f.index(), f.members());
     if (f.index() == 0) {
       return event(
           group,

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.util.List;
@@ -17,6 +18,16 @@ class MembershipEventsTest {
   private static final Member FIRST = new Member(NodeId.of(1), MemberType.VOTER);
   private static final Member SECOND = new Member(NodeId.of(2), MemberType.VOTER);
   private static final Member THIRD = new Member(NodeId.of(3), MemberType.PROMOTABLE);
+
+  @Test
+  void restartedNodeDoesNotAnnounceTheConfigurationThatItHad() {
+    Fact initial = new Fact.ConfigurationChanged(FIRST.node(), 0, 0, List.of(FIRST, SECOND));
+    Facts facts = Facts.healthy(2).add(initial).killed(1).pause(60_000);
+
+    assertThat(facts.add(initial).state().events())
+        .filteredOn(event -> event.title().key() == FactsMsg.CONFIGURATION_FIRST)
+        .hasSize(1);
+  }
 
   @Test
   void joiningNodeAnnouncesOnlyItsOwnJoin() {
