@@ -184,7 +184,7 @@ public final class ScriptedCluster implements Cluster {
     return nodes.stream().filter(node -> !silent.contains(node)).toList();
   }
 
-  /** Raises the alarm that the leader keeps changing, and returns the last leader. */
+  /** Raises the alarm that leadership is unstable, and returns the last leader. */
   synchronized NodeId changeLeaderThreeTimes() {
     for (int number = 2; number <= 4; number++) {
       elect(NodeId.of(number));

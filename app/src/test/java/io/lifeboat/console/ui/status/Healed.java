@@ -32,7 +32,7 @@ public final class Healed {
         report.contains("Linearizability is broken")
             && state.commands().stream()
                 .anyMatch(each -> each.command() instanceof NemesisCommand.ApplyWrongly);
-    boolean flapped = report.contains("the leader changed three times");
+    boolean flapped = report.contains("a leader was elected three times");
     for (AlarmLine alarm : state.alarms().active()) {
       boolean named =
           alarm.key().kind() == AlarmKind.LEADER_FLAPPING
