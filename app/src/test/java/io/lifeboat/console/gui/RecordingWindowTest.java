@@ -110,6 +110,23 @@ class RecordingWindowTest extends GuiTest {
   }
 
   @Test
+  void transportSaysWhenItCannotGoFurther() throws Exception {
+    expectNoMoreAfter("replay-begin");
+    expectNoMoreAfter("replay-back");
+    press(KeyCode.END);
+    at(end);
+    expectNoMoreAfter("replay-end");
+    expectNoMoreAfter("replay-on");
+  }
+
+  private void expectNoMoreAfter(String button) throws Exception {
+    press(KeyCode.B);
+    await("another message", () -> textOf("message").startsWith("Bookmark added at"));
+    click(button);
+    await(button, () -> textOf("message").equals("No more in this direction."));
+  }
+
+  @Test
   void unusedPagesSayWhyTheyCannotBeTurnedOn() throws Exception {
     for (String page : List.of("security", "hosts")) {
       click("show-" + page);

@@ -178,18 +178,30 @@ public final class ReplayBar extends VBox {
   }
 
   void seekBy(long micros) {
-    withPlayer(player -> player.seekBy(micros));
+    seek(micros > 0, player -> player.seekBy(micros));
   }
 
   void seekToStart() {
-    withPlayer(player -> player.seek(0));
+    seek(false, player -> player.seek(0));
   }
 
   void seekToEnd() {
     if (controller.isLive()) {
       controller.returnToLive();
     } else {
-      withPlayer(ReplayPlayer::seekToEnd);
+      seek(true, ReplayPlayer::seekToEnd);
+    }
+  }
+
+  /** Moves, and says so if the replay cannot go further in this direction. */
+  private void seek(boolean forward, Consumer<ReplayPlayer> move) {
+    ReplayPlayer player = controller.player();
+    if (player != null) {
+      PlaybackStatus before = player.status();
+      long at = controller.positionMicros(before);
+      Progress progress = before.progress();
+      withPlayer(move);
+      onJumpFinished(forward ? !progress.complete() || at < progress.endMicros() : at > 0);
     }
   }
 
