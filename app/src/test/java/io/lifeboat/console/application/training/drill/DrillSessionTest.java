@@ -173,9 +173,14 @@ class DrillSessionTest {
     passAndAwait(9_000);
 
     cluster.catchUp();
-    passAndAwait(100);
 
-    until("the start", () -> cluster.asked().stream().anyMatch(StartNode.class::isInstance));
+    // A waiting step is tried again only when the clock moves after its predecessor's outcome.
+    until(
+        "the start",
+        () -> {
+          pass(20);
+          return cluster.asked().stream().anyMatch(StartNode.class::isInstance);
+        });
     assertThat(cluster.asked().stream().map(CommandNames::of))
         .containsSubsequence("kill", "damage-files", "start");
     passAndAwait(100);
