@@ -68,7 +68,7 @@ class HealAllButtonTest extends GuiTest {
     awaitFrames();
     assertThat(onFx(() -> textOf("banner-title") + textOf("banner-news")))
         .doesNotContain("Not healed");
-    await("the result", () -> textOf("message").startsWith("Not healed: the leader changed"));
+    await("the result", () -> textOf("message").startsWith("Not healed: a leader was elected"));
     scripted.calm(61);
     await("its correction", () -> textOf("message").equals("Back to normal."));
   }
