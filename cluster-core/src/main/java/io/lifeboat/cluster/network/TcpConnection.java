@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.security.TlsEngines;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -61,6 +62,9 @@ final class TcpConnection {
 
   /** Whether frames may be sent. Until then they are queued and have certainly not been sent. */
   private volatile boolean established;
+
+  /** Kept for a request that chose this connection just before it was refused. */
+  private volatile @Nullable RefusedException refusal;
 
   /** When the first request was sent after data last arrived; 0 if there is no such request. */
   private volatile long askedNanos;
@@ -272,6 +276,19 @@ final class TcpConnection {
     }
     peer = Address.from(UNKNOWN.host(), arrived.getInt());
     return true;
+  }
+
+  void onRefused(RefusedException why) {
+    refusal = why;
+  }
+
+  /** Why requests fail once it is closed. If it was never established, none has been sent. */
+  ConnectException failure() {
+    RefusedException refused = refusal;
+    if (refused != null) {
+      return new RefusedException(refused.reason());
+    }
+    return established ? new ConnectException("connection lost") : new RefusedException();
   }
 
   void close() {

@@ -227,7 +227,7 @@ public final class TcpEndpoint {
     } catch (IOException e) {
       to.close();
       schedule(to);
-      ConnectException broken = new ConnectException("connection lost: " + e.getMessage());
+      ConnectException broken = to.failure();
       broken.initCause(e);
       throw broken;
     }
@@ -332,7 +332,8 @@ public final class TcpEndpoint {
       if (connection.peer().port() != 0) {
         refusals.put(connection.peer().port(), new Refusal(e.reason(), System.nanoTime()));
       }
-      dropConnection(connection, e);
+      connection.onRefused(e);
+      dropConnection(connection);
     } catch (IOException | CancelledKeyException e) {
       log.debug("A connection of the endpoint at port {} ended: {}", address.port(), e.toString());
       dropConnection(connection);
@@ -390,21 +391,12 @@ public final class TcpEndpoint {
     }
   }
 
-  /** Drops a connection. If it was never established, its requests have certainly not been sent. */
   private void dropConnection(TcpConnection connection) {
-    dropConnection(
-        connection,
-        connection.isEstablished()
-            ? new ConnectException("connection lost")
-            : new RefusedException());
-  }
-
-  private void dropConnection(TcpConnection connection, IOException why) {
     connection.close();
     connections.remove(connection);
     callers.remove(connection.peer().port(), connection);
     peers.remove(connection.peer().port(), connection);
-    pending.onConnectionLost(connection, why);
+    pending.onConnectionLost(connection, connection.failure());
   }
 
   private void shutDown() {

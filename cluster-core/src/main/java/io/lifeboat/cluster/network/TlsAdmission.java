@@ -23,6 +23,7 @@ final class TlsAdmission {
 
   private static final Logger log = LoggerFactory.getLogger(TlsAdmission.class);
   private static final int VERDICT_BYTES = Integer.BYTES + 1;
+  private static final int DISCARDED_BYTES = 16 * 1024;
   private static final byte ACCEPTED = -1;
 
   private final SocketChannel channel;
@@ -33,6 +34,7 @@ final class TlsAdmission {
   private final ByteBuffer theirs = ByteBuffer.allocate(VERDICT_BYTES);
   private int peerPort;
   private Credentials.@Nullable PeerCertificate shown;
+  private @Nullable RefusedException plainTextRefusal;
 
   /** Starts an admission. The peer's port is 0 at the accepting end. */
   TlsAdmission(
@@ -63,11 +65,16 @@ final class TlsAdmission {
    * @throws RefusedException when one of them has not
    */
   boolean advance() throws IOException {
+    if (plainTextRefusal != null) {
+      return discardInput(plainTextRefusal);
+    }
     try {
       return tls.handshake() && exchangeVerdicts();
     } catch (TlsChannel.PlainTextException e) {
       channel.write(StandardCharsets.US_ASCII.encode(NEEDS_TLS));
-      throw protection.reportRefusalOfPeer(peerPort, RefusalReason.NOT_TLS);
+      plainTextRefusal = protection.reportRefusalOfPeer(peerPort, RefusalReason.NOT_TLS);
+      channel.shutdownOutput();
+      return false;
     } catch (SSLException e) {
       log.debug("A handshake failed", e);
       sendAlert();
@@ -77,6 +84,14 @@ final class TlsAdmission {
           ? protection.reportRefusalByPeer(peerPort, RefusalReason.HANDSHAKE_FAILED)
           : protection.reportRefusalOfPeer(peerPort, RefusalReason.HANDSHAKE_FAILED);
     }
+  }
+
+  /** Lets the caller close first, because a reset would break its writes before it reads why. */
+  private boolean discardInput(RefusedException refusal) throws IOException {
+    if (channel.read(ByteBuffer.allocate(DISCARDED_BYTES)) < 0) {
+      throw refusal;
+    }
+    return false;
   }
 
   private void sendAlert() {

@@ -3,8 +3,10 @@ package io.lifeboat.cluster.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.security.Credentials;
 import io.lifeboat.cluster.security.Identity;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,19 +20,47 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 class ProtectedEndpointTest {
+  private static TlsProtection protection() {
+    NodeId node = NodeId.of(1);
+    Identity identity = Identity.issue("n1", Instant.EPOCH, Instant.now().plusSeconds(3_600));
+    return new TlsProtection(
+        node,
+        new Credentials(identity, Map.of(identity.fingerprint(), node), 0),
+        port -> node,
+        refusal -> {});
+  }
+
+  /** Encoding a large request takes so long that the refusal arrives before it is written. */
+  @Test
+  void requestNamesRefusalThatOvertakesIt() throws Exception {
+    TcpEndpoint plain = TcpEndpoint.open();
+    TcpEndpoint guarded = TcpEndpoint.open();
+    try {
+      guarded.setProtection(protection());
+      byte[] large = new byte[6_000_000];
+      for (int attempt = 0; attempt < 30; attempt++) {
+        // Forgets the last refusal, so that each attempt connects.
+        plain.setProtection(null);
+        assertThat(plain.request(guarded.address(), "echo", large, 60_000, Runnable::run))
+            .failsWithin(Duration.ofSeconds(60))
+            .withThrowableThat()
+            .havingCause()
+            .isInstanceOfSatisfying(
+                RefusedException.class,
+                refused -> assertThat(refused.reason()).isEqualTo(RefusalReason.NOT_TLS));
+      }
+    } finally {
+      plain.close();
+      guarded.close();
+    }
+  }
+
   @Test
   void messagesOfAnySizeArriveIntactAndInOrder() throws Exception {
     TcpEndpoint one = TcpEndpoint.open();
     TcpEndpoint other = TcpEndpoint.open();
     try {
-      NodeId node = NodeId.of(1);
-      Identity identity = Identity.issue("n1", Instant.EPOCH, Instant.now().plusSeconds(3_600));
-      TlsProtection protection =
-          new TlsProtection(
-              node,
-              new Credentials(identity, Map.of(identity.fingerprint(), node), 0),
-              port -> node,
-              refusal -> {});
+      TlsProtection protection = protection();
       one.setProtection(protection);
       other.setProtection(protection);
       List<Integer> arrived = new CopyOnWriteArrayList<>();
