@@ -468,7 +468,7 @@ public final class FailoverTracker {
     Failover now =
         latest(
             open -> open.leader() != null && open.term() == term,
-            open -> open.withFirstCommit(msSince(open, at)));
+            open -> open.withFirstCommit(msUntilCommit(open, at)));
     return new FailoverTracker(
         scene,
         suspects,
@@ -478,6 +478,16 @@ public final class FailoverTracker {
         now,
         loss,
         sleptMicros);
+  }
+
+  /** A write that this leader acknowledged proves a commit before the leader reports one. */
+  private double msUntilCommit(Failover open, long reportedAt) {
+    double reported = msSince(open, reportedAt);
+    Double served = open.firstClientSuccessMs();
+    Double elected = open.electedMs();
+    return served == null || elected == null || served < elected
+        ? reported
+        : Math.min(served, reported);
   }
 
   private FailoverTracker onFirstWriteAcknowledged(long term, long at) {

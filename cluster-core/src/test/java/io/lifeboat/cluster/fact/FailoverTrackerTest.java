@@ -60,6 +60,20 @@ class FailoverTrackerTest {
             """,
             "#1 kill n1/1 at 1000 -> n2/2: 450 470 490 505"),
         Arguments.of(
+            "an acknowledged write proves a commit that is reported later",
+            "1000 killed n1\n1470 elected n2 2\n1490 acknowledged n2 2\n1505 ready n2 2",
+            "#1 kill n1/1 at 1000 -> n2/2: - 470 490 490"),
+        Arguments.of(
+            "a write proves no commit of a later leader",
+            """
+            1000 killed n1
+            1470 elected n2 2
+            1490 acknowledged n2 2
+            1600 elected n3 3
+            1620 ready n3 3
+            """,
+            "#1 kill n1/1 at 1000 -> n3/3: - 600 620 490"),
+        Arguments.of(
             "a failover is told while it is under way",
             "1000 stopped n1\n1450 poll n3 n2",
             "#1 stop n1/1 at 1000 -> nobody: 450 - - -"),
