@@ -51,6 +51,20 @@ class TallyTest extends GuiTest {
   }
 
   @Test
+  void killedCandidateShowsNoVotes() throws Exception {
+    open(cluster, 1920, 1080);
+    awaitLeader(NodeId.of(1));
+    asked(3);
+    await("the votes", () -> isThere("tally-n3"));
+
+    NodeId candidate = NodeId.of(3);
+    cluster.tell(new Fact.NodeKilled(candidate));
+    await("the kill", () -> state().elections().roundOf(candidate) == null);
+    awaitFrames();
+    assertThat(isThere("tally-n3")).isFalse();
+  }
+
+  @Test
   void talliesCoverNoNodeOnSmallRing() throws Exception {
     open(cluster, 1000, 700);
     awaitLeader(NodeId.of(1));

@@ -61,13 +61,13 @@ final class ElectionLayer extends Group {
       return new Scene(List.copyOf(timers), rounds(state));
     }
 
-    /** The latest round of each node that asks or asked a moment ago. */
+    /** The latest round of each node that asks, or asked a moment ago and still runs. */
     private static List<VoteRoundView> rounds(ConsoleState state) {
       List<VoteRoundView> rounds = new ArrayList<>();
       for (NodeView node : state.nodes()) {
         VoteRoundView running = state.elections().roundOf(node.node());
         Optional.ofNullable(running)
-            .or(() -> lastRoundOf(node.node(), state))
+            .or(() -> lastRoundOf(node.node(), state).filter(round -> node.canParticipate()))
             .ifPresent(rounds::add);
       }
       return List.copyOf(rounds);
