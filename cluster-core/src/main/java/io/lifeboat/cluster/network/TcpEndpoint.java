@@ -295,9 +295,18 @@ public final class TcpEndpoint {
 
   private void onKeyReady(SelectionKey key) {
     if (key.attachment() instanceof TcpConnection connection) {
-      serve(connection, !key.isValid() || key.isWritable());
+      serve(connection, isWritableOrClosed(key));
     } else {
       accept();
+    }
+  }
+
+  /** A sending thread may close the connection at any moment. */
+  private static boolean isWritableOrClosed(SelectionKey key) {
+    try {
+      return key.isWritable();
+    } catch (CancelledKeyException e) {
+      return true;
     }
   }
 
