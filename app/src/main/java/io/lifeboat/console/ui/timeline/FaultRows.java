@@ -7,15 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Stacks faults that overlap in time. Each goes into the first row that is free when it starts, or
- * shares the last row if all are taken.
+ * Stacks faults that overlap in time. Each goes into the first row that is free when it starts.
  *
  * @param rowOf the row of each fault by its id, from 0
  * @param count how many rows are in use
  */
 record FaultRows(Map<String, Integer> rowOf, int count) {
-  static final int MAX_ROWS = 3;
-
   /**
    * Assigns rows to these faults.
    *
@@ -31,7 +28,7 @@ record FaultRows(Map<String, Integer> rowOf, int count) {
       if (row == ends.size()) {
         ends.add(end);
       } else {
-        ends.set(row, Math.max(end, ends.get(row)));
+        ends.set(row, end);
       }
       rows.put(fault.id(), row);
     }
@@ -44,7 +41,7 @@ record FaultRows(Map<String, Integer> rowOf, int count) {
         return row;
       }
     }
-    return Math.min(ends.size(), MAX_ROWS - 1);
+    return ends.size();
   }
 
   int row(FaultSpan fault) {

@@ -49,10 +49,10 @@ class LaneRowsTest {
     FaultSpan fourth = fault("f4", 12, null);
     FaultSpan fifth = fault("f5", 13, null);
     FaultRows rows = FaultRows.of(List.of(first, second, third, fourth, fifth));
-    assertThat(rows.count()).isEqualTo(FaultRows.MAX_ROWS);
+    assertThat(rows.count()).isEqualTo(4);
     assertThat(List.of(first, second, third, fourth, fifth))
         .extracting(rows::row)
-        .containsExactly(0, 1, 0, 2, 2);
+        .containsExactly(0, 1, 0, 2, 3);
   }
 
   private static FaultSpan fault(String id, long from, @org.jspecify.annotations.Nullable Long to) {
