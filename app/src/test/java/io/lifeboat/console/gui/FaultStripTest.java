@@ -94,8 +94,12 @@ class FaultStripTest extends GuiTest {
     assertThat(textOf("banner-news")).startsWith("At the time shown: ");
     await("the marked list", () -> textOf("alarms-summary").startsWith("Live alarms"));
     shot("band-replay");
+    press(KeyCode.DIGIT1);
+    hover("action-kill");
+    await("the marked preview", () -> textOf("face-preview").equals("Live: n1 is not running."));
     press(KeyCode.ESCAPE);
     await("the present", () -> !isThere("past-mark") && describe("n2").contains("Leader"));
+    await("the plain preview", () -> textOf("face-preview").equals("n1 is not running."));
     await("the plain alarm", () -> !textOf("banner-title").startsWith("Live"));
     await("the plain list", () -> textOf("alarms-summary").endsWith("unacknowledged"));
   }

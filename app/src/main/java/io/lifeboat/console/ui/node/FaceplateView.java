@@ -17,6 +17,7 @@ import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.control.RoleMark;
 import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -94,6 +95,7 @@ public final class FaceplateView extends VBox implements Foldable {
   private List<ActionItem> items = List.of();
   private Consumer<NodeId> onSetUp = node -> {};
   private @Nullable String lookedAt;
+  private boolean wasLive;
   private final Map<String, Label> values = new HashMap<>();
   private List<Text> arranged = List.of();
   private @Nullable Language arrangedIn;
@@ -350,10 +352,11 @@ public final class FaceplateView extends VBox implements Foldable {
       next.addAll(actions.forNode(node, display.faultDurationMsProperty().get()));
       next.add(actions.repair(node));
     }
-    if (next.equals(items)) {
+    if (next.equals(items) && display.isLive() == wasLive) {
       return;
     }
     items = next;
+    wasLive = display.isLive();
     for (ActionItem item : items) {
       ActionButton button = byId.get(item.id());
       if (button != null) {
@@ -374,7 +377,7 @@ public final class FaceplateView extends VBox implements Foldable {
     Labels.showOrHide(terminal, lines.isEmpty() ? null : "$ " + String.join("\n$ ", lines));
     preview.setText(
         looked
-            .map(item -> i18n.text(actions.effectOf(item)))
+            .map(item -> i18n.text(markIfLive(actions.effectOf(item))))
             .orElseGet(
                 () ->
                     i18n.text(
@@ -382,5 +385,12 @@ public final class FaceplateView extends VBox implements Foldable {
                             ? NemesisMsg.NODE_SET_UP_LINE
                             : UiMsg.FACE_PREVIEW_HINT)));
     wholePreview.setText(preview.getText());
+  }
+
+  /** Actions apply to the running cluster, also while the panel shows an earlier moment. */
+  private Text markIfLive(Text effect) {
+    return display.isLive() || actions.isRecording()
+        ? effect
+        : Text.of(AlarmBoardMsg.BANNER_LIVE, effect);
   }
 }

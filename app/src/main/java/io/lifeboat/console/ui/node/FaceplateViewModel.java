@@ -151,15 +151,22 @@ record FaceplateViewModel(
         node.digest() == null || state.run().engine().has(EngineKind.Trait.REVISIONS)
             ? 0
             : node.digestIndex();
-    boolean known = node.status() != NodeStatus.NEW && node.status() != NodeStatus.STARTING;
+    boolean known = hasIndexes(node);
     return List.of(
         row("commit", UiMsg.FACE_COMMIT, index(known, Math.max(proved, node.commitIndex()))),
         row("applied", UiMsg.FACE_APPLIED, index(known, Math.max(proved, node.appliedIndex()))),
         row("last", UiMsg.FACE_LAST, index(known, Math.max(proved, node.lastLogIndex()))));
   }
 
+  private static boolean hasIndexes(NodeView node) {
+    return node.status() != NodeStatus.NEW && node.status() != NodeStatus.STARTING;
+  }
+
   private static List<Row> rows(ConsoleState state, NodeView node) {
     List<Row> rows = new ArrayList<>();
+    if (hasIndexes(node) && node.status() != NodeStatus.RUNNING) {
+      rows.add(row("figures", UiMsg.FACE_FIGURES, Text.of(UiMsg.FACE_FIGURES_OLD)));
+    }
     SurroundingsRows.process(state, node.node())
         .forEach((name, value) -> rows.add(row(name.key(), name, value)));
     rows.add(checksum(state, node));

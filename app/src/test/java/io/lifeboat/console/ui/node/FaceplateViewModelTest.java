@@ -52,6 +52,13 @@ class FaceplateViewModelTest {
   }
 
   @Test
+  void deadNodesIndexesAreMarkedAsLastReported() {
+    ConsoleState state = Facts.healthy(5).levels(1, 1, 1, 10).killed(1).state();
+
+    assertThat(of(state, 1).rows().getFirst().value().key()).isEqualTo(UiMsg.FACE_FIGURES_OLD);
+  }
+
+  @Test
   void showsUnknownDigestAndIntactLinks() {
     FaceplateViewModel model = of(Facts.healthy(3).state(), 1);
 
