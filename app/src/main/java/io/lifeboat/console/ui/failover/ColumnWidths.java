@@ -50,7 +50,7 @@ record ColumnWidths(List<Double> least, List<Double> wanted) {
       double needed =
           isBar
               ? Math.max(name, px * 4)
-              : column == CAUSE ? Math.min(words, Math.max(name, px * 5.6)) : words;
+              : column == CAUSE ? Math.min(words, Math.max(name, px * 5)) : words;
       least.add(Math.ceil(needed + px * PADDING));
       wanted.add(Math.ceil((isBar ? px * 7 : words) + px * PADDING));
     }
