@@ -11,9 +11,11 @@ import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.status.Healed;
 import java.util.Optional;
+import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +66,37 @@ class StatusBandTest extends GuiTest {
     await("the alarm", () -> isThere("alarm-banner") && textOf("banner-news").contains("is down"));
     await("the election", () -> largeSentence().contains("was elected after"));
     shots("failover");
+  }
+
+  @Test
+  void longAlarmTitleShrinksInsteadOfBeingCut() throws Exception {
+    closeWindow();
+    ScriptedCluster scripted = new ScriptedCluster(5, true);
+    open(scripted, 1080, 640);
+    awaitLeader(NodeId.of(1));
+    await(
+        "the alarm",
+        () -> {
+          scripted.tell(Degradations.figures(0, 40));
+          return isThere("alarm-banner") && textOf("banner-title").startsWith("Many requests");
+        });
+    Label title = (Label) find("banner-title");
+    double usual = onFx(() -> title.getFont().getSize());
+
+    click("freeze-display");
+    await(
+        "the longest title",
+        () -> {
+          scripted.tell(Degradations.figures(400, 0));
+          return textOf("banner-title").startsWith("Live: Just ended: Many requests");
+        });
+    awaitFrames();
+    assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
+    assertThat(onFx(() -> title.getFont().getSize())).isLessThan(usual);
+    shot("band-long-title");
+
+    click("freeze-display");
+    await("the usual size", () -> title.getFont().getSize() == usual);
   }
 
   @Test

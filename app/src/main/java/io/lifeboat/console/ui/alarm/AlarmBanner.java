@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import javafx.css.PseudoClass;
 import javafx.event.ActionEvent;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
@@ -45,6 +46,7 @@ public final class AlarmBanner extends HBox {
   /** For this long after the alarm changes, a click may have been meant for the previous one. */
   private static final long GRACE_NANOS = 500_000_000L;
 
+  private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
   private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.)(?= )|(?<=。)");
 
   private final Display display;
@@ -145,7 +147,9 @@ public final class AlarmBanner extends HBox {
     Text sentence =
         isLive ? headline.sentence() : Text.of(AlarmBoardMsg.BANNER_PAST, headline.sentence());
     Optional<Text> related = headline.gistAbove(model.line()).filter(_ -> isLive);
+    restoreTitleSize();
     Optional<Text> gist = related.filter(this::fitsAsTitle);
+    title.pseudoClassStateChanged(LONG, !fitsAsTitle(gist.orElse(alarm)));
     title.setText(i18n.text(gist.orElse(alarm)));
     allNews.set(i18n.text(gist.isPresent() ? alarm : sentence));
     whole.setText(title.getText() + "\n" + allNews.get());
@@ -170,6 +174,14 @@ public final class AlarmBanner extends HBox {
       fitting += sentence;
     }
     return fitting;
+  }
+
+  /** A title that does not fit is set in smaller type, but is measured in the usual size. */
+  private void restoreTitleSize() {
+    if (title.getPseudoClassStates().contains(LONG)) {
+      title.pseudoClassStateChanged(LONG, false);
+      title.applyCss();
+    }
   }
 
   private boolean fitsAsTitle(Text sentence) {
