@@ -35,15 +35,13 @@ class Acceptor {
    * the ballot too: an acceptor that missed phase 1 must not fall back to a lower one.
    */
   boolean accept(Ballot ballot, long slot, Decree decree) {
-    if (ballot.isBelow(memory.promisedBallot())) {
+    if (!promise(ballot)) {
       return false;
     }
+    // A decided slot needs no vote. A higher ballot can only propose the same decree (P2b), and a
+    // lower one with another decree is rejected by the majority that decided it.
     if (slot > memory.decidedSlot()) {
       outbox.write(new DiskRecord.Voted(slot, ballot, decree));
-    } else {
-      // The slot is decided. A higher ballot can only propose the same decree (P2b), and a lower
-      // one with another decree is rejected by the majority that decided it.
-      promise(ballot);
     }
     return true;
   }
