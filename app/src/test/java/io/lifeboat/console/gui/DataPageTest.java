@@ -19,6 +19,7 @@ import io.lifeboat.console.ui.theme.Theme;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
@@ -212,6 +213,30 @@ class DataPageTest extends GuiTest {
     click("open-trials");
     await("parity misses all double flips", () -> textOf("lab-table-0-2").equals("100,000"));
     assertThat(textOf("lab-table-4-2")).as("CRC32").isEqualTo("0");
+  }
+
+  @Test
+  void labMarksTheExampleThatItShows() {
+    click("show-lab");
+    awaitExamples("lab-swap");
+    click("lab-flip-one");
+    awaitExamples("lab-flip-one");
+    click("lab-flip-one");
+    awaitExamples("lab-flip-one");
+
+    click("lab-read");
+    type("7");
+    awaitExamples();
+  }
+
+  private void awaitExamples(String... selected) {
+    await(
+        "the selected example",
+        () ->
+            Stream.of("lab-flip-one", "lab-flip-two", "lab-swap")
+                .filter(id -> ((ToggleButton) find(id)).isSelected())
+                .toList()
+                .equals(List.of(selected)));
   }
 
   private void awaitVerdicts(String... words) {

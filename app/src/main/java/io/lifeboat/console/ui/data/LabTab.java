@@ -16,8 +16,8 @@ import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
-import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -67,14 +67,21 @@ final class LabTab extends Sheet {
     i18n.languageProperty().subscribe(language -> compare());
   }
 
-  private Button example(DetectionPanelMsg name, String damaged) {
-    return Buttons.of(
-        name.key(),
-        i18n.bind(name),
-        () -> {
+  /** A button that is selected while the two fields show its example. */
+  private ToggleButton example(DetectionPanelMsg name, String damaged) {
+    ToggleButton button = Buttons.withText(new ToggleButton(), name.key(), i18n.bind(name));
+    Runnable mark =
+        () ->
+            button.setSelected(written.getText().equals(EXAMPLE) && read.getText().equals(damaged));
+    written.textProperty().subscribe(text -> mark.run());
+    read.textProperty().subscribe(text -> mark.run());
+    button.setOnAction(
+        e -> {
           written.setText(EXAMPLE);
           read.setText(damaged);
+          mark.run();
         });
+    return button;
   }
 
   private void compare() {
