@@ -296,6 +296,36 @@ class DrillViewsTest extends GuiTest {
   }
 
   @Test
+  void editorAsksBeforeItDiscardsUnsavedChanges() throws Exception {
+    openPane(900, 800);
+    until("the drills", () -> isThere("drill-start-the-leader-dies"));
+    click("drill-page-editor");
+    until("a drill to start from", () -> !find("drill-open").isDisabled());
+    click("drill-open");
+    click("drill-open");
+    assertThat(isThere("drill-discard-question")).isFalse();
+    String opened = onFx(() -> pane.editor().text());
+    type("x");
+
+    for (String button : List.of("drill-new", "drill-open")) {
+      click(button);
+      until("the question", () -> isThere("drill-discard-question"));
+      click("drill-discard-cancel");
+      assertThat(onFx(() -> pane.editor().text())).isEqualTo("x" + opened);
+    }
+    onFx(
+        () -> {
+          pane.editDraft(opened);
+          return null;
+        });
+    until("the question", () -> isThere("drill-discard-question"));
+    click("drill-discard-cancel");
+    click("drill-open");
+    click("drill-discard-confirm");
+    until("the opened drill", () -> pane.editor().text().equals(opened));
+  }
+
+  @Test
   void editsValidatesAndSavesDrill() throws Exception {
     openPane(900, 800);
     until("the drills", () -> isThere("drill-start-the-leader-dies"));
@@ -327,6 +357,7 @@ class DrillViewsTest extends GuiTest {
         });
     click("drill-save");
     until("it is saved", () -> textOf("drill-editor-note").equals("Saved as mine.drill.json."));
+    assertThat(find("drill-save").isDisabled()).isTrue();
     press(KeyCode.ESCAPE);
     click("drill-page-catalogue");
     until("it is in the list", () -> desk.entries().getLast().drill().id().equals("mine"));

@@ -60,8 +60,14 @@ public final class DrillEditor extends BorderPane {
    * Creates an empty editor.
    *
    * @param onForm continues with this drill in the form
+   * @param confirmDiscard runs an action that replaces the text, and asks first if it is unsaved
    */
-  DrillEditor(DrillController desk, DrillSaver saver, I18n i18n, Consumer<DrillDraft> onForm) {
+  DrillEditor(
+      DrillController desk,
+      DrillSaver saver,
+      I18n i18n,
+      Consumer<DrillDraft> onForm,
+      Consumer<Runnable> confirmDiscard) {
     this.saver = saver;
     this.desk = desk;
     this.i18n = i18n;
@@ -77,18 +83,17 @@ public final class DrillEditor extends BorderPane {
     from.setConverter(Converters.of(this::titleOf));
     from.accessibleTextProperty().bind(i18n.bind(DrillMsg.EDIT_FROM));
     from.valueProperty().addListener((o, was, is) -> refresh());
-    create =
-        new ActionButton(
-            "drill-new",
-            () -> {
-              saver.open(null);
-              onForm.accept(new DrillDraft(RecordingToDrillConverter.template()));
-            });
+    Runnable startNew =
+        () -> {
+          saver.open(null);
+          onForm.accept(new DrillDraft(RecordingToDrillConverter.template()));
+        };
+    create = new ActionButton("drill-new", () -> confirmDiscard.accept(startNew));
     asForm =
         new ActionButton(
             "drill-as-form",
             () -> onForm.accept(shownDraft == null ? new DrillDraft(area.getText()) : shownDraft));
-    open = new ActionButton("drill-open", this::open);
+    open = new ActionButton("drill-open", () -> confirmDiscard.accept(this::open));
     save = new ActionButton("drill-save", this::save);
     start = new ActionButton("drill-try", this::startTestRun);
     verdict.setId("drill-verdict");
@@ -153,6 +158,7 @@ public final class DrillEditor extends BorderPane {
     if (offer != null) {
       edit(offer.drill().text());
       saver.open(offer.drill().text());
+      area.requestFocus();
     }
   }
 
@@ -236,8 +242,9 @@ public final class DrillEditor extends BorderPane {
     asForm.show(
         i18n, DrillFormMsg.AS_FORM, fitsForm ? DrillFormMsg.AS_FORM_MEANS : obstacle, fitsForm);
     open.show(i18n, DrillMsg.EDIT_OPEN, DrillMsg.EDIT_OPEN_MEANS, from.getValue() != null);
+    DrillMsg saving = saver.isSaved() ? DrillMsg.EDIT_SAVED : DrillMsg.EDIT_SAVE_MEANS;
     save.show(
-        i18n, DrillMsg.EDIT_SAVE, valid ? DrillMsg.EDIT_SAVE_MEANS : DrillMsg.EDIT_CANNOT, valid);
+        i18n, DrillMsg.EDIT_SAVE, valid ? saving : DrillMsg.EDIT_CANNOT, valid && !saver.isSaved());
     start.show(i18n, DrillMsg.EDIT_TRY, valid ? DrillMsg.START_MEANS : DrillMsg.EDIT_CANNOT, valid);
   }
 }

@@ -5,12 +5,14 @@ import static io.lifeboat.console.application.text.EnumNames.kebabCase;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.form.DrillDraft;
 import io.lifeboat.console.application.training.form.DrillSaver;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -20,10 +22,12 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,7 @@ public final class DrillPane extends BorderPane implements Foldable {
   private final DebriefView debrief;
   private final DrillEditor editor;
   private final DrillSaver saver;
+  private final Confirmation discard;
   private final I18n i18n;
   private final Map<Page, ToggleButton> buttons = new EnumMap<>(Page.class);
   private @Nullable DrillForm form;
@@ -53,6 +58,9 @@ public final class DrillPane extends BorderPane implements Foldable {
     EDITOR
   }
 
+  /** The text of the drill that is being written, in the editor or in the form. */
+  private Supplier<String> writtenText;
+
   /** Creates the pane, showing the catalogue. */
   public DrillPane(DrillController desk, I18n i18n, Appearance look) {
     this.desk = desk;
@@ -63,7 +71,9 @@ public final class DrillPane extends BorderPane implements Foldable {
     debrief = new DebriefView(desk, i18n, look);
     this.i18n = i18n;
     saver = new DrillSaver(desk);
-    editor = new DrillEditor(desk, saver, i18n, this::openForm);
+    editor = new DrillEditor(desk, saver, i18n, this::openForm, this::confirmDiscard);
+    writtenText = editor::text;
+    discard = new Confirmation("drill-discard", i18n);
     SegmentedButton pages = new SegmentedButton();
     pages.getStyleClass().add("pages");
     for (Page each : Page.values()) {
@@ -75,7 +85,7 @@ public final class DrillPane extends BorderPane implements Foldable {
       pages.getButtons().add(button);
     }
     HBox head = Boxes.row("deck-header", pages);
-    setTop(head);
+    setTop(new VBox(head, discard));
     desk.setOnChange(this::show);
     openPage(Page.CATALOGUE);
   }
@@ -103,6 +113,7 @@ public final class DrillPane extends BorderPane implements Foldable {
   /** Opens a page. */
   public void openPage(Page wanted) {
     page = wanted;
+    discard.close();
     buttons.forEach((each, button) -> button.setSelected(each == wanted));
     setCenter(content(wanted));
     show();
@@ -110,19 +121,33 @@ public final class DrillPane extends BorderPane implements Foldable {
 
   /** Opens the form with a drill that has not been saved yet. */
   public void editDraft(String text) {
-    saver.open(null);
-    openForm(new DrillDraft(text));
+    openPage(Page.EDITOR);
+    confirmDiscard(
+        () -> {
+          saver.open(null);
+          openForm(new DrillDraft(text));
+        });
+  }
+
+  private void confirmDiscard(Runnable replace) {
+    if (saver.hasUnsavedChanges(writtenText.get())) {
+      discard.ask(Text.of(DrillMsg.EDIT_DISCARD_ASK), DrillMsg.EDIT_DISCARD, replace);
+    } else {
+      replace.run();
+    }
   }
 
   private void openForm(DrillDraft draft) {
     DrillForm opened = new DrillForm(draft, saver, i18n, this::openJson);
     form = opened;
+    writtenText = draft::text;
     openPage(Page.EDITOR);
     opened.focusTitle();
   }
 
   private void openJson(DrillDraft draft) {
     form = null;
+    writtenText = editor::text;
     openPage(Page.EDITOR);
     editor.edit(draft);
   }

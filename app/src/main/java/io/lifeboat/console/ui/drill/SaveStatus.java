@@ -1,7 +1,6 @@
 package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillFormMsg;
-import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.form.DrillSaver;
 import io.lifeboat.console.ui.control.ActionButton;
@@ -35,7 +34,7 @@ final class SaveStatus extends HBox {
   void show(@Nullable Text refusal) {
     Text said = refusal == null ? saver.status() : refusal;
     note.setText(said == null ? "" : i18n.text(said));
-    boolean isSaved = said != null && said.key() == DrillMsg.NOTE_SAVED;
+    boolean isSaved = refusal == null && saver.isSaved();
     note.pseudoClassStateChanged(PseudoClass.getPseudoClass("error"), !isSaved);
     replace.show(i18n, DrillFormMsg.REPLACE, DrillFormMsg.REPLACE_MEANS, true);
     Labels.setShown(replace, saver.canReplace());

@@ -80,6 +80,18 @@ public final class DrillSaver {
     }
   }
 
+  /** Whether replacing this text would lose work. */
+  public boolean hasUnsavedChanges(String text) {
+    return !text.isBlank()
+        && (stored == null || !stored.lines().toList().equals(text.lines().toList()));
+  }
+
+  /** Whether the current text has just been saved. */
+  public boolean isSaved() {
+    Text said = status();
+    return said != null && said.key() == DrillMsg.NOTE_SAVED;
+  }
+
   /** The result of saving the current text; null if it was not saved. */
   public @Nullable Text status() {
     return isCurrent ? drills.statusMessage() : null;
