@@ -1,6 +1,7 @@
 package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Command;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -98,6 +100,18 @@ class ReplicasWindowTest extends GuiTest {
     await("the right value", () -> row("value-n%d-0").stream().allMatch("100"::equals));
     await("no difference", () -> state().detection().difference() == null);
     shot("replicas-repaired");
+  }
+
+  @Test
+  void longValueIsShownWhole() throws Exception {
+    size(1_280, 640);
+    enter("write-value", "9".repeat(20));
+    await("the value", () -> row("value-n%d-0").stream().allMatch("9".repeat(20)::equals));
+    awaitFrames();
+    assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
+    assertThat(onFx(() -> ((Region) find("value-n1-0")).getHeight()))
+        .isCloseTo(onFx(() -> ((Region) find("key-0")).getHeight()), within(1.0));
+    shot("replicas-long-value");
   }
 
   @Test

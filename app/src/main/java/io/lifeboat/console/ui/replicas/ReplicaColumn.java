@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -30,6 +31,10 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 final class ReplicaColumn extends Card {
   static final PseudoClass TROUBLE = PseudoClass.getPseudoClass("trouble");
   static final PseudoClass FAINT = PseudoClass.getPseudoClass("faint");
+  private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
+
+  /** A longer value is set in two lines of smaller type, and is whole in a tooltip. */
+  private static final int MAX_SHORT_VALUE = 12;
 
   private final NodeId node;
   private final Actions actions;
@@ -131,7 +136,13 @@ final class ReplicaColumn extends Card {
       label.setVisible(i < rows.size());
       if (i < rows.size()) {
         KeyRows.Cell cell = rows.get(i).cells().get(column);
-        label.setText(i18n.text(cell.text()));
+        String value = i18n.text(cell.text());
+        boolean isLong = cell.tone() != KeyRows.Tone.FAINT && value.length() > MAX_SHORT_VALUE;
+        if (!value.equals(label.getText())) {
+          label.setTooltip(isLong ? new Tooltip(value) : null);
+        }
+        label.setText(value);
+        label.pseudoClassStateChanged(LONG, isLong);
         label.setAccessibleText(i18n.text(ReplicasMsg.CELL, rows.get(i).key(), node, cell.text()));
         label.pseudoClassStateChanged(TROUBLE, cell.tone() == KeyRows.Tone.WRONG);
         label.pseudoClassStateChanged(FAINT, cell.tone() == KeyRows.Tone.FAINT);
