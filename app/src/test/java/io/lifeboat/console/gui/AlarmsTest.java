@@ -59,6 +59,17 @@ class AlarmsTest extends GuiTest {
   }
 
   @Test
+  void moreAlarmsMovesTheFocusToTheList() {
+    loseTwo();
+    cluster.tell(new Fact.NodeQuarantined(NodeId.of(3), "damaged"));
+    cluster.calm(3);
+    await("one more", () -> textOf("banner-more").contains("more alarm"));
+    pastTheGrace();
+    click("banner-more");
+    await("the focus", () -> stage().getScene().getFocusOwner() instanceof ListView);
+  }
+
+  @Test
   void shortcutAcknowledgesHighestAlarmOrReportsNone() {
     press(KeyCode.A);
     await("why nothing happens", () -> textOf("message").startsWith("There is no alarm"));

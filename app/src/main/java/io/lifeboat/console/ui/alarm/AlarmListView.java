@@ -263,6 +263,11 @@ public final class AlarmListView extends BorderPane {
     }
   }
 
+  @Override
+  public void requestFocus() {
+    list.requestFocus();
+  }
+
   /** Closes the details; false when none were open. */
   public boolean closeDetail() {
     boolean open = !list.getSelectionModel().isEmpty();

@@ -102,6 +102,12 @@ final class DrillBar extends ClassToolbar {
     return SEED.matcher(seed.getText().strip()).matches() && drill.getValue() != null;
   }
 
+  private boolean isChosen(ClassPlan.Round round) {
+    return canStart()
+        && round.drill().equals(drill.getValue())
+        && round.seed() == Long.parseLong(seed.getText().strip());
+  }
+
   private void toggleHold() {
     roster().hold(!roster().isHeld());
   }
@@ -124,8 +130,11 @@ final class DrillBar extends ClassToolbar {
     boolean idle = !teaching.isBusy();
     ClassPlan plan = roster.plan();
     boolean running = plan.latest().filter(round -> !plan.hasEnded(round)).isPresent();
+    boolean repeats =
+        running && roster.rows().isEmpty() && plan.latest().filter(this::isChosen).isPresent();
+    MessageKey starting = repeats ? ClassMsg.START_RUNNING : ClassMsg.START_MEANS;
     startAll.show(
-        i18n, ClassMsg.START, valid ? ClassMsg.START_MEANS : DrillMsg.START_SEED, valid && idle);
+        i18n, ClassMsg.START, valid ? starting : DrillMsg.START_SEED, valid && idle && !repeats);
     MessageKey meaning = selected.isEmpty() ? ClassMsg.SELECT_ONE : ClassMsg.START_SELECTED_MEANS;
     startSelected.show(
         i18n,

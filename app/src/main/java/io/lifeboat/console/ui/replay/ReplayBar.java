@@ -201,7 +201,7 @@ public final class ReplayBar extends VBox {
       long at = controller.positionMicros(before);
       Progress progress = before.progress();
       withPlayer(move);
-      onJumpFinished(forward ? !progress.complete() || at < progress.endMicros() : at > 0);
+      onJumpFinished(forward ? isLoading(progress) || at < progress.endMicros() : at > 0);
     }
   }
 

@@ -241,6 +241,10 @@ final class ConsolePanels {
     panels.show(shown, nowNanos, skipsCostly ? COSTLY : Set.of());
   }
 
+  void focusAlarmList() {
+    alarmList.get().requestFocus();
+  }
+
   private void updateBadge(Deck group, String panel, long count) {
     group.setBadge(panel, count == 0 ? "" : i18n.number((double) count, 0));
   }

@@ -123,7 +123,7 @@ public final class ConsoleWindow {
             display,
             i18n,
             action -> replay.isShowingHistory() || alarms.test(action),
-            this::open,
+            this::openForAlarm,
             this::showMessage);
     AlarmBanner alarmBanner = new AlarmBanner(display, alarmActions, i18n);
     status = new StatusBand(actions, display, i18n, alarmBanner, () -> run(ShellCommand.HEAL_ALL));
@@ -587,6 +587,15 @@ public final class ConsoleWindow {
   /** Opens a panel or a tab at the side, by its id. */
   private void open(String id) {
     panels.registry().select(panels.registry().has(id) ? id : ConsolePanels.CLUSTER);
+  }
+
+  private void openForAlarm(String id) {
+    open(id);
+    if (id.equals(AlarmActions.LIST)) {
+      // A panel that has just been opened enters the scene when its skins are created.
+      scene.getRoot().applyCss();
+      panels.focusAlarmList();
+    }
   }
 
   // Callbacks for components that are created before their targets

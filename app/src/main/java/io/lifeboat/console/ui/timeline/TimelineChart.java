@@ -147,6 +147,7 @@ public final class TimelineChart extends Region {
   private void zoomToFit() {
     double length = Math.max(state.nowMicros(), 1_000_000) * 1.02;
     showRange(new TimeWindow(0, Math.min(length, TimeWindow.LONGEST_MICROS), false));
+    requestFocus();
   }
 
   private void zoom(double factor) {
