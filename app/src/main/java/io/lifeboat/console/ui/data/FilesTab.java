@@ -88,6 +88,7 @@ final class FilesTab extends Sheet {
   private void inspect(NodeId node) {
     display.selectedProperty().set(node);
     journal.setSelected(true);
+    journal.requestFocus();
     scrollToDetails();
   }
 }

@@ -60,7 +60,7 @@ public final class NemesisView extends BorderPane implements Foldable {
     form.show(display.shown());
     ledger.show(display.shown());
     return List.of(
-        new Part("", form, () -> openPage(form)), new Part("", ledger, this::showLedger));
+        new Part("", form, () -> openPage(form)), new Part("", ledger, () -> openPage(ledger)));
   }
 
   public void show(ConsoleState state) {
@@ -106,8 +106,9 @@ public final class NemesisView extends BorderPane implements Foldable {
     ledger.setHealAllHandler(heal, mayLock);
   }
 
-  /** Opens the list of active faults. */
+  /** Opens the list of active faults and focuses its tab. */
   public void showLedger() {
     openPage(ledger);
+    activePage.requestFocus();
   }
 }
