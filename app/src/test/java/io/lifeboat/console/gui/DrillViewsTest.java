@@ -355,8 +355,11 @@ class DrillViewsTest extends GuiTest {
           pane.editor().edit(text.replace("\"the-leader-dies\"", "\"mine\""));
           return null;
         });
+    click("drill-new");
+    until("the question", () -> isThere("drill-discard-question"));
     click("drill-save");
     until("it is saved", () -> textOf("drill-editor-note").equals("Saved as mine.drill.json."));
+    until("the question is withdrawn", () -> !isThere("drill-discard-question"));
     assertThat(find("drill-save").isDisabled()).isTrue();
     press(KeyCode.ESCAPE);
     click("drill-page-catalogue");

@@ -180,6 +180,9 @@ public final class DrillPane extends BorderPane implements Foldable {
     boolean ends = hasDebrief && !hadDebrief;
     wasRunning = running;
     hadDebrief = hasDebrief;
+    if (discard.isVisible() && !saver.hasUnsavedChanges(writtenText.get())) {
+      discard.close();
+    }
     Objects.requireNonNull(buttons.get(Page.DEBRIEF)).setDisable(!hasDebrief);
     if (begins && page != Page.DRILL) {
       openPage(Page.DRILL);

@@ -33,7 +33,7 @@ final class ReplicaColumn extends Card {
   static final PseudoClass FAINT = PseudoClass.getPseudoClass("faint");
   private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
 
-  /** A longer value is set in two lines of smaller type, and is whole in a tooltip. */
+  /** A longer value is set in two lines of smaller type, and has a tooltip. */
   private static final int MAX_SHORT_VALUE = 12;
 
   private final NodeId node;
