@@ -92,7 +92,13 @@ class StatusBandTest extends GuiTest {
         });
     awaitFrames();
     assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
-    assertThat(onFx(() -> title.getFont().getSize())).isLessThan(usual);
+    double afterDrawing =
+        onFx(
+            () -> {
+              console().window().drawNow();
+              return title.getFont().getSize();
+            });
+    assertThat(afterDrawing).isLessThan(usual);
     shot("band-long-title");
 
     click("freeze-display");

@@ -147,9 +147,9 @@ public final class AlarmBanner extends HBox {
     Text sentence =
         isLive ? headline.sentence() : Text.of(AlarmBoardMsg.BANNER_PAST, headline.sentence());
     Optional<Text> related = headline.gistAbove(model.line()).filter(_ -> isLive);
-    restoreTitleSize();
+    setTitleLong(false);
     Optional<Text> gist = related.filter(this::fitsAsTitle);
-    title.pseudoClassStateChanged(LONG, !fitsAsTitle(gist.orElse(alarm)));
+    setTitleLong(!fitsAsTitle(gist.orElse(alarm)));
     title.setText(i18n.text(gist.orElse(alarm)));
     allNews.set(i18n.text(gist.isPresent() ? alarm : sentence));
     whole.setText(title.getText() + "\n" + allNews.get());
@@ -177,9 +177,9 @@ public final class AlarmBanner extends HBox {
   }
 
   /** A title that does not fit is set in smaller type, but is measured in the usual size. */
-  private void restoreTitleSize() {
-    if (title.getPseudoClassStates().contains(LONG)) {
-      title.pseudoClassStateChanged(LONG, false);
+  private void setTitleLong(boolean isLong) {
+    if (title.getPseudoClassStates().contains(LONG) != isLong) {
+      title.pseudoClassStateChanged(LONG, isLong);
       title.applyCss();
     }
   }
