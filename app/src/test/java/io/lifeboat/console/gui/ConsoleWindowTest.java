@@ -2,13 +2,20 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.OperatorCommand.VerifyBackup;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
@@ -16,6 +23,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.text.Language;
+import java.util.Collections;
 import java.util.Map;
 import javafx.event.Event;
 import javafx.geometry.Bounds;
@@ -59,6 +67,20 @@ class ConsoleWindowTest extends GuiTest {
     await("the new leader", () -> describe("n2").contains("Leader"));
     assertThat(cluster.asked()).containsExactly(new KillNode(N1, 0));
     await("the command's outcome", () -> textOf("last-command").equals("Kill n1: done"));
+  }
+
+  @Test
+  void footerShortensLongFailureAtEndOfClause() throws Exception {
+    var backups = Collections.nCopies(12, "20261230-235318-i8934");
+    Outcome failure =
+        new Outcome.Fail(FailReason.BAD_ARGUMENT, Explanation.NO_SUCH_BACKUP.of("old", backups));
+    CommandId id = new CommandId("c99");
+    cluster.tell(new Fact.CommandRequested(id, new VerifyBackup("old"), Actor.OPERATOR), id);
+    cluster.tell(new Fact.CommandCompleted(id, failure), id);
+
+    await("the cause", () -> textOf("last-command").endsWith("there is no backup old …"));
+    assertThat(onFx(() -> find("last-command").getAccessibleText())).endsWith(backups.getLast());
+    assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.recording.RecordingSummary;
 import io.lifeboat.console.application.recording.Recordings;
@@ -117,6 +118,32 @@ class RecordingWindowTest extends GuiTest {
     at(end);
     expectNoMoreAfter("replay-end");
     expectNoMoreAfter("replay-on");
+  }
+
+  @Test
+  void stepWithinOneMillisecondIsAnnounced() throws Exception {
+    List<FactRecord> dense =
+        RecordedRuns.killed(1).stream()
+            .map(it -> new FactRecord(it.sequence(), it.sequence(), it.observer(), null, it.fact()))
+            .toList();
+    Path denseFile = RecordedRuns.write(folder.resolve("dense.lifeboat"), dense);
+    onFx(
+        () -> {
+          windows.close();
+          said.clear();
+          windows.open(denseFile, Preferences.defaults(Locale.ENGLISH));
+          return null;
+        });
+    await("the window", () -> !windows.openWindows().isEmpty());
+    opened = windows.openWindows().getFirst();
+    adopt(opened.stage());
+    await("the first leader", () -> opened.player().latest().service().leader() != null);
+    press(KeyCode.END);
+    at(dense.getLast().atMicros());
+
+    press(KeyCode.LEFT);
+
+    await("the message", () -> textOf("message").endsWith("in the same millisecond."));
   }
 
   private void expectNoMoreAfter(String button) throws Exception {

@@ -166,14 +166,7 @@ public final class AlarmBanner extends HBox {
 
   /** As many whole sentences as the second line has room for. The tooltip has all of them. */
   private String fittingNews() {
-    String fitting = "";
-    for (String sentence : SENTENCE_END.split(allNews.get(), -1)) {
-      if (Fonts.width(fitting + sentence, news.getFont()) >= news.getWidth()) {
-        break;
-      }
-      fitting += sentence;
-    }
-    return fitting;
+    return Fonts.fittingStart(allNews.get(), SENTENCE_END, news.getFont(), news.getWidth());
   }
 
   /** A title that does not fit is set in smaller type, but is measured in the usual size. */

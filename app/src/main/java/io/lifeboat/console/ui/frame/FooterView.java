@@ -14,6 +14,11 @@ import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.theme.Fonts;
+import java.util.regex.Pattern;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
@@ -24,9 +29,12 @@ import org.kordamp.ikonli.Ikon;
 /** Shows the last command and its result: ok, failed or unknown. */
 public final class FooterView extends HBox {
   private static final PseudoClass ABNORMAL = PseudoClass.getPseudoClass("abnormal");
+  private static final Pattern CLAUSE_END = Pattern.compile("(?=[;；])");
+  private static final String OMITTED = " …";
 
   private final I18n i18n;
   private final Label command = new Label();
+  private final StringProperty result = new SimpleStringProperty("");
   private final Label run = Labels.plain("muted");
   private final HBox tools = new HBox();
 
@@ -35,7 +43,13 @@ public final class FooterView extends HBox {
     getStyleClass().add("footer");
     command.setId("last-command");
     Tooltip whole = Tooltips.wrapping(560);
-    whole.textProperty().bind(command.textProperty());
+    whole.textProperty().bind(result);
+    command.accessibleTextProperty().bind(result);
+    command
+        .textProperty()
+        .bind(
+            Bindings.createStringBinding(
+                this::fittingResult, result, command.widthProperty(), command.fontProperty()));
     command.setTooltip(whole);
     Boxes.stretched(command);
     run.setId("run-facts");
@@ -59,7 +73,7 @@ public final class FooterView extends HBox {
 
   public void show(ConsoleState state) {
     Text text = lastCommand(state);
-    command.setText(i18n.text(text));
+    result.set(i18n.text(text));
     boolean failed = text.key() == UiMsg.COMMAND_FAILED || text.key() == UiMsg.COMMAND_PARTLY_DONE;
     command.pseudoClassStateChanged(ABNORMAL, failed);
     // The reason of a failure needs the room.
@@ -74,6 +88,14 @@ public final class FooterView extends HBox {
                     state.electionTimeoutMs(),
                     state.heartbeatMs(),
                     Text.of(state.flushOnCommit() ? UiMsg.RUN_FLUSHED : UiMsg.RUN_NOT_FLUSHED)));
+  }
+
+  /** As many whole clauses as there is room for. The tooltip has all of them. */
+  private String fittingResult() {
+    String whole = result.get();
+    double room = command.getWidth() - Fonts.width(OMITTED, command.getFont());
+    String start = Fonts.fittingStart(whole, CLAUSE_END, command.getFont(), room);
+    return start.isEmpty() || start.equals(whole) ? whole : start + OMITTED;
   }
 
   public static Text lastCommand(ConsoleState state) {

@@ -9,6 +9,7 @@ import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
@@ -19,7 +20,7 @@ final class JumpMenu extends MenuButton {
 
   private final I18n i18n;
   private final ReplayController controller;
-  private final Consumer<Boolean> jumped;
+  private final Consumer<Predicate<ReplayPlayer>> onJump;
 
   /** A jump that can be made. */
   record Jump(ReplayMsg name, Kind kind, boolean forward) {
@@ -37,22 +38,18 @@ final class JumpMenu extends MenuButton {
             new Jump(ReplayMsg.PREVIOUS_NOTE, Kind.NOTE, false));
 
     /** Jumps and returns whether a target existed. */
-    void execute(ReplayController controller, Consumer<Boolean> jumped) {
-      ReplayPlayer player = controller.player();
-      if (player != null) {
-        controller.onUserInteraction();
-        jumped.accept(forward ? player.next(kind) : player.previous(kind));
-      }
+    boolean execute(ReplayPlayer player) {
+      return forward ? player.next(kind) : player.previous(kind);
     }
   }
 
   /**
-   * @param jumped receives whether the jump found a target
+   * @param onJump makes the chosen jump
    */
-  JumpMenu(I18n i18n, ReplayController controller, Consumer<Boolean> jumped) {
+  JumpMenu(I18n i18n, ReplayController controller, Consumer<Predicate<ReplayPlayer>> onJump) {
     this.i18n = i18n;
     this.controller = controller;
-    this.jumped = jumped;
+    this.onJump = onJump;
     setId("replay-jump");
     textProperty().bind(i18n.bind(ReplayMsg.JUMP));
     setOnShowing(e -> rebuildItems());
@@ -67,7 +64,7 @@ final class JumpMenu extends MenuButton {
         items.add(new SeparatorMenuItem());
         before = jump.kind();
       }
-      Runnable execute = () -> jump.execute(controller, jumped);
+      Runnable execute = () -> onJump.accept(jump::execute);
       items.add(Buttons.menuItem("jump-" + jump.name().key(), i18n.text(jump.name()), execute));
     }
     ReplayPlayer player = controller.player();

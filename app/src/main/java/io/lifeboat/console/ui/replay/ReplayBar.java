@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
@@ -116,7 +117,7 @@ public final class ReplayBar extends VBox {
             button(ReplayMsg.ON_FIVE, "replay-on", MaterialDesignF.FAST_FORWARD_5),
             end,
             createSpeedChoice(),
-            new JumpMenu(i18n, controller, this::onJumpFinished),
+            new JumpMenu(i18n, controller, this::jump),
             mark,
             note,
             status);
@@ -174,7 +175,20 @@ public final class ReplayBar extends VBox {
 
   /** Moves to the next or the previous event. */
   public void step(int by) {
-    withPlayer(player -> onJumpFinished(by > 0 ? player.nextEvent() : player.previousEvent()));
+    jump(by > 0 ? ReplayPlayer::nextEvent : ReplayPlayer::previousEvent);
+  }
+
+  /** Jumps, and says so if there is no target or the clock cannot show the difference. */
+  private void jump(Predicate<ReplayPlayer> move) {
+    withPlayer(
+        player -> {
+          String before = ReplayTimeFormatter.format(player.requestedMicros());
+          if (!move.test(player)) {
+            say.accept(i18n.text(ReplayMsg.NOTHING_THERE));
+          } else if (before.equals(ReplayTimeFormatter.format(player.requestedMicros()))) {
+            say.accept(i18n.text(ReplayMsg.SAME_MILLISECOND));
+          }
+        });
   }
 
   void seekBy(long micros) {
@@ -201,7 +215,10 @@ public final class ReplayBar extends VBox {
       long at = controller.positionMicros(before);
       Progress progress = before.progress();
       withPlayer(move);
-      onJumpFinished(forward ? isLoading(progress) || at < progress.endMicros() : at > 0);
+      boolean hasMoved = forward ? isLoading(progress) || at < progress.endMicros() : at > 0;
+      if (!hasMoved) {
+        say.accept(i18n.text(ReplayMsg.NOTHING_THERE));
+      }
     }
   }
 
@@ -256,8 +273,7 @@ public final class ReplayBar extends VBox {
     all.put(ReplayMsg.SLOWER, this::slowDown);
     all.put(ReplayMsg.FASTER, this::speedUp);
     all.put(ReplayMsg.BOOKMARK, this::addBookmark);
-    JumpMenu.Jump.ALL.forEach(
-        jump -> all.put(jump.name(), () -> jump.execute(controller, this::onJumpFinished)));
+    JumpMenu.Jump.ALL.forEach(jump -> all.put(jump.name(), () -> jump(jump::execute)));
     return all;
   }
 
@@ -276,12 +292,6 @@ public final class ReplayBar extends VBox {
       case BOOKMARK -> "B";
       default -> "";
     };
-  }
-
-  private void onJumpFinished(boolean found) {
-    if (!found) {
-      say.accept(i18n.text(ReplayMsg.NOTHING_THERE));
-    }
   }
 
   private void withPlayer(Consumer<ReplayPlayer> act) {

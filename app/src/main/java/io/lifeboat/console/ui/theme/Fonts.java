@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.theme;
 
 import java.net.URL;
 import java.util.List;
+import java.util.regex.Pattern;
 import javafx.scene.text.Font;
 import javafx.scene.text.FontWeight;
 import javafx.scene.text.Text;
@@ -51,5 +52,17 @@ public final class Fonts {
     Text measure = new Text(text);
     measure.setFont(font);
     return measure.getLayoutBounds().getWidth();
+  }
+
+  /** The longest start of this text that ends at a boundary and fits the room; may be empty. */
+  public static String fittingStart(String text, Pattern boundary, Font font, double room) {
+    String fitting = "";
+    for (String part : boundary.split(text, -1)) {
+      if (width(fitting + part, font) >= room) {
+        break;
+      }
+      fitting += part;
+    }
+    return fitting;
   }
 }

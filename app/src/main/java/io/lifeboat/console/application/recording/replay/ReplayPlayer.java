@@ -118,6 +118,11 @@ public final class ReplayPlayer implements AutoCloseable {
         () -> new PlaybackStatus(shown.micros, playing, speed, progress, notesProblem));
   }
 
+  /** The moment that was last requested, which the status may not show yet. */
+  public long requestedMicros() {
+    return readLocked(this::currentMicros);
+  }
+
   // Transport
 
   /** Plays from the current moment, or from the start when it is at the end. */
