@@ -520,6 +520,7 @@ public final class ConsoleApplication {
 
   private void detachSession(
       OpenSession was, Consumer<Session> meanwhile, Consumer<OpenSession> then) {
+    Runnable storeUnsavedDrill = Objects.requireNonNull(drills).unsaved().takeBack();
     was.console()
         .close(
             was.stage(),
@@ -528,6 +529,7 @@ public final class ConsoleApplication {
               // A demonstration leaves the user's window, layout and tour as they were.
               chosen = was.session().demo() == null ? after : chosen;
               save();
+              storeUnsavedDrill.run();
               meanwhile.accept(was.session());
             },
             () -> then.accept(was));

@@ -29,6 +29,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
+import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,29 @@ class ReturnFromDrillTest extends GuiTest {
 
   private void awaitOwnCluster() {
     await("the user's cluster", () -> isThere("show-faults") && isThere("node-n5") && hasLeader());
+  }
+
+  @Test
+  void unsavedDrillOutlivesDrillAndWindow() throws Exception {
+    openConsole(FIVE);
+    openEditor();
+    click("drill-text");
+    type("draft");
+    click("drill-page-catalogue");
+    click("drill-start-the-leader-dies");
+    await("the briefing", () -> isThere("drill-begin"));
+
+    console.quit();
+    clusters.clear();
+    openConsole(FIVE);
+    openEditor();
+
+    await("the text", () -> ((CodeArea) find("drill-text")).getText().equals("draft"));
+  }
+
+  private void openEditor() {
+    click("show-drills");
+    click("drill-page-editor");
   }
 
   private void leaveDrillEarlyAndFindEverythingAgain(ClusterConfig config, String name)

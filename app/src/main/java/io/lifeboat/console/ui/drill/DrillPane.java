@@ -49,6 +49,7 @@ public final class DrillPane extends BorderPane implements Foldable {
   private Page page = Page.CATALOGUE;
   private boolean wasRunning;
   private boolean hadDebrief;
+  private boolean hasOpenedEditor;
 
   /** The pages of the pane. */
   public enum Page {
@@ -114,6 +115,10 @@ public final class DrillPane extends BorderPane implements Foldable {
   public void openPage(Page wanted) {
     page = wanted;
     discard.close();
+    if (wanted == Page.EDITOR && !hasOpenedEditor) {
+      hasOpenedEditor = true;
+      editor.edit(desk.unsaved().handTo(this::unsavedText));
+    }
     buttons.forEach((each, button) -> button.setSelected(each == wanted));
     setCenter(content(wanted));
     show();
@@ -129,11 +134,17 @@ public final class DrillPane extends BorderPane implements Foldable {
         });
   }
 
+  /** Empty if there are no unsaved changes. */
+  private String unsavedText() {
+    String text = writtenText.get();
+    return saver.hasUnsavedChanges(text) ? text : "";
+  }
+
   private void confirmDiscard(Runnable replace) {
-    if (saver.hasUnsavedChanges(writtenText.get())) {
-      discard.ask(Text.of(DrillMsg.EDIT_DISCARD_ASK), DrillMsg.EDIT_DISCARD, replace);
-    } else {
+    if (unsavedText().isEmpty()) {
       replace.run();
+    } else {
+      discard.ask(Text.of(DrillMsg.EDIT_DISCARD_ASK), DrillMsg.EDIT_DISCARD, replace);
     }
   }
 
@@ -180,7 +191,7 @@ public final class DrillPane extends BorderPane implements Foldable {
     boolean ends = hasDebrief && !hadDebrief;
     wasRunning = running;
     hadDebrief = hasDebrief;
-    if (discard.isVisible() && !saver.hasUnsavedChanges(writtenText.get())) {
+    if (discard.isVisible() && unsavedText().isEmpty()) {
       discard.close();
     }
     Objects.requireNonNull(buttons.get(Page.DEBRIEF)).setDisable(!hasDebrief);

@@ -32,6 +32,7 @@ public final class DrillController {
 
   private final Opener opener;
   private final DrillFiles files;
+  private final UnsavedDrill unsaved;
   private final DrillHistory history;
   private final Executor work;
   private final Executor home;
@@ -81,6 +82,7 @@ public final class DrillController {
       InstantSource clock) {
     this.opener = opener;
     this.files = files;
+    this.unsaved = new UnsavedDrill(files.unsavedFile());
     this.history = history;
     this.work = work;
     this.home = home;
@@ -105,6 +107,10 @@ public final class DrillController {
    * @param best the user's best score, from 0 to 100; null without one
    */
   public record ListEntry(Drill drill, boolean own, @Nullable Integer best, boolean isPassed) {}
+
+  public UnsavedDrill unsaved() {
+    return unsaved;
+  }
 
   public void setOnChange(Runnable listener) {
     onChange = listener;

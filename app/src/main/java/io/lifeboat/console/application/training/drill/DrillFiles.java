@@ -94,6 +94,10 @@ public final class DrillFiles {
     }
   }
 
+  Path unsavedFile() {
+    return folder.resolve("unsaved.draft");
+  }
+
   static String fileName(Drill drill) {
     return drill.id() + SUFFIX;
   }
