@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.bootstrap.RunRecording;
+import javafx.geometry.Bounds;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,8 +37,7 @@ class LiveScrubTest extends GuiTest {
 
     press(KeyCode.SPACE);
     await("the bar", () -> isThere("replay-bar"));
-    await(
-        "all of the run", () -> textOf("replay-status").startsWith("The run is still in progress"));
+    await("all of the run", () -> textOf("replay-status").startsWith("The run continues"));
     press(KeyCode.HOME);
     await("the beginning", () -> textOf("replay-position").startsWith("+00:00.000"));
     press(KeyCode.SHIFT, KeyCode.RIGHT);
@@ -47,6 +47,7 @@ class LiveScrubTest extends GuiTest {
     cluster.submit(new KillNode(NodeId.of(3), 0));
     await("it goes on", () -> state().commands().isEmpty() || !state().events().isEmpty());
     assertThat(describe("n1")).contains("Leader");
+    await("the command's result", () -> textOf("last-command").equals("Kill n3: done"));
 
     press(KeyCode.END);
     await("live again", () -> !isThere("replay-bar"));
@@ -54,13 +55,20 @@ class LiveScrubTest extends GuiTest {
   }
 
   @Test
-  void writesNoteToRunLogbook() {
+  void writesNoteToRunLogbook() throws Exception {
     press(KeyCode.SPACE);
     await("the bar", () -> isThere("replay-bar"));
     await("the recording", () -> !textOf("replay-position").isEmpty());
     press(KeyCode.B);
     await("in the logbook", () -> cluster.asked().contains(new WriteNote("Bookmark", true)));
+    awaitFrames();
+    assertThat(onFx(() -> boundsOf("message").intersects(boundsOf("replay-bar")))).isFalse();
+    assertThat(onFx(() -> find("replay-bookmark").getAccessibleText())).contains("live time");
     click("replay-end");
     await("live again", () -> !isThere("replay-bar"));
+  }
+
+  private Bounds boundsOf(String id) {
+    return find(id).localToScene(find(id).getLayoutBounds());
   }
 }

@@ -143,7 +143,7 @@ class RecordingWindowTest extends GuiTest {
 
     press(KeyCode.LEFT);
 
-    await("the message", () -> textOf("message").endsWith("in the same millisecond."));
+    await("the message", () -> textOf("replay-status").startsWith("Same millisecond, +"));
   }
 
   private void expectNoMoreAfter(String button) throws Exception {

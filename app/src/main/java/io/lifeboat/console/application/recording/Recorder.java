@@ -30,13 +30,10 @@ public final class Recorder implements AutoCloseable {
     return new Recorder(file, writer, cluster.subscribe(writer));
   }
 
-  /** The file. Events are written to it within {@link #BEHIND_MS}. */
+  /** The file. Events are written to it within a second, if the disk is fast enough. */
   public Path file() {
     return file;
   }
-
-  /** How far the file can lag behind the run, provided the disk is fast enough. */
-  public static final long BEHIND_MS = 1_000;
 
   /**
    * Reports, on any thread, when the recording is no longer whole. Replaces earlier listeners.

@@ -1,7 +1,9 @@
 package io.lifeboat.console.ui.frame;
 
 import io.lifeboat.console.ui.control.Labels;
+import java.util.function.DoubleSupplier;
 import javafx.css.PseudoClass;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.StackPane;
@@ -15,6 +17,7 @@ public final class MessageLine extends Label {
   private static final long SHOWN_NANOS = 8_000_000_000L;
 
   private long untilNanos;
+  private DoubleSupplier barHeight = () -> 0;
 
   public MessageLine() {
     setId("message");
@@ -33,8 +36,14 @@ public final class MessageLine extends Label {
     pseudoClassStateChanged(PRESENTED, on);
   }
 
+  /** Raises the message by the height of a bar, such as that of a replay. */
+  public void keepAbove(DoubleSupplier height) {
+    barHeight = height;
+  }
+
   public void showMessage(String text) {
     setText(text);
+    StackPane.setMargin(this, new Insets(0, 0, Math.max(0, barHeight.getAsDouble()), 0));
     Labels.setShown(this, true);
     untilNanos = System.nanoTime() + SHOWN_NANOS;
   }

@@ -1,6 +1,5 @@
 package io.lifeboat.console.ui.replay;
 
-import io.lifeboat.console.application.recording.Recorder;
 import io.lifeboat.console.application.recording.replay.Landmark;
 import io.lifeboat.console.application.recording.replay.RecordingIndex.Progress;
 import io.lifeboat.console.application.recording.replay.ReplayPlayer;
@@ -62,6 +61,10 @@ public final class ReplayBar extends VBox {
   private List<Landmark> landmarks = List.of();
   private long landmarksAt = System.nanoTime() - LANDMARKS_NANOS;
   private @Nullable Progress drawn;
+
+  /** The target of the last step that was too small for the clock. */
+  private long smallStepMicros = -1;
+
   private boolean showing;
   private boolean playing;
 
@@ -96,12 +99,12 @@ public final class ReplayBar extends VBox {
       end.textProperty().bind(i18n.bind(ReplayMsg.TO_LIVE));
       end.getStyleClass().remove("icon-button");
     }
-    Button mark =
-        button(ReplayMsg.BOOKMARK, "replay-bookmark", MaterialDesignB.BOOKMARK_PLUS_OUTLINE);
+    Button mark = button(bookmarkName(), "replay-bookmark", MaterialDesignB.BOOKMARK_PLUS_OUTLINE);
     play.setGraphic(new FontIcon(MaterialDesignP.PLAY));
     note.setId("replay-note");
     note.setPrefColumnCount(16);
-    Inputs.setPrompt(note, i18n.bind(ReplayMsg.NOTE_PROMPT));
+    Inputs.setPrompt(
+        note, i18n.bind(controller.isLive() ? ReplayMsg.NOTE_PROMPT_LIVE : ReplayMsg.NOTE_PROMPT));
     note.setOnAction(e -> saveNote());
     status.setId("replay-status");
     status.setAlignment(Pos.CENTER_RIGHT);
@@ -130,6 +133,11 @@ public final class ReplayBar extends VBox {
     status.setMinWidth(0);
     note.setMinWidth(90);
     return row;
+  }
+
+  /** A live run's logbook dates each entry when it is written. */
+  private ReplayMsg bookmarkName() {
+    return controller.isLive() ? ReplayMsg.BOOKMARK_LIVE : ReplayMsg.BOOKMARK;
   }
 
   private ChoiceBox<ReplaySpeed> createSpeedChoice() {
@@ -186,7 +194,7 @@ public final class ReplayBar extends VBox {
           if (!move.test(player)) {
             say.accept(i18n.text(ReplayMsg.NOTHING_THERE));
           } else if (before.equals(ReplayTimeFormatter.format(player.requestedMicros()))) {
-            say.accept(i18n.text(ReplayMsg.SAME_MILLISECOND));
+            smallStepMicros = player.requestedMicros();
           }
         });
   }
@@ -272,7 +280,7 @@ public final class ReplayBar extends VBox {
     all.put(ReplayMsg.ON_FIVE, () -> seekBy(STEP_MICROS));
     all.put(ReplayMsg.SLOWER, this::slowDown);
     all.put(ReplayMsg.FASTER, this::speedUp);
-    all.put(ReplayMsg.BOOKMARK, this::addBookmark);
+    all.put(bookmarkName(), this::addBookmark);
     JumpMenu.Jump.ALL.forEach(jump -> all.put(jump.name(), () -> jump(jump::execute)));
     return all;
   }
@@ -289,7 +297,7 @@ public final class ReplayBar extends VBox {
       case ON_FIVE -> "Shift+→";
       case SLOWER -> "[";
       case FASTER -> "]";
-      case BOOKMARK -> "B";
+      case BOOKMARK, BOOKMARK_LIVE -> "B";
       default -> "";
     };
   }
@@ -368,6 +376,9 @@ public final class ReplayBar extends VBox {
   }
 
   private String status(PlaybackStatus standing, Progress progress) {
+    if (standing.atMicros() == smallStepMicros) {
+      return i18n.text(ReplayMsg.SAME_MILLISECOND, smallStepMicros % 1_000);
+    }
     Text damage = progress.describeDamage();
     if (standing.notesProblem() != null) {
       return i18n.text(ReplayMsg.NOTES_NOT_KEPT, standing.notesProblem());
@@ -380,7 +391,7 @@ public final class ReplayBar extends VBox {
       return i18n.text(ReplayMsg.STATUS_READING, part);
     }
     if (controller.isLive()) {
-      return i18n.text(ReplayMsg.STATUS_LIVE, Recorder.BEHIND_MS / 1_000);
+      return i18n.text(ReplayMsg.STATUS_LIVE);
     }
     return i18n.text(progress.describeEnd());
   }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The answer to the last read or write by hand: a sentence, and what it means. */
 record HandAnswer(Text sentence, List<Text> details, boolean isTrouble) {
-  private static final int MAX_VALUE_CHARS = 500;
+  private static final int MAX_VALUE_CHARS = 100;
 
   static HandAnswer refused(Text reason) {
     return new HandAnswer(Text.of(ReplicasMsg.REFUSED), List.of(reason), true);

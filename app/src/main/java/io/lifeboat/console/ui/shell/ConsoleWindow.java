@@ -225,6 +225,8 @@ public final class ConsoleWindow {
     addLayoutTools();
     display.presentingProperty().addListener((o, was, is) -> panels.overview().requestFocus());
     display.presentingProperty().subscribe(message::setPresenting);
+    message.keepAbove(
+        () -> display.presentingProperty().get() ? 0 : foot.getHeight() - footer.getHeight());
     bindAppearance();
   }
 
@@ -546,7 +548,8 @@ public final class ConsoleWindow {
     Headline headline = healing.headline(shown);
     status.show(shown, headline, presentation.replayIndicator(), now);
     presentation.show(shown, headline, now);
-    footer.show(shown);
+    // Commands act on the present, also while the display is frozen.
+    footer.show(display.latest());
     overlays.tour().show(display.latest());
     overlays.palette().showLock(display.latest().areFaultsLocked());
     side.show(shown);

@@ -168,6 +168,9 @@ final class FailoverHeadline {
     if (hasRecoveredWithLoss(failover, state)) {
       return Text.of(HeadlineMsg.WRITE_LOST);
     }
+    if (!state.service().leaderReady() && !state.safety().hasViolation()) {
+      return Text.of(HeadlineMsg.WRITES_NOT_KNOWN);
+    }
     SafetyView.Property proof =
         state.run().algorithm() == Algorithm.RAFT
             ? SafetyView.Property.LEADER_COMPLETENESS

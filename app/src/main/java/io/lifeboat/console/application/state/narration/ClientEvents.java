@@ -83,7 +83,7 @@ final class ClientEvents {
   /** Names the length of the whole outage. The fact leaves out the time with only refusals. */
   static EventText available(NarrationContext context, Fact.ServiceAvailable f) {
     long outageMicros = context.before().timeline().currentOutageMicros(context.atMicros());
-    long outageMs = Math.max(f.unavailableMs(), outageMicros / 1_000);
+    long outageMs = Math.max(f.unavailableMs(), Math.round(outageMicros / 1_000.0));
     return clientEvent(
             Severity.NOTICE,
             Text.of(FactsMsg.SERVICE_AVAILABLE, Duration.ofMillis(outageMs)),

@@ -24,6 +24,7 @@ import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ScanOccasion;
+import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.command.QuorumForecast;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -126,6 +127,15 @@ class HeadlineTest {
 
     assertThat(said(facts))
         .startsWith("The quorum was recovered from n2. 3 acknowledged writes were lost.");
+  }
+
+  @Test
+  void writesAreNotCalledKeptBeforeLeaderIsReady() {
+    Facts facts = leaderKilled().pause(600).elected(2, 2);
+    facts.add(new Fact.LogShape(N2, 1, 20, 0, List.of(new TermRun(1, 1), new TermRun(20, 2))));
+
+    assertThat(said(facts)).endsWith("Whether a write was lost is not known yet.");
+    assertThat(said(facts.ready(2, 2))).endsWith("No acknowledged write was lost.");
   }
 
   @Test
