@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.console.application.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ public final class UnsavedDrill {
 
   private final Path file;
   private @Nullable Supplier<String> text;
+  private volatile boolean isUnreadable;
 
   UnsavedDrill(Path file) {
     this.file = file;
@@ -42,15 +44,23 @@ public final class UnsavedDrill {
 
   private String read() {
     try {
-      return Files.exists(file) && Files.size(file) <= MAX_BYTES ? Files.readString(file) : "";
+      if (Files.exists(file) && Files.size(file) > MAX_BYTES) {
+        throw new IOException("larger than " + MAX_BYTES + " bytes");
+      }
+      return Files.exists(file) ? Files.readString(file) : "";
     } catch (IOException e) {
       log.warn("The unsaved drill cannot be read: {}", file, e);
+      isUnreadable = true;
       return "";
     }
   }
 
   private void write(String kept) {
     try {
+      if (isUnreadable && Files.exists(file)) {
+        RejectedFile.moveAside(file);
+      }
+      isUnreadable = false;
       if (kept.isEmpty()) {
         Files.deleteIfExists(file);
       } else {

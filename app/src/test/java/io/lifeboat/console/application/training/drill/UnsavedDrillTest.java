@@ -2,6 +2,9 @@ package io.lifeboat.console.application.training.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,5 +26,16 @@ class UnsavedDrillTest {
     second.takeBack().run();
 
     assertThat(file).doesNotExist();
+  }
+
+  @Test
+  void unreadableDraftIsMovedAsideInsteadOfDeleted() throws IOException {
+    byte[] utf16 = "草稿".getBytes(StandardCharsets.UTF_16);
+    UnsavedDrill unsaved = new UnsavedDrill(Files.write(folder.resolve("unsaved.draft"), utf16));
+
+    assertThat(unsaved.handTo(() -> "")).isEmpty();
+    unsaved.takeBack().run();
+
+    assertThat(folder.resolve("unsaved.draft.refused")).hasBinaryContent(utf16);
   }
 }
