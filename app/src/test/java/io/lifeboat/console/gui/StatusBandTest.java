@@ -74,20 +74,19 @@ class StatusBandTest extends GuiTest {
     ScriptedCluster scripted = new ScriptedCluster(5, true);
     open(scripted, 1080, 640);
     awaitLeader(NodeId.of(1));
-    await(
-        "the alarm",
-        () -> {
-          scripted.tell(Degradations.figures(0, 40));
-          return isThere("alarm-banner") && textOf("banner-title").startsWith("Many requests");
-        });
+    refuseUntilAlarm(scripted);
     Label title = (Label) find("banner-title");
     double usual = onFx(() -> title.getFont().getSize());
 
     click("freeze-display");
+    await("the mark that narrows the banner", () -> isThere("past-mark"));
+    awaitFrames();
     await(
         "the longest title",
         () -> {
-          scripted.tell(Degradations.figures(400, 0));
+          // The title lasts for the off-delay of 2 s. If no frame showed it, the alarm is repeated.
+          scripted.tell(
+              isThere("alarm-banner") ? Degradations.figures(400, 0) : Degradations.figures(0, 40));
           return textOf("banner-title").startsWith("Live: Just ended: Many requests");
         });
     awaitFrames();
@@ -102,7 +101,17 @@ class StatusBandTest extends GuiTest {
     shot("band-long-title");
 
     click("freeze-display");
+    refuseUntilAlarm(scripted);
     await("the usual size", () -> title.getFont().getSize() == usual);
+  }
+
+  private void refuseUntilAlarm(ScriptedCluster scripted) {
+    await(
+        "the alarm",
+        () -> {
+          scripted.tell(Degradations.figures(0, 40));
+          return isThere("alarm-banner") && textOf("banner-title").startsWith("Many requests");
+        });
   }
 
   @Test
