@@ -7,6 +7,6 @@ package io.lifeboat.cluster.model;
  *
  * @param by the node that listens
  * @param of the node that it listens to
- * @param silentMs time since the last heartbeat from that node, or its last response to one
+ * @param silentMs time since its last heartbeat or response, or since the listener was elected
  */
 public record LinkSuspicion(NodeId by, NodeId of, long silentMs, double phi) {}

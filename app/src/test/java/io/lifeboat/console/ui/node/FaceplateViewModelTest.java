@@ -2,13 +2,18 @@ package io.lifeboat.console.ui.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.node.FaceplateViewModel.Comparison;
 import io.lifeboat.console.ui.node.FaceplateViewModel.Row;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A node's belief beside the truth. */
@@ -68,6 +73,23 @@ class FaceplateViewModelTest {
             org.assertj.core.groups.Tuple.tuple("digest", ReplicasMsg.NOT_COMPARED),
             org.assertj.core.groups.Tuple.tuple("suspicion", UiMsg.NOT_KNOWN),
             org.assertj.core.groups.Tuple.tuple("links", UiMsg.LINKS_NONE_CUT));
+  }
+
+  @Test
+  void silenceIsLowerBoundBecauseNewLeaderCountsFromItsElection() {
+    LinkSuspicion sinceElection = new LinkSuspicion(NodeId.of(2), NodeId.of(1), 31_000, 100);
+    ConsoleState state =
+        Facts.healthy(3)
+            .killed(1)
+            .pause(80_000)
+            .ready(2, 2)
+            .pause(31_000)
+            .add(new Fact.Suspicions(List.of(sinceElection)))
+            .state();
+
+    assertThat(of(state, 1).rows())
+        .map(row -> Messages.strict(Language.ENGLISH).format(row.value()))
+        .anyMatch(value -> value.contains("no heartbeat for at least 31"));
   }
 
   @Test
