@@ -19,6 +19,7 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -179,6 +180,10 @@ class EveryFaultEndsTest {
     cluster = new EmbeddedCluster(config);
     store = ConsoleStore.of(cluster);
     cluster.start().toCompletableFuture().get();
+    // A majority already serves, but a fault of a node that is still starting would be skipped.
+    awaitState(
+        "all nodes",
+        state -> state.nodes().stream().allMatch(node -> node.status() == NodeStatus.RUNNING));
     awaitState(
         "some writes",
         state -> WriteCount.of(state).filter(count -> count.written() > 20).isPresent());
