@@ -1,6 +1,7 @@
 package io.lifeboat.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.linesOf;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -38,17 +39,21 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.faults.OfferedFault;
 import io.lifeboat.console.ui.status.Healed;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -63,6 +68,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class EveryFaultEndsTest {
   private static final Duration LIMIT = Duration.ofSeconds(90);
 
+  @TempDir private Path etcdDirectory;
   private EmbeddedCluster cluster;
   private ConsoleStore store;
 
@@ -177,7 +183,9 @@ class EveryFaultEndsTest {
   }
 
   private void start(ClusterConfig config) throws Exception {
-    cluster = new EmbeddedCluster(config);
+    cluster =
+        new EmbeddedCluster(
+            config.engine().isExternal() ? config.withDataDirectory(etcdDirectory) : config);
     store = ConsoleStore.of(cluster);
     cluster.start().toCompletableFuture().get();
     // A majority already serves, but a fault of a node that is still starting would be skipped.
@@ -230,12 +238,26 @@ class EveryFaultEndsTest {
   private void run(Command command) throws Exception {
     Submission submission = cluster.submit(command);
     assertThat(submission.outcome().toCompletableFuture().get())
+        .as(this::etcdPeerStatus)
         .isNotInstanceOf(Outcome.Fail.class);
     awaitState(
         "its facts",
         state ->
             state.commands().stream()
                 .anyMatch(each -> each.id().equals(submission.id()) && each.outcome() != null));
+  }
+
+  /** Only its logs tell which voter etcd takes for inactive (etcd-io/etcd#14523). */
+  private String etcdPeerStatus() {
+    return cluster.config().nodes().stream()
+        .map(node -> etcdDirectory.resolve(node + ".log"))
+        .filter(Files::exists)
+        .flatMap(
+            log ->
+                linesOf(log).stream()
+                    .filter(line -> line.contains("peer became"))
+                    .map(line -> log.getFileName() + " " + line))
+        .collect(Collectors.joining("\n"));
   }
 
   private HealingProcedure healAll() {
