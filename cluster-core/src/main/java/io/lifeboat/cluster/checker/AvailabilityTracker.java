@@ -40,11 +40,6 @@ public final class AvailabilityTracker {
     }
   }
 
-  /** Whether the service was unavailable at the last fact. */
-  public boolean isUnavailable() {
-    return openSince != null;
-  }
-
   /**
    * The total unavailable time between two moments on the clock of the facts. An open interval
    * counts up to the end.

@@ -14,7 +14,6 @@ class AvailabilityTrackerTest {
   @Test
   void isZeroWithoutReports() {
     assertThat(tracker.unavailableMs(0, END)).isZero();
-    assertThat(tracker.isUnavailable()).isFalse();
   }
 
   @Test
@@ -31,7 +30,6 @@ class AvailabilityTrackerTest {
   void countsOpenIntervalUntilEnd() {
     tracker.accept(at(1, 98_500_000, new Fact.ServiceUnavailable(98_000_000)));
 
-    assertThat(tracker.isUnavailable()).isTrue();
     assertThat(tracker.unavailableMs(0, END)).isEqualTo(2_000);
   }
 
