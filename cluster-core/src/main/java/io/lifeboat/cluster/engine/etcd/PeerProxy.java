@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine.etcd;
 
+import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
@@ -12,6 +13,7 @@ import java.io.OutputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -51,6 +53,7 @@ final class PeerProxy implements AutoCloseable {
   private final Supplier<Optional<NodeId>> leader;
   private final Function<NodeId, Optional<Long>> pids;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+  private final Map<Link, Socket> latestStreams = new ConcurrentHashMap<>();
 
   private interface Exchange {
     void run() throws IOException, InterruptedException;
@@ -219,6 +222,7 @@ final class PeerProxy implements AutoCloseable {
 
   private void stream(Request request, NodeId receiver) throws IOException {
     NodeId sender = request.callee;
+    latestStreams.put(new Link(sender, receiver), request.socket);
     if (network.refuses(receiver, sender)) {
       network.counters().countRefused(receiver, sender);
       return;
@@ -299,17 +303,19 @@ final class PeerProxy implements AutoCloseable {
     RaftMessage message = RaftMessage.parse(body);
     if (network.refuses(from, to)) {
       monitor.onRefused(from, to, message);
-      return;
-    }
-    boolean isCut = network.matrix().isCut(from, to);
-    if (network.isFaultFree(from, to)) {
+      Http.close(request.socket);
+      // After a failed post, etcd takes the peer for inactive until a new stream opens. If the
+      // peer has started in the meantime, its streams may all be open already.
+      Socket stream = latestStreams.get(new Link(to, from));
+      if (stream != null && !network.refuses(from, to)) {
+        Http.close(stream);
+      }
+    } else if (network.isFaultFree(from, to)) {
       relay(from, to, message, () -> {});
       pass(request, body);
     } else {
       relay(from, to, message, () -> spawn(() -> postLater(request, body)));
-      if (isCut) {
-        stallWhileCut(from, to);
-      } else {
+      if (stallWhileCut(from, to)) {
         request.socket.getOutputStream().write(ACCEPTED);
       }
     }
