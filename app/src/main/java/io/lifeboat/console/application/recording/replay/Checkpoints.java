@@ -57,10 +57,6 @@ final class Checkpoints {
     return new Checkpoint(at * distance, folds.get(at));
   }
 
-  synchronized int interval() {
-    return distance;
-  }
-
   synchronized int size() {
     return folds.size();
   }

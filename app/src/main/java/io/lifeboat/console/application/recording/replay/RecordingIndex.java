@@ -206,10 +206,6 @@ public final class RecordingIndex implements AutoCloseable {
     return checkpoints.before(lines);
   }
 
-  int checkpointInterval() {
-    return checkpoints.interval();
-  }
-
   int checkpointCount() {
     return checkpoints.size();
   }

@@ -117,15 +117,14 @@ class ReplayCostTest {
       long memory = used() - before;
       double[] seeks = seeks(index);
       log.warn(
-          "{} facts, {} MB: first picture {} ms, whole index {} ms ({} facts/s), {} checkpoints"
-              + " every {}, {} MB of memory; seek p50 {} ms, p99 {} ms, longest {} ms",
+          "{} facts, {} MB: first picture {} ms, whole index {} ms ({} facts/s), {} checkpoints,"
+              + " {} MB of memory; seek p50 {} ms, p99 {} ms, longest {} ms",
           facts,
           Files.size(file) >> 20,
           first / 1_000_000,
           whole / 1_000_000,
           facts * 1_000_000_000L / whole,
           index.checkpointCount(),
-          index.checkpointInterval(),
           memory >> 20,
           seeks[SEEKS / 2],
           seeks[SEEKS * 99 / 100],
