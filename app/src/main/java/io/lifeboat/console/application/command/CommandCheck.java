@@ -142,7 +142,10 @@ final class CommandCheck {
               ? ALLOWED
               : refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOTHING_TO_HEAL);
       case NemesisCommand.HealAll _ ->
-          state.areFaultsLocked() && state.faults().isEmpty() && state.cutLinks().isEmpty()
+          state.areFaultsLocked()
+                  && state.faults().isEmpty()
+                  && state.cutLinks().isEmpty()
+                  && state.run().surroundings().silent().isEmpty()
               ? refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOTHING_TO_HEAL)
               : ALLOWED;
       case NemesisCommand.RearmFaults _ ->

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.healing;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
@@ -126,6 +127,9 @@ public final class HealingProcedure {
         commands.add(each.command());
         if (each.kind() == Kind.LOCK) {
           unlockedMicros = state.nowMicros();
+        } else if (each.command() instanceof HealAll) {
+          // It locks the faults, even if they were unlocked a moment ago.
+          given.removeIf(earlier -> earlier.kind() == Kind.LOCK);
         }
         if (alone) {
           break;

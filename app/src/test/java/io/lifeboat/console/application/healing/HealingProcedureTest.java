@@ -17,6 +17,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
@@ -179,6 +180,35 @@ class HealingProcedureTest {
     healing.nextCommands(silent.add(new Fact.NodeAnswering(N2, true)).state(), 2);
 
     assertThat(english(healing.report(silent.state()))).isEqualTo("Back to normal: n2 resumed.");
+  }
+
+  @Test
+  void unlocksAgainAfterResumingProcessThatFellSilentLater() {
+    Facts late = Facts.healthy(3).pause(5_000).add(new Fact.FaultsBlocked(""));
+    HealingProcedure healing =
+        new HealingProcedure(late.state(), "", false, CommandService::isPossible, 0);
+    assertThat(healing.nextCommands(late.state(), 1)).containsExactly(new RearmFaults());
+
+    late.add(new Fact.FaultsRearmed()).add(new Fact.NodeAnswering(N3, false));
+    assertThat(healing.nextCommands(late.state(), 2)).containsExactly(new HealAll(""));
+
+    late.add(new Fact.FaultsBlocked("")).add(new Fact.NodeAnswering(N3, true));
+    assertThat(healing.nextCommands(late.state(), 3)).containsExactly(new RearmFaults());
+    assertThat(english(healing.report(late.add(new Fact.FaultsRearmed()).state())))
+        .isEqualTo("Back to normal: faults unlocked and n3 resumed.");
+  }
+
+  @Test
+  void resumesUnresponsiveProcessWhileFaultsAreLocked() {
+    ConsoleState state =
+        Facts.healthy(3)
+            .pause(5_000)
+            .add(new Fact.FaultsBlocked("pause"))
+            .add(new Fact.NodeAnswering(N2, false))
+            .state();
+    HealingProcedure healing = new HealingProcedure(state, "", true, CommandService::isPossible, 0);
+
+    assertThat(healing.nextCommands(state, 1)).containsExactly(new HealAll(""));
   }
 
   @Test
