@@ -201,7 +201,19 @@ commit=${commit}
   </build>
 
   <profiles>
-    <!-- The slow tests of this module mostly wait. Maven in an older JVM can use only one fork. -->
+    <!-- The tests of this module mostly wait. Maven in an older JVM can use only one fork. -->
+    <profile>
+      <id>tests-together</id>
+      <activation>
+        <jdk>[25,)</jdk>
+        <property>
+          <name>tests.together</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.integration.forks>4</tests.integration.forks>
+      </properties>
+    </profile>
     <profile>
       <id>all-tests</id>
       <activation>
@@ -210,9 +222,6 @@ commit=${commit}
           <name>tests.all</name>
         </property>
       </activation>
-      <properties>
-        <tests.integration.forks>4</tests.integration.forks>
-      </properties>
       <build>
         <plugins>
           <plugin>
