@@ -186,7 +186,7 @@ final class ReportFormatter {
   }
 
   private static String duration(double ms) {
-    return timestamp(Math.round(ms * MICROS_PER_MS));
+    return timestamp(toDuration(ms).toNanos() / 1_000);
   }
 
   String state(RunReport report) {

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.xml.sax.InputSource;
 import tools.jackson.databind.JsonNode;
@@ -232,5 +233,24 @@ class RunReportTest {
 
     assertThat(new ReportFormatter(ENGLISH).service(service).getFirst())
         .isEqualTo("29.74 % of the requests were served: 82,547 of 277,554.");
+  }
+
+  @Test
+  void roundsSingleOutageAndTotalAlike() {
+    RunReport.ServiceStatistics service =
+        new RunReport.ServiceStatistics(9_000, 737.6, 0, 737.6, 1, 900, 0, 0, 0);
+
+    assertThat(new ReportFormatter(ENGLISH).service(service))
+        .contains("Outages: one, which lasted 738 ms.")
+        .anySatisfy(line -> assertThat(line).contains("outages lasted 0:00:00.738."));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, Outages: none.", "2, Outages: 2; the longest lasted 600 ms."})
+  void namesLongestOutageOnlyAmongSeveral(int outages, String expected) {
+    RunReport.ServiceStatistics service =
+        new RunReport.ServiceStatistics(9_000, outages * 500, 0, 600, outages, 900, 0, 0, 0);
+
+    assertThat(new ReportFormatter(ENGLISH).service(service)).contains(expected);
   }
 }
