@@ -2,12 +2,17 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
+import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.demo.Demo;
@@ -161,6 +166,26 @@ class PresentationTest extends GuiTest {
     size(1900, 1000);
     awaitFrames();
     shot("presentation-1900x1000-dark");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void healAllAndLockRepairsDamageAndLeavesFaultsLocked(boolean hasActiveFault) throws Exception {
+    present(1440, 900);
+    NodeId damaged = NodeId.of(4);
+    if (hasActiveFault) {
+      cluster.submit(new KillNode(NodeId.of(3), 0));
+    }
+    cluster.submit(new DamageFiles(damaged, FileDamage.FLIP_BITS, 0, 1, false));
+    await("the damage", () -> state().isDamaged(state().node(damaged).orElseThrow()));
+
+    press(KeyCode.CONTROL, KeyCode.K);
+    type("heal all and lock");
+    press(KeyCode.ENTER);
+
+    await("the repair", () -> cluster.asked().contains(new RebuildNode(damaged)));
+    assertThat(cluster.asked()).containsOnlyOnce(new HealAll("")).doesNotContain(new RearmFaults());
+    assertThat(state().areFaultsLocked()).isTrue();
   }
 
   @Test

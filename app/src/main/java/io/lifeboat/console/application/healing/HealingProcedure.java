@@ -44,7 +44,7 @@ public final class HealingProcedure {
    * Plans the first step for this state.
    *
    * @param reason for the command log; may be empty
-   * @param keepsLock whether faults that were locked before stay locked
+   * @param keepsLock whether it leaves the faults locked
    * @param possible whether a command is possible in a state
    */
   public HealingProcedure(
@@ -54,7 +54,7 @@ public final class HealingProcedure {
       BiPredicate<Command, ConsoleState> possible,
       long nowNanos) {
     this.reason = reason;
-    this.keepsLock = keepsLock && state.areFaultsLocked();
+    this.keepsLock = keepsLock;
     this.possible = possible;
     this.startedMicros = state.nowMicros();
     this.faults = state.faults().size();

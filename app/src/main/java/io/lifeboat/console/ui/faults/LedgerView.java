@@ -17,11 +17,10 @@ import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.faults.LedgerViewModel.Entry;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.status.HealingController;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -39,6 +38,7 @@ final class LedgerView extends BorderPane {
   private static final PseudoClass VERIFIED = PseudoClass.getPseudoClass("verified");
 
   private final Actions actions;
+  private final HealingController healing;
   private final I18n i18n;
   private final VBox list = Boxes.column("ledger");
   private final TextField reason = new TextField();
@@ -48,19 +48,18 @@ final class LedgerView extends BorderPane {
   private final Label blocked = Labels.wrapping();
   private final Map<String, Row> rows = new LinkedHashMap<>();
   private @Nullable LedgerViewModel last;
-  private Consumer<String> onHeal = why -> {};
-  private BooleanSupplier mayLock = () -> false;
 
-  LedgerView(Actions actions, I18n i18n) {
+  LedgerView(Actions actions, HealingController healing, I18n i18n) {
     this.actions = actions;
+    this.healing = healing;
     this.i18n = i18n;
     setId("ledger-page");
     list.setId("ledger");
     setCenter(LiveScrollPane.vertical(list, "fault-scroll"));
-    heal = new ActionButton("ledger-heal-all", this::healAll);
+    heal = new ActionButton("ledger-heal-all", () -> healing.start(takeReason()));
     heal.button().getStyleClass().add("heal-all");
     rearm = new ActionButton("ledger-rearm", () -> actions.submit(new RearmFaults()));
-    lock = new ActionButton("ledger-lock", this::healAndLock);
+    lock = new ActionButton("ledger-lock", () -> healing.startAndLock(takeReason()));
     setBottom(createFooter());
     i18n.languageProperty()
         .addListener(
@@ -74,7 +73,7 @@ final class LedgerView extends BorderPane {
     reason.setId("heal-reason");
     Inputs.setPrompt(reason, i18n.bind(NemesisMsg.HEAL_REASON));
     reason.setMinWidth(0);
-    reason.setOnAction(e -> healAll());
+    reason.setOnAction(e -> healing.start(takeReason()));
     HBox.setHgrow(reason, Priority.ALWAYS);
     heal.setMinWidth(Region.USE_PREF_SIZE);
     rearm.setMinWidth(Region.USE_PREF_SIZE);
@@ -91,30 +90,15 @@ final class LedgerView extends BorderPane {
     return Boxes.column("fault-foot", lever, Boxes.centredRow(6, reason, heal), locking);
   }
 
-  /**
-   * Sets the handler of Heal all.
-   *
-   * @param heal receives the reason, which may be empty
-   * @param locks whether faults can be locked in this window
-   */
-  void setHealAllHandler(Consumer<String> heal, BooleanSupplier locks) {
-    onHeal = heal;
-    mayLock = locks;
-  }
-
-  private void healAll() {
-    onHeal.accept(reason.getText().strip());
+  private String takeReason() {
+    String text = reason.getText().strip();
     reason.clear();
-  }
-
-  private void healAndLock() {
-    actions.submit(new HealAll(reason.getText().strip()));
-    reason.clear();
+    return text;
   }
 
   void show(ConsoleState state) {
     show(heal, actions.healAll());
-    lock.setVisible(mayLock.getAsBoolean());
+    lock.setVisible(healing.canLock());
     lock.show(
         i18n, HealingMsg.LOCK, HealingMsg.LOCK_LINE, actions.isPossible(new HealAll(""), state));
     show(rearm, actions.item("rearm", new RearmFaults()));

@@ -10,11 +10,10 @@ import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.status.HealingController;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.BorderPane;
@@ -29,11 +28,11 @@ public final class NemesisView extends BorderPane implements Foldable {
   private final FaultFormView form;
   private final LedgerView ledger;
 
-  public NemesisView(Display display, Actions actions, I18n i18n) {
+  public NemesisView(Display display, Actions actions, HealingController healing, I18n i18n) {
     this.display = display;
     this.i18n = i18n;
     form = new FaultFormView(display, actions, i18n);
-    ledger = new LedgerView(actions, i18n);
+    ledger = new LedgerView(actions, healing, i18n);
     setId("nemesis");
     getStyleClass().addAll("panel", "nemesis");
     Buttons.withText(setUpPage, "faults-set-up", i18n.bind(NemesisMsg.PAGE_SET_UP));
@@ -99,11 +98,6 @@ public final class NemesisView extends BorderPane implements Foldable {
   public void showForm() {
     openPage(form);
     form.focusType();
-  }
-
-  /** Sets the handler of Heal all, and whether faults can be locked. */
-  public void setHealAllHandler(Consumer<String> heal, BooleanSupplier mayLock) {
-    ledger.setHealAllHandler(heal, mayLock);
   }
 
   /** Opens the list of active faults and focuses its tab. */

@@ -164,7 +164,7 @@ record FaceplateViewModel(
 
   private static List<Row> rows(ConsoleState state, NodeView node) {
     List<Row> rows = new ArrayList<>();
-    if (hasIndexes(node) && node.status() != NodeStatus.RUNNING) {
+    if (hasIndexes(node) && (node.status() != NodeStatus.RUNNING || node.silent())) {
       rows.add(row("figures", UiMsg.FACE_FIGURES, Text.of(UiMsg.FACE_FIGURES_OLD)));
     }
     SurroundingsRows.process(state, node.node())

@@ -19,9 +19,9 @@ import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.keys.ShellCommand;
+import io.lifeboat.console.ui.status.HealingController;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -34,7 +34,7 @@ public final class PaletteEntries {
   private final Predicate<ShellCommand> offered;
   private final Consumer<ShellCommand> run;
   private final Consumer<Command> byKeyAlone;
-  private final BooleanSupplier mayLock;
+  private final HealingController healing;
   private final List<Supplier<List<PaletteEntry>>> ofParts;
 
   /**
@@ -43,7 +43,6 @@ public final class PaletteEntries {
    * @param offered the window commands that apply here
    * @param run runs a window command
    * @param byKeyAlone receives a command that Enter triggers before anything was typed or chosen
-   * @param mayLock whether faults can be locked here
    * @param ofParts the entries that the window's components add, in order
    */
   public PaletteEntries(
@@ -53,7 +52,7 @@ public final class PaletteEntries {
       Predicate<ShellCommand> offered,
       Consumer<ShellCommand> run,
       Consumer<Command> byKeyAlone,
-      BooleanSupplier mayLock,
+      HealingController healing,
       List<Supplier<List<PaletteEntry>>> ofParts) {
     this.actions = actions;
     this.display = display;
@@ -61,7 +60,7 @@ public final class PaletteEntries {
     this.offered = offered;
     this.run = run;
     this.byKeyAlone = byKeyAlone;
-    this.mayLock = mayLock;
+    this.healing = healing;
     this.ofParts = List.copyOf(ofParts);
   }
 
@@ -97,7 +96,7 @@ public final class PaletteEntries {
               ShellCommand.HEAL_ALL.keys(),
               heal.isPossible(),
               () -> run.accept(ShellCommand.HEAL_ALL)));
-      if (mayLock.getAsBoolean()) {
+      if (healing.canLock()) {
         ActionItem lock = actions.item("lock", new HealAll(""));
         all.add(
             new PaletteEntry(
@@ -105,7 +104,7 @@ public final class PaletteEntries {
                 i18n.text(HealingMsg.LOCK_LINE),
                 "",
                 lock.isPossible(),
-                () -> actions.submit(lock.command())));
+                () -> healing.startAndLock("")));
       }
       all.add(entry(actions.item("rearm", new RearmFaults()), ""));
     }

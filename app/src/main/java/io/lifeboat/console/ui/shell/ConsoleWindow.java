@@ -135,16 +135,7 @@ public final class ConsoleWindow {
             this::canLockFaults,
             text -> showMessage(i18n.text(text)));
     Panels all = new Panels(i18n, look, deck -> workspaceLayout().reveal(deck));
-    side =
-        new SideTabs(
-            all,
-            display,
-            actions,
-            i18n,
-            look,
-            this::showMessage,
-            healing::start,
-            this::canLockFaults);
+    side = new SideTabs(all, display, actions, i18n, look, this::showMessage, healing);
     ClusterPage.Handlers handlers =
         new ClusterPage.Handlers(
             side::showForm,
@@ -240,7 +231,7 @@ public final class ConsoleWindow {
         command -> command != ShellCommand.TOUR || user.role().canRunDemos(),
         this::run,
         command -> commands.injectByKey(command),
-        this::canLockFaults,
+        healing,
         List.of(
             panels.registry()::paletteEntries,
             () -> user.role().canInjectFaults() ? faults.entries() : List.of(),

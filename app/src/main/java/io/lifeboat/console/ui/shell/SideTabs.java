@@ -21,9 +21,9 @@ import io.lifeboat.console.ui.i18n.PictureMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.log.LogTailsView;
 import io.lifeboat.console.ui.node.FaceplateView;
+import io.lifeboat.console.ui.status.HealingController;
 import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.workload.WorkloadView;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.control.Hyperlink;
@@ -53,8 +53,6 @@ final class SideTabs {
    * Creates the tabs.
    *
    * @param say shows a line
-   * @param healAll starts Heal all
-   * @param mayLock whether faults can be locked in this window
    */
   SideTabs(
       Panels panels,
@@ -63,8 +61,7 @@ final class SideTabs {
       I18n i18n,
       Appearance look,
       Consumer<String> say,
-      Consumer<String> healAll,
-      BooleanSupplier mayLock) {
+      HealingController healing) {
     this.panels = panels;
     this.i18n = i18n;
     this.say = say;
@@ -72,13 +69,7 @@ final class SideTabs {
         new FaceplateView(
             display, actions, i18n, DurationChooser.create("face-duration", display, i18n));
     faceplate.setOnOpenFaultForm(node -> openFaultForm(FaultForm.withTargetNode(node)));
-    nemesis =
-        new Lazy<>(
-            () -> {
-              NemesisView view = new NemesisView(display, actions, i18n);
-              view.setHealAllHandler(healAll, mayLock);
-              return view;
-            });
+    nemesis = new Lazy<>(() -> new NemesisView(display, actions, healing, i18n));
     Lazy<WorkloadView> workload =
         new Lazy<>(
             () -> {

@@ -47,7 +47,7 @@ public final class HealingController {
    * Creates an idle desk.
    *
    * @param alarms receives the acknowledgements of cleared alarms
-   * @param mayLock whether locked faults stay locked
+   * @param mayLock whether faults can be locked in this window
    * @param say shows a line
    */
   public HealingController(
@@ -65,6 +65,24 @@ public final class HealingController {
 
   /** Starts healing, unless it is in progress and no fault has come since. */
   public void start(String reason) {
+    start(reason, canLock() && display.latest().areFaultsLocked());
+  }
+
+  /** Heals, and leaves the faults locked. */
+  public void startAndLock(String reason) {
+    healing = null;
+    // Healing locks faults only when it has some to revert.
+    if (display.latest().faults().isEmpty()) {
+      actions.submit(new HealAll(reason));
+    }
+    start(reason, true);
+  }
+
+  public boolean canLock() {
+    return mayLock.getAsBoolean();
+  }
+
+  private void start(String reason, boolean keepsLock) {
     ActionItem all = actions.healAll();
     if (!all.isPossible()) {
       actions.refuse(new HealAll(reason), Objects.requireNonNull(all.refusal()));
@@ -74,9 +92,7 @@ public final class HealingController {
     if (isNew) {
       long now = System.nanoTime();
       acknowledged.clear();
-      healing =
-          new HealingProcedure(
-              display.latest(), reason, mayLock.getAsBoolean(), actions::isPossible, now);
+      healing = new HealingProcedure(display.latest(), reason, keepsLock, actions::isPossible, now);
       lookedNanos = now - PERIOD_NANOS;
       advance(now);
     }

@@ -233,7 +233,7 @@ class CommandServiceTest {
             removed,
             new IsolateNode(N4, 0),
             FailReason.WRONG_STATE,
-            "n4 is no longer a member. Add it first."),
+            "n4 is not a member. Add it first."),
         Arguments.of(ledByNodeThatMissedRemoval, new AddNode(N5), null, "allowed"),
         Arguments.of(healthy, new AddNode(N4), null, "allowed"),
         Arguments.of(healthy, new AddNode(N2), FailReason.NOTHING_TO_DO, "n2 is already a member."),
@@ -279,12 +279,12 @@ class CommandServiceTest {
             removed,
             new StartNode(N4),
             FailReason.WRONG_STATE,
-            "n4 is no longer a member. Add it first."),
+            "n4 is not a member. Add it first."),
         Arguments.of(
             removed,
             new InspectLog(N4, 1, 10),
             FailReason.WRONG_STATE,
-            "n4 is no longer a member. Add it first."));
+            "n4 is not a member. Add it first."));
   }
 
   static Stream<Arguments> checksOfDegradation() {

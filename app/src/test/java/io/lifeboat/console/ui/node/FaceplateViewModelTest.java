@@ -64,6 +64,13 @@ class FaceplateViewModelTest {
   }
 
   @Test
+  void silentNodesFiguresAreMarkedAsLastReported() {
+    ConsoleState state = Facts.healthy(3).add(new Fact.NodeAnswering(NodeId.of(2), false)).state();
+
+    assertThat(of(state, 2).rows().getFirst().value().key()).isEqualTo(UiMsg.FACE_FIGURES_OLD);
+  }
+
+  @Test
   void showsUnknownDigestAndIntactLinks() {
     FaceplateViewModel model = of(Facts.healthy(3).state(), 1);
 
