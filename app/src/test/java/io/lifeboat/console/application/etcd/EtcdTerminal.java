@@ -112,6 +112,8 @@ public final class EtcdTerminal implements AutoCloseable {
     }
     Process process = shell.start();
     try {
+      // A command that lacks an argument would wait for it on standard input.
+      process.getOutputStream().close();
       assertThat(process.waitFor(limit))
           .as(() -> contentOf(output.toFile(), StandardCharsets.UTF_8))
           .isTrue();

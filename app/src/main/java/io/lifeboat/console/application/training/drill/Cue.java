@@ -27,6 +27,6 @@ public record Cue(When when, BilingualText words) {
   /** Another task has ended. */
   public record After(String task) implements When {}
 
-  /** A time after the first malfunction started. */
+  /** A time after the first malfunction started, but not while a fault is being injected. */
   public record Broken(long ms) implements When {}
 }

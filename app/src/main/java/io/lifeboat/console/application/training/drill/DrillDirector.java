@@ -84,6 +84,10 @@ final class DrillDirector {
       this.malfunction = malfunction;
     }
 
+    boolean isCausePending() {
+      return cause != null && unanswered.contains(cause);
+    }
+
     /** A late step may need the result of an earlier one, such as the node that it killed. */
     boolean isTurnOf(int index) {
       List<Step> steps = malfunction.steps();
@@ -230,15 +234,16 @@ final class DrillDirector {
     }
   }
 
-  private static boolean isDue(
-      Cue.When when, DrillProgress progress, DrillReducer reducer, long now) {
+  private boolean isDue(Cue.When when, DrillProgress progress, DrillReducer reducer, long now) {
     Long broke =
         progress.malfunctions().isEmpty() ? null : progress.malfunctions().getFirst().atMicros();
     return switch (when) {
       case Cue.At(long ms) ->
           progress.holds().elapsedMicros(progress.begunMicros(), now) >= ms * MICROS_PER_MS;
       case Cue.Broken(long ms) ->
-          broke != null && progress.holds().elapsedMicros(broke, now) >= ms * MICROS_PER_MS;
+          broke != null
+              && progress.holds().elapsedMicros(broke, now) >= ms * MICROS_PER_MS
+              && malfunctions.stream().noneMatch(RunningMalfunction::isCausePending);
       case Cue.After after ->
           progress.tasks().stream()
               .anyMatch(task -> task.task().id().equals(after.task()) && task.stage().isOver());

@@ -203,6 +203,20 @@ class DrillSessionTest {
   }
 
   @Test
+  void taskAboutFaultWaitsUntilItIsInjected() {
+    begin();
+    cluster.delay(KillNode.class);
+    passAndAwait(6_100);
+    passAndAwait(10_000);
+    assertThat(cluster.asked()).doesNotContain(new LogbookCommand.GiveCue("diagnose"));
+
+    cluster.catchUp();
+    pass(100);
+
+    until("the cue", () -> asked(new LogbookCommand.GiveCue("diagnose")));
+  }
+
+  @Test
   void repeatsPreparedWriteThatFailed() {
     session.close();
     session = DrillSession.of(cluster, BuiltInDrills.load("the-article"), 7, nanos::get, false);
