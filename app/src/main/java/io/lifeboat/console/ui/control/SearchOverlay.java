@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.control;
 
 import javafx.scene.Node;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,22 @@ public abstract class SearchOverlay extends StackPane {
             close();
           }
         });
+  }
+
+  protected abstract void moveSelection(int by);
+
+  protected void onKeyPressed(KeyEvent e) {
+    switch (e.getCode()) {
+      case ESCAPE -> close();
+      case DOWN -> moveSelection(1);
+      case UP -> moveSelection(-1);
+      case PAGE_DOWN -> moveSelection(8);
+      case PAGE_UP -> moveSelection(-8);
+      default -> {
+        return;
+      }
+    }
+    e.consume();
   }
 
   protected final void rememberFocus() {

@@ -109,20 +109,6 @@ public final class GlossaryView extends SearchOverlay {
     list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> show(is));
   }
 
-  private void onKeyPressed(KeyEvent e) {
-    switch (e.getCode()) {
-      case ESCAPE -> close();
-      case DOWN -> moveSelection(1);
-      case UP -> moveSelection(-1);
-      case PAGE_DOWN -> moveSelection(8);
-      case PAGE_UP -> moveSelection(-8);
-      default -> {
-        return;
-      }
-    }
-    e.consume();
-  }
-
   /** Opens the glossary with the terms on screen listed first. */
   public void open() {
     rememberFocus();
@@ -168,7 +154,8 @@ public final class GlossaryView extends SearchOverlay {
   }
 
   /** Moves to the next row that is not a heading. */
-  private void moveSelection(int by) {
+  @Override
+  protected void moveSelection(int by) {
     int step = by < 0 ? -1 : 1;
     int at = list.getSelectionModel().getSelectedIndex() + by;
     at = Math.clamp(at, 0, Math.max(0, rows.size() - 1));

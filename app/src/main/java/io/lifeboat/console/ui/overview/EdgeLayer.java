@@ -74,14 +74,7 @@ final class EdgeLayer extends Group {
     if (layout.bend(a, b) == 0) {
       add(new Line(layout.x(a), layout.y(a), layout.x(b), layout.y(b)), edge, marks);
     } else {
-      QuadCurve curve =
-          new QuadCurve(
-              layout.x(a),
-              layout.y(a),
-              layout.controlX(a, b),
-              layout.controlY(a, b),
-              layout.x(b),
-              layout.y(b));
+      QuadCurve curve = layout.curve(a, b);
       curve.setFill(null);
       add(curve, edge, marks);
     }

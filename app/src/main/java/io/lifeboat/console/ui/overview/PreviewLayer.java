@@ -27,7 +27,6 @@ import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.shape.Circle;
 import javafx.scene.shape.Line;
-import javafx.scene.shape.QuadCurve;
 import javafx.scene.shape.Shape;
 import org.jspecify.annotations.Nullable;
 
@@ -118,15 +117,7 @@ final class PreviewLayer extends Group {
 
   private void drawLink(NodeId a, NodeId b, RingLayout layout) {
     if (layout.hasPosition(a) && layout.hasPosition(b)) {
-      add(
-          new QuadCurve(
-              layout.x(a),
-              layout.y(a),
-              layout.controlX(a, b),
-              layout.controlY(a, b),
-              layout.x(b),
-              layout.y(b)),
-          "preview-link");
+      add(layout.curve(a, b), "preview-link");
     }
   }
 

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.geometry.Point2D;
+import javafx.scene.shape.QuadCurve;
 
 /**
  * Where each endpoint stands: nodes on an ellipse at fixed clock positions, n1 at twelve, the
@@ -114,6 +115,10 @@ record RingLayout(List<Position> places, double centreX, double centreY, double 
   double controlY(NodeId a, NodeId b) {
     double length = Math.hypot(x(b) - x(a), y(b) - y(a));
     return (y(a) + y(b)) / 2 + (length == 0 ? 0 : bend(a, b) * (x(b) - x(a)) / length);
+  }
+
+  QuadCurve curve(NodeId a, NodeId b) {
+    return new QuadCurve(x(a), y(a), controlX(a, b), controlY(a, b), x(b), y(b));
   }
 
   private static double quadratic(double from, double control, double to, double at) {

@@ -18,6 +18,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -80,22 +81,17 @@ public final class PaletteView extends SearchOverlay {
         });
   }
 
-  private void onKeyPressed(KeyEvent e) {
+  @Override
+  protected void onKeyPressed(KeyEvent e) {
     if (inputMethod.handleKeyPress()) {
       return;
     }
-    switch (e.getCode()) {
-      case ESCAPE -> close();
-      case ENTER -> runSelected();
-      case DOWN -> moveSelection(1);
-      case UP -> moveSelection(-1);
-      case PAGE_DOWN -> moveSelection(8);
-      case PAGE_UP -> moveSelection(-8);
-      default -> {
-        return;
-      }
+    if (e.getCode() == KeyCode.ENTER) {
+      runSelected();
+      e.consume();
+    } else {
+      super.onKeyPressed(e);
     }
-    e.consume();
   }
 
   public void open() {
@@ -139,7 +135,8 @@ public final class PaletteView extends SearchOverlay {
     list.scrollTo(0);
   }
 
-  private void moveSelection(int by) {
+  @Override
+  protected void moveSelection(int by) {
     if (!shown.isEmpty()) {
       int at = list.getSelectionModel().getSelectedIndex();
       chosen = true;
