@@ -174,7 +174,7 @@ class DrillViewsTest extends GuiTest {
     click("show-debrief-score");
     assertThat(words(find("debrief-score"))).contains("Hints for task ").contains("-3");
     click("show-debrief-effects");
-    assertThat(words(find("debrief-effects"))).contains("Start n1: was needed.");
+    assertThat(words(find("debrief-effects"))).contains("Start n1: was allowed.");
     assertThat(textOf("debrief-rule")).startsWith("When followers have heard nothing");
     assertThat(find("debrief-other").isDisabled()).isTrue();
 

@@ -214,7 +214,7 @@ final class ReportFormatter {
   String cluster(RunReport report) {
     return get(
         ReportMsg.CLUSTER_VALUE,
-        report.nodes().size(),
+        report.nodes().stream().filter(report.last().members().all()::contains).count(),
         report.last().electionTimeoutMs(),
         report.last().heartbeatMs(),
         String.valueOf(report.last().seed()),

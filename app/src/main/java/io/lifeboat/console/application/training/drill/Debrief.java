@@ -218,10 +218,16 @@ public record Debrief(
   private static List<Span> truth(ConsoleState truth, DrillProgress course, long to) {
     List<Span> spans = new ArrayList<>();
     for (StartedMalfunction each : course.malfunctions()) {
+      // A repair with the store's own tools ends no fault, but it completes the recovery.
+      Long restored = ScoreCalculator.restoredMicros(course, each.atMicros());
+      long latest =
+          course.drill().needsTerminal() && restored != null && restored > each.atMicros()
+              ? restored
+              : to;
       spans.add(
           new Span(
               each.atMicros(),
-              malfunctionEndMicros(truth, course, each, to),
+              malfunctionEndMicros(truth, course, each, latest),
               Lane.BROKEN,
               MalfunctionKind.describe(each.kind().word(), each.nodes()),
               true));

@@ -92,6 +92,10 @@ public final class DrillFormatter {
       lines.add(time(DrillMsg.TIME_RESTORE, times.restoreMicros()));
     }
     lines.add(Text.of(DrillMsg.TIME_UNSERVED, times.unservedMicros() / MICROS_PER_SECOND));
+    double writesRefusedSeconds = times.writesRefusedMicros() / MICROS_PER_SECOND;
+    if (writesRefusedSeconds >= 1) {
+      lines.add(Text.of(DrillMsg.TIME_WRITES_REFUSED, writesRefusedSeconds));
+    }
     return lines;
   }
 

@@ -330,6 +330,10 @@ final class DrillProgressReducer {
 
   /** Refusing all writes empties any queue, so in a drill about overload it is an outage. */
   private void countRefusedWrites() {
+    if (WriteRefusal.of(moment.before()).isPresent()) {
+      long elapsed = moment.holds().elapsedMicros(was.nowMicros(), nowMicros());
+      outages = outages.withWritesRefusedFor(elapsed);
+    }
     if (!was.drill().isAboutOverload()) {
       return;
     }

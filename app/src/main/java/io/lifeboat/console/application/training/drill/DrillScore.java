@@ -61,12 +61,14 @@ public record DrillScore(
    * @param restoreMicros from the first malfunction until the cluster met the last completed task
    *     that restores something
    * @param unservedMicros how long the service was unavailable
+   * @param writesRefusedMicros how long all writes were refused, even if reads were served
    */
   public record Times(
       @Nullable Long acknowledgeMicros,
       @Nullable Long diagnoseMicros,
       @Nullable Long restoreMicros,
-      long unservedMicros) {}
+      long unservedMicros,
+      long writesRefusedMicros) {}
 
   /** False while the drill runs. */
   public boolean passed() {

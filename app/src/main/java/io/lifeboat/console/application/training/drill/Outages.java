@@ -11,10 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param sinceMicros the start of the current outage, or null
  * @param blamedMicros the last moment without a quorum, or at which the trainee disturbed the
  *     service
+ * @param writesRefusedMicros how long a ready leader refused all writes
  */
 record Outages(
-    long endedMicros, long excusedMicros, @Nullable Long sinceMicros, long blamedMicros) {
-  static final Outages NONE = new Outages(0, 0, null, Long.MIN_VALUE);
+    long endedMicros,
+    long excusedMicros,
+    @Nullable Long sinceMicros,
+    long blamedMicros,
+    long writesRefusedMicros) {
+  static final Outages NONE = new Outages(0, 0, null, Long.MIN_VALUE, 0);
 
   /** A cluster that has not recovered by itself after this time needs help. */
   private static final long MAX_STALL_MICROS = 15_000_000;
@@ -25,15 +30,22 @@ record Outages(
   Outages startedAt(long micros) {
     return sinceMicros != null
         ? this
-        : new Outages(endedMicros, excusedMicros, micros, blamedMicros);
+        : new Outages(endedMicros, excusedMicros, micros, blamedMicros, writesRefusedMicros);
   }
 
   Outages endedAfter(long lengthMicros) {
-    return new Outages(endedMicros + lengthMicros, excusedMicros(lengthMicros), null, blamedMicros);
+    long excused = excusedMicros(lengthMicros);
+    return new Outages(
+        endedMicros + lengthMicros, excused, null, blamedMicros, writesRefusedMicros);
   }
 
   Outages blamedAt(long micros) {
-    return new Outages(endedMicros, excusedMicros, sinceMicros, micros);
+    return new Outages(endedMicros, excusedMicros, sinceMicros, micros, writesRefusedMicros);
+  }
+
+  Outages withWritesRefusedFor(long micros) {
+    return new Outages(
+        endedMicros, excusedMicros, sinceMicros, blamedMicros, writesRefusedMicros + micros);
   }
 
   /** The time that costs no points, given the length of the current outage. */

@@ -283,7 +283,8 @@ public final class ScoreCalculator {
         acknowledged,
         elapsedMicros(course, broke, diagnosed),
         broke == null ? null : elapsedMicros(course, broke, restoredMicros(course, broke)),
-        course.unservedMicros(course.nowMicros()));
+        course.unservedMicros(course.nowMicros()),
+        course.outages().writesRefusedMicros());
   }
 
   private static @Nullable Long elapsedMicros(
@@ -293,7 +294,7 @@ public final class ScoreCalculator {
         : (Long) Math.max(0, course.holds().elapsedMicros(from, to));
   }
 
-  private static @Nullable Long restoredMicros(DrillProgress course, long brokeMicros) {
+  static @Nullable Long restoredMicros(DrillProgress course, long brokeMicros) {
     // A change of members is one step of a recovery.
     if (course.tasks().stream()
         .anyMatch(

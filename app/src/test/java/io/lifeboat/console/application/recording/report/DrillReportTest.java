@@ -51,7 +51,7 @@ class DrillReportTest {
             "Malfunction: the leader’s process has died (n1)",
             "✕ Wrong: a node is hung",
             "✓ Correct:",
-            "Start n1 (was needed)",
+            "Start n1 (was allowed)",
             "</section>",
             "<details><summary>Full report",
             "<h1>Run report</h1>")

@@ -377,6 +377,7 @@ class DrillReducerTest {
     assertThat(Debrief.isBeneficial(run.course().actions().getFirst())).isFalse();
     assertThat(stages(run)).containsEntry("serve", Stage.MISSED);
     assertThat(run.course().outages().sinceMicros()).isNull();
+    assertThat(run.score().times().writesRefusedMicros()).isBetween(11_000_000L, 11_100_000L);
   }
 
   private static @Nullable Stage stageAfterTraffic(DrillRun run, int waiting, int criticalRefused) {

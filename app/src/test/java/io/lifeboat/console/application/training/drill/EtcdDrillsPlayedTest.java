@@ -249,6 +249,14 @@ class EtcdDrillsPlayedTest {
     Debrief debrief = play(script, true, home);
     assertThat(debrief.score()).matches(score -> score.passed() && score.percent() == 100);
     assertThat(debrief.score().times().restoreMicros()).isPositive();
+    assertThat(debrief.truth())
+        .filteredOn(span -> span.lane() == Debrief.Lane.BROKEN)
+        .as("the malfunction ends before the drill does")
+        .isNotEmpty()
+        .allMatch(span -> span.toMicros() < debrief.toMicros());
+    if (script.drill.equals("etcd-nospace")) {
+      assertThat(debrief.score().times().writesRefusedMicros()).isPositive();
+    }
     assertThat(debrief.observed().stream().map(ENGLISH::format))
         .anyMatch(line -> line.contains(script.shows));
   }
