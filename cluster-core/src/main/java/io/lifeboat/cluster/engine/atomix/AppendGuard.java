@@ -155,7 +155,24 @@ final class AppendGuard {
       }
       truncateAfter(kept);
     }
-    return context.getRaftRole().onAppend(request);
+    return context
+        .getRaftRole()
+        .onAppend(request)
+        .thenApply(it -> skipConflicts(request, it, last));
+  }
+
+  /**
+   * After a conflict, the engine goes back one entry for each round trip. This goes back as many
+   * entries as are known to conflict, so the step doubles, but not past a committed entry.
+   */
+  private AppendResponse skipConflicts(AppendRequest request, AppendResponse response, long last) {
+    long previous = request.prevLogIndex();
+    long committed = Math.max(context.getCommitIndex(), context.getSnapshotStore().index());
+    long index = Math.max(committed, previous - (last - previous + 1));
+    boolean isConflict = !response.succeeded() && response.lastLogIndex() == previous - 1;
+    return isConflict && index < response.lastLogIndex()
+        ? new AppendResponse(response.status(), response.error(), response.term(), false, index)
+        : response;
   }
 
   private void truncateAfter(long kept) {

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.engine.atomix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.atomix.protocols.raft.protocol.AppendRequest;
+import io.atomix.protocols.raft.protocol.AppendResponse;
 import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.lifeboat.cluster.journal.LogPrefix;
 import io.lifeboat.cluster.journal.SnapshotImage;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Append requests whose previous entry was compacted by the leader or by the follower. */
+/** Append requests whose previous entry conflicts, or was compacted on either side. */
 @Timeout(300)
 @Tag("integration")
 class AppendGuardTest {
@@ -58,6 +59,29 @@ class AppendGuardTest {
       follower.assertHasKeys(12, 420);
       assertThat(follower.get("ghost")).isNull();
       assertThat(follower.files()).isEqualTo(new LogPrefix(301, 400));
+      assertThat(follower.report().lastLogIndex()).isEqualTo(420);
+    }
+  }
+
+  /** The old entries end before the leader's, or after them. */
+  @ParameterizedTest
+  @ValueSource(longs = {11, 300, 600})
+  void leaderFindsLastCommonEntryInFewRoundTrips(long oldLastIndex) throws IOException {
+    try (LoneFollower follower = new LoneFollower(directory)) {
+      appendUncommitted(follower, oldLastIndex);
+
+      int refusals = 0;
+      AppendResponse response = follower.send(leader.append(420, 420));
+      while (!response.succeeded()) {
+        assertThat(++refusals).isLessThanOrEqualTo(10);
+        assertThat(response.lastLogIndex())
+            .as("no committed entry is sent again")
+            .isGreaterThanOrEqualTo(10);
+        response = follower.send(leader.append(response.lastLogIndex(), 420));
+      }
+
+      follower.assertHasKeys(12, 420);
+      assertThat(follower.get("ghost")).isNull();
       assertThat(follower.report().lastLogIndex()).isEqualTo(420);
     }
   }
