@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.history;
 
+import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import java.io.ByteArrayOutputStream;
@@ -180,12 +181,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
   public void close() {
     closing = true;
     LockSupport.unpark(thread);
-    try {
-      thread.join(CLOSE_LIMIT_MS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    if (thread.isAlive()) {
+    if (!Threads.join(thread, CLOSE_LIMIT_MS)) {
       fail(new IOException("the disk did not take the rest within the time limit"));
     }
   }

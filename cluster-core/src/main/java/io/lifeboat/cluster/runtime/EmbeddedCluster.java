@@ -13,6 +13,7 @@ import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.concurrent.Futures;
+import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
@@ -269,11 +270,7 @@ public final class EmbeddedCluster implements AuditedCluster {
     if (thread == null) {
       return;
     }
-    try {
-      thread.join(CLOSE_LIMIT_MS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.join(thread, CLOSE_LIMIT_MS);
   }
 
   private void awaitEnd() {

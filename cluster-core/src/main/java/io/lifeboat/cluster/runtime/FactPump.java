@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -156,10 +157,6 @@ final class FactPump implements FactSink, AutoCloseable {
   @Override
   public void close() {
     closing = true;
-    try {
-      thread.join(5_000);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.join(thread, 5_000);
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.run;
 
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.FaultPhase;
@@ -69,11 +70,7 @@ final class EventPrinter implements RunListener, AutoCloseable {
   @Override
   public void close() {
     closing = true;
-    try {
-      thread.join(CLOSE_LIMIT_MS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.join(thread, CLOSE_LIMIT_MS);
     if (notTold.get() > 0) {
       out.println(messages.get(CliMsg.RUN_NOT_NARRATED, notTold.get()));
     }

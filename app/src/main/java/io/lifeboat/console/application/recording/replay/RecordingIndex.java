@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.recording.replay;
 
+import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
@@ -390,11 +391,7 @@ public final class RecordingIndex implements AutoCloseable {
   public void close() {
     closing = true;
     thread.interrupt();
-    try {
-      thread.join(CLOSE_LIMIT_MS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.join(thread, CLOSE_LIMIT_MS);
     try {
       tape.close();
     } catch (IOException e) {

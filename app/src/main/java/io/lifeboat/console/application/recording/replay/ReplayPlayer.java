@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.recording.replay;
 
+import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.recording.SideNotes;
 import io.lifeboat.console.application.recording.SideNotes.SideNote;
@@ -425,12 +426,7 @@ public final class ReplayPlayer implements AutoCloseable {
   @Override
   public void close() {
     runLocked(() -> closed = true);
-    try {
-      thread.join(CLOSE_LIMIT_MS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    if (thread.isAlive()) {
+    if (!Threads.join(thread, CLOSE_LIMIT_MS)) {
       thread.interrupt();
     }
     index.close();

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.scenario.comparison;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
@@ -304,14 +305,8 @@ public final class ComparisonController {
       return;
     }
     underWay.interrupt();
-    try {
-      underWay.thread.join(MAX_ENDING_MS);
-      if (underWay.thread.isAlive()) {
-        log.warn("A comparison was still under way when the console ended");
-      }
-    } catch (InterruptedException e) {
-      log.debug("Not waited for", e);
-      Thread.currentThread().interrupt();
+    if (!Threads.join(underWay.thread, MAX_ENDING_MS)) {
+      log.warn("A comparison was still under way when the console ended");
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -198,12 +199,7 @@ public final class ConsoleStore implements AutoCloseable {
     } finally {
       inbox.close();
     }
-    try {
-      thread.join(CLOSE_LIMIT_MS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    if (thread.isAlive()) {
+    if (!Threads.join(thread, CLOSE_LIMIT_MS)) {
       thread.interrupt();
     }
   }

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
+import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
@@ -517,13 +518,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     } catch (Exception e) {
       throw new IllegalStateException("the cluster did not end the subscription", e);
     }
-    try {
-      thread.join(CLOSE_LIMIT_MS);
-    } catch (InterruptedException e) {
-      log.debug("Not waited for", e);
-      Thread.currentThread().interrupt();
-    }
-    if (thread.isAlive()) {
+    if (!Threads.join(thread, CLOSE_LIMIT_MS)) {
       thread.interrupt();
     }
   }
