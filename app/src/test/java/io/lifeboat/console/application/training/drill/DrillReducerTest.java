@@ -356,6 +356,13 @@ class DrillReducerTest {
   }
 
   @Test
+  void overloadDrillsSayThatRefusingWritesIsAnOutage() {
+    assertThat(BuiltInDrills.NAMES.stream().map(BuiltInDrills::load).filter(Drill::isAboutOverload))
+        .isNotEmpty()
+        .allMatch(drill -> drill.text().contains("Refusing all writes counts as an outage."));
+  }
+
+  @Test
   void refusingAllWritesUnderOverloadIsUnneededAndAnOutage() {
     DrillRun run =
         DrillRun.begun("the-campaign", BuiltInDrills.load("the-campaign").text(), 7)
