@@ -37,8 +37,9 @@
     <jvm.flags>-Djava.util.concurrent.ForkJoinPool.common.parallelism=8 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED</jvm.flags>
     <!-- What only tests need on top; app adds the headless window system. -->
     <jvm.flags.test>-Xmx1536m -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</jvm.flags.test>
-    <!-- What makes a run of tests shorter, and is not how the console runs: short-lived JVMs gain nothing from a second compiler tier. -->
-    <jvm.flags.quick>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms512m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${jvm.flags.pages}</jvm.flags.quick>
+    <!-- What makes a run of tests shorter, and is not how the console runs: short-lived JVMs gain nothing from a second compiler tier, and
+      most windows are closed before a large young generation is collected. -->
+    <jvm.flags.quick>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms1g -Xmn512m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${jvm.flags.pages}</jvm.flags.quick>
     <jvm.flags.pages></jvm.flags.pages>
     <jvm.flags.headless></jvm.flags.headless>
     <!--

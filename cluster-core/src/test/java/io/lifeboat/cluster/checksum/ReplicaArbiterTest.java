@@ -20,6 +20,9 @@ class ReplicaArbiterTest {
 
   private static final long WRITTEN_AT = 100;
 
+  /** A tree takes long to build, and each value needs only one. */
+  private static final Map<String, ReplicaTree> TREES = new TreeMap<>();
+
   private final ReplicaArbiter arbiter = new ReplicaArbiter();
 
   /** One letter is one node's value, n1 first. A dot is a node that did not report. */
@@ -27,12 +30,16 @@ class ReplicaArbiterTest {
     Map<NodeId, ReplicaTree> replicas = new TreeMap<>();
     for (int i = 0; i < values.length(); i++) {
       if (values.charAt(i) != '.') {
-        Versioned value = new Versioned(values.substring(i, i + 1), WRITTEN_AT, 1);
-        var entries = new TreeMap<>(Map.of("key", ChecksummedEntry.of("key", value)));
-        replicas.put(NodeId.of(i + 1), ReplicaTree.of(new MarkedState(200, 0, entries)));
+        String value = values.substring(i, i + 1);
+        replicas.put(NodeId.of(i + 1), TREES.computeIfAbsent(value, ReplicaArbiterTest::treeOf));
       }
     }
     return replicas;
+  }
+
+  private static ReplicaTree treeOf(String value) {
+    ChecksummedEntry entry = ChecksummedEntry.of("key", new Versioned(value, WRITTEN_AT, 1));
+    return ReplicaTree.of(new MarkedState(200, 0, new TreeMap<>(Map.of("key", entry))));
   }
 
   private static String numbers(NodeSet nodes) {
