@@ -14,7 +14,7 @@ import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.LongSummaryStatistics;
 
 /**
  * Describes in one line what commands would do: "Stops n2, the leader. 4 of 5 left (5 before), 3
@@ -50,13 +50,12 @@ final class CommandPreview {
       return Text.of(CommandMsg.PREVIEW_NOTHING);
     }
     List<Command> all = List.copyOf(commands);
-    Text said = null;
-    for (List<Command> alike : groupSimilar(all)) {
-      Text next = PreviewFormatter.describe(alike, state);
-      said = said == null ? next : joinSentences(said, next);
-    }
-    Text what = joinSentences(Objects.requireNonNull(said), describeQuorum(all, state));
-    return withRevert(what, all);
+    Text effect =
+        groupSimilar(all).stream()
+            .map(alike -> PreviewFormatter.describe(alike, state))
+            .reduce((first, next) -> joinSentences(first, next))
+            .orElseThrow();
+    return withRevert(joinSentences(effect, describeQuorum(all, state)), all);
   }
 
   /** Groups of successive commands that do the same to different nodes. */
@@ -111,24 +110,19 @@ final class CommandPreview {
   }
 
   private static Text withRevert(Text what, List<Command> commands) {
-    Long longest = null;
-    boolean same = true;
-    for (Command command : commands) {
-      long ms = command instanceof NemesisCommand.Inject inject ? inject.durationMs() : 0;
-      if (ms <= 0) {
-        return what;
-      }
-      same = same && (longest == null || longest == ms);
-      longest = longest == null ? ms : Math.max(longest, ms);
-    }
-    if (longest == null) {
+    LongSummaryStatistics durations =
+        commands.stream()
+            .mapToLong(each -> each instanceof NemesisCommand.Inject it ? it.durationMs() : 0)
+            .summaryStatistics();
+    if (durations.getMin() <= 0) {
       return what;
     }
+    boolean same = durations.getMin() == durations.getMax();
     CommandMsg several =
         same ? CommandMsg.PREVIEW_WITH_REVERTS : CommandMsg.PREVIEW_WITH_REVERTS_UNTIL;
     return Text.of(
         commands.size() == 1 ? CommandMsg.PREVIEW_WITH_REVERT : several,
         what,
-        longest / MS_PER_SECOND);
+        durations.getMax() / MS_PER_SECOND);
   }
 }

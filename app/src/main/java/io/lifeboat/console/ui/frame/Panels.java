@@ -215,12 +215,11 @@ public final class Panels {
   public List<PaletteEntry> paletteEntries() {
     List<PaletteEntry> entries = new ArrayList<>();
     for (Panel panel : panels.values()) {
-      entries.add(
-          new PaletteEntry(i18n.text(panel.name()), "", "", true, () -> select(panel.id())));
+      entries.add(PaletteEntry.of(i18n.text(panel.name()), "", () -> select(panel.id())));
     }
     for (Panel panel : panels.values()) {
       String name = i18n.text(UiMsg.CMD_DETACH, panel.name());
-      entries.add(new PaletteEntry(name, "", "", true, panel.place()::toggle));
+      entries.add(PaletteEntry.of(name, "", panel.place()::toggle));
     }
     return entries;
   }

@@ -36,7 +36,7 @@ public final class FaultEntries {
   public List<PaletteEntry> entries() {
     List<PaletteEntry> all = new ArrayList<>();
     ConsoleState state = display.latest();
-    all.add(new PaletteEntry(i18n.text(NemesisMsg.CMD_SHOW_LEDGER), "", "", true, showLedger));
+    all.add(PaletteEntry.of(i18n.text(NemesisMsg.CMD_SHOW_LEDGER), "", showLedger));
     for (FaultView fault : state.faults()) {
       ActionItem item = actions.item("revert", new RevertFault(fault.id()));
       all.add(
@@ -57,7 +57,6 @@ public final class FaultEntries {
   }
 
   private PaletteEntry faultFormEntry(String name, FaultForm form) {
-    return new PaletteEntry(
-        i18n.text(NemesisMsg.CMD_SET_UP, name), "", "", true, () -> setUp.accept(form));
+    return PaletteEntry.of(i18n.text(NemesisMsg.CMD_SET_UP, name), "", () -> setUp.accept(form));
   }
 }

@@ -19,6 +19,11 @@ public record PaletteEntry(
     this(name, line, keys, possible, run, run);
   }
 
+  /** A command that is always possible and has no key. */
+  public static PaletteEntry of(String name, String line, Runnable run) {
+    return new PaletteEntry(name, line, "", true, run);
+  }
+
   public PaletteEntry withName(String other) {
     return new PaletteEntry(other, line, keys, possible, run, unnamed);
   }

@@ -122,6 +122,6 @@ final class AlarmActions implements AlarmOperator {
 
   private PaletteEntry entry(AlarmBoardMsg name, AlarmLine line, AlarmAction action) {
     Text words = Text.of(AlarmBoardMsg.ACTION_ON, Text.of(name), line.title());
-    return new PaletteEntry(i18n.text(words), "", "", true, () -> submit(action));
+    return PaletteEntry.of(i18n.text(words), "", () -> submit(action));
   }
 }

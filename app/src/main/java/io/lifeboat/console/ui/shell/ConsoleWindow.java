@@ -364,7 +364,7 @@ public final class ConsoleWindow {
   private List<PaletteEntry> clusterEntries() {
     return newCluster == null
         ? List.of()
-        : List.of(new PaletteEntry(i18n.text(UiMsg.NEW_CLUSTER_OPEN), "", "", true, newCluster));
+        : List.of(PaletteEntry.of(i18n.text(UiMsg.NEW_CLUSTER_OPEN), "", newCluster));
   }
 
   /**

@@ -145,29 +145,19 @@ final class DrillUiCoordinator {
     }
     if (role == WindowRole.TRAINEE && frame != null) {
       all.add(
-          new PaletteEntry(
-              i18n.text(DrillMsg.LEAVE),
-              i18n.text(DrillMsg.LEAVE_MEANS),
-              "",
-              true,
-              frame::askToLeave));
+          PaletteEntry.of(
+              i18n.text(DrillMsg.LEAVE), i18n.text(DrillMsg.LEAVE_MEANS), frame::askToLeave));
     }
     if (focusDiagnosis != null && desk.isRunning() && !hidesCluster()) {
       all.add(
-          new PaletteEntry(
-              i18n.text(DrillMsg.DIAGNOSIS),
-              i18n.text(DrillMsg.DIAGNOSIS_FOCUS),
-              "",
-              true,
-              focusDiagnosis));
+          PaletteEntry.of(
+              i18n.text(DrillMsg.DIAGNOSIS), i18n.text(DrillMsg.DIAGNOSIS_FOCUS), focusDiagnosis));
     }
     if (desk.canLead()) {
       all.add(
-          new PaletteEntry(
+          PaletteEntry.of(
               i18n.text(InstructorMsg.LEAD),
               i18n.text(InstructorMsg.LEAD_MEANS),
-              "",
-              true,
               desk::startExercise));
     }
     return all;

@@ -46,7 +46,7 @@ final class PageEntries {
             panels.select(panel);
             turn.run();
           };
-      all.add(new PaletteEntry(i18n.text(name), "", "", true, open));
+      all.add(PaletteEntry.of(i18n.text(name), "", open));
     }
   }
 }

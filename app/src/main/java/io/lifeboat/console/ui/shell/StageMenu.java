@@ -58,14 +58,12 @@ final class StageMenu {
         : BuiltInDemos.all().stream()
             .map(
                 demo ->
-                    new PaletteEntry(
+                    PaletteEntry.of(
                         i18n.text(
                             PresentMsg.DEMO_BEGIN,
                             demo.title().in(i18n.language()),
                             demo.minutes()),
                         "",
-                        "",
-                        true,
                         () -> open.accept(demo)))
             .toList();
   }

@@ -211,7 +211,7 @@ final class WindowRoleController {
 
   List<PaletteEntry> entries() {
     if (backToLive != null) {
-      return List.of(new PaletteEntry(i18n.text(ReplayMsg.TO_LIVE), "", "", true, backToLive));
+      return List.of(PaletteEntry.of(i18n.text(ReplayMsg.TO_LIVE), "", backToLive));
     }
     return drills == null ? List.of() : drills.entries();
   }

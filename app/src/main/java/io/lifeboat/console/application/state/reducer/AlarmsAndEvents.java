@@ -115,10 +115,8 @@ final class AlarmsAndEvents {
 
   private void apply(AlarmEngine.Step step) {
     engine = step.desk();
-    if (!step.transitions().isEmpty()) {
-      for (AlarmTransition transition : step.transitions()) {
-        events = events.plus(AlarmDataExtractor.toEvent(transition, core.state().lastSequence()));
-      }
+    for (AlarmTransition transition : step.transitions()) {
+      events = events.plus(AlarmDataExtractor.toEvent(transition, core.state().lastSequence()));
     }
   }
 }
