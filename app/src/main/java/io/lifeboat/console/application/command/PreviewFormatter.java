@@ -20,6 +20,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.narration.CommandKey;
@@ -238,7 +239,7 @@ final class PreviewFormatter {
     }
     int raised = Quorum.of(now.voters().size() + 1);
     return joinSentences(
-        what,
+        withConsequence(what, EngineAdapter.of(state).refusalToAdd()),
         raised > now.quorum()
             ? Text.of(CommandMsg.PREVIEW_ADD_RAISES_QUORUM, Wording.of(dead), now.quorum(), raised)
             : Text.of(CommandMsg.PREVIEW_ADD_WITH_ABSENT, Wording.of(dead)));

@@ -10,6 +10,7 @@ import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PaxosMsg;
+import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +42,11 @@ public interface EngineAdapter {
   /** Whether the reason why a node does not run shows that its files are gone. */
   default boolean hasLostFiles(NodeView node) {
     return false;
+  }
+
+  /** The warning that it may refuse a new member while a voter is unavailable; null if never. */
+  default @Nullable Text refusalToAdd() {
+    return null;
   }
 
   /** The lines for a POSIX shell that do the same as the command. */

@@ -9,6 +9,7 @@ import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,6 +40,11 @@ public final class EtcdAdapter implements EngineAdapter {
   public boolean hasLostFiles(NodeView node) {
     String reason = String.valueOf(node.statusReason());
     return reason.contains("has already been bootstrapped") || reason.contains("tocommit(");
+  }
+
+  @Override
+  public Text refusalToAdd() {
+    return Text.of(EtcdMsg.REFUSES_TO_ADD);
   }
 
   @Override

@@ -421,7 +421,8 @@ class CommandPreviewTest {
         of(
             "etcd, n2 is killed",
             stopped,
-            new SwitchCommand.SetSwitch(SwitchName.QUORUM_READS, false)));
+            new SwitchCommand.SetSwitch(SwitchName.QUORUM_READS, false)),
+        of("etcd, n2 is killed", stopped, new OperatorCommand.AddNode(N5)));
   }
 
   private static List<Case> logbook() {
