@@ -91,7 +91,8 @@ public final class DrillFormatter {
     if (drill.tasks().stream().anyMatch(task -> task.standard().isRecovery())) {
       lines.add(time(DrillMsg.TIME_RESTORE, times.restoreMicros()));
     }
-    lines.add(Text.of(DrillMsg.TIME_UNSERVED, times.unservedMicros() / MICROS_PER_SECOND));
+    DrillMsg outage = drill.isAboutOverload() ? DrillMsg.TIME_OUTAGE : DrillMsg.TIME_UNSERVED;
+    lines.add(Text.of(outage, times.unservedMicros() / MICROS_PER_SECOND));
     double writesRefusedSeconds = times.writesRefusedMicros() / MICROS_PER_SECOND;
     if (writesRefusedSeconds >= 1) {
       lines.add(Text.of(DrillMsg.TIME_WRITES_REFUSED, writesRefusedSeconds));

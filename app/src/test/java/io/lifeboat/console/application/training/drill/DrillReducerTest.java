@@ -32,6 +32,8 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillScore.Kind;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import java.nio.file.Path;
@@ -385,6 +387,10 @@ class DrillReducerTest {
     assertThat(stages(run)).containsEntry("serve", Stage.MISSED);
     assertThat(run.course().outages().sinceMicros()).isNull();
     assertThat(run.score().times().writesRefusedMicros()).isBetween(11_000_000L, 11_100_000L);
+    assertThat(DrillFormatter.times(run.course().drill(), run.score().times()))
+        .map(Messages.of(Language.ENGLISH)::format)
+        .contains("Outage, including writes that an operator refused: 11.0 s")
+        .noneMatch(line -> line.contains("without service"));
   }
 
   private static @Nullable Stage stageAfterTraffic(DrillRun run, int waiting, int criticalRefused) {
