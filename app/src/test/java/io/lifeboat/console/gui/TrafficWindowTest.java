@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 
 /** The first tab of the Degradation page, by clicks, on a real cluster. */
 class TrafficWindowTest extends GuiTest {
+  private static final int OVERLOAD_PER_SECOND = 600;
+
   private final EmbeddedCluster cluster =
       new EmbeddedCluster(
           ClusterConfig.defaults(49)
@@ -67,11 +69,44 @@ class TrafficWindowTest extends GuiTest {
                 && figure("outcome-refused") > 200);
   }
 
-  private void flipAndUndo(String name, String effect, BooleanSupplier hasEffect) {
+  private void flip(String name) {
     click("degrade-" + name);
-    await(name + ": " + effect, () -> isThere("chip-switch-" + name) && hasEffect.getAsBoolean());
+    await(name + " is on", () -> isThere("chip-switch-" + name));
+  }
+
+  private void undo(String name) {
     click("degrade-" + name + "-auto");
+    await(name + " is off", () -> !isThere("chip-switch-" + name));
     awaitPolicyAlone();
+  }
+
+  private void flipAndUndo(String name, String effect, BooleanSupplier hasEffect) {
+    flip(name);
+    await(name + ": " + effect, hasEffect);
+    undo(name);
+  }
+
+  /**
+   * A pause of this JVM lowers the offered load. The page does not compare figures of different
+   * loads, so a flip that follows a pause is repeated.
+   */
+  private void flipAtFullLoad(Runnable flip, Runnable undo) {
+    flip.run();
+    for (int repeats = 0; repeats < 5 && !wasLoadFullBeforeFlip(); repeats++) {
+      undo.run();
+      flip.run();
+    }
+    assertThat(wasLoadFullBeforeFlip()).as("the full load before the flip").isTrue();
+  }
+
+  private boolean wasLoadFullBeforeFlip() {
+    return state()
+        .degradation()
+        .gateway()
+        .lastOperatorFlip()
+        .map(DegradationView.Flip::before)
+        .filter(before -> Math.abs(before.total().offered() / OVERLOAD_PER_SECOND - 1) < 0.2)
+        .isPresent();
   }
 
   @Test
@@ -85,12 +120,15 @@ class TrafficWindowTest extends GuiTest {
     flipAndUndo("read-only", "critical writes fail", () -> figure("critical-served") < 80);
     flipAndUndo(
         "pause-scans", "scans fail", () -> refusedScans() > 0 && figure("critical-served") < 100);
-    flipAndUndo(
-        "shed-normal",
+    flipAtFullLoad(() -> flip("shed-normal"), () -> undo("shed-normal"));
+    await(
         "normal requests fail",
         () ->
-            TrafficSummary.of(state()).orElseThrow().of(RequestPriority.NORMAL).served() == 0
-                && textOf("critical-latency-before").startsWith("Before"));
+            TrafficSummary.of(state())
+                .filter(now -> now.of(RequestPriority.NORMAL).served() == 0)
+                .isPresent());
+    await("the earlier figure", () -> textOf("critical-latency-before").startsWith("Before"));
+    undo("shed-normal");
     click("degrade-shed-batch");
     await("a full queue", () -> isThere("chip-reason-2") && !isThere("chip-switch-shed-batch"));
 
@@ -129,20 +167,32 @@ class TrafficWindowTest extends GuiTest {
         .noneMatch(change -> change.to() == Treatment.READ_ONLY);
   }
 
+  private void chooseLow() {
+    click("tolerance-low");
+    await("timeouts", () -> figure("outcome-timed-out") > 250 && figure("critical-served") < 70);
+  }
+
+  private void chooseMedium() {
+    click("tolerance-medium");
+    awaitPolicyAlone();
+  }
+
   @Test
   @Tag("slow")
   void mediumIsShownNextToLow() throws Exception {
-    click("tolerance-low");
-    await("timeouts", () -> figure("outcome-timed-out") > 250 && figure("critical-served") < 70);
+    chooseLow();
     shot("traffic-low");
 
-    click("tolerance-medium");
-    awaitPolicyAlone();
+    flipAtFullLoad(this::chooseMedium, this::chooseLow);
 
     assertThat(state().events())
         .noneMatch(event -> event.title().key() == DegradationMsg.BREAKER_OPENS);
-    assertThat(figure("critical-served-before")).isBetween(1L, 80L);
-    assertThat(textOf("critical-latency-before")).matches("Before: \\d\\.\\d s");
+    await(
+        "the figures of Low",
+        () ->
+            figure("critical-served-before") >= 1
+                && figure("critical-served-before") <= 80
+                && textOf("critical-latency-before").matches("Before: \\d\\.\\d s"));
     shot("traffic-medium");
     press(KeyCode.CONTROL, KeyCode.P);
     await("the stage", () -> isThere("stage-logs"));
