@@ -159,7 +159,8 @@ record FaceplateViewModel(
   }
 
   private static boolean hasIndexes(NodeView node) {
-    return node.status() != NodeStatus.NEW && node.status() != NodeStatus.STARTING;
+    boolean hasReported = node.term() > 0 || node.lastLogIndex() > 0;
+    return hasLocalView(node) || (hasReported && node.status() != NodeStatus.STARTING);
   }
 
   private static List<Row> rows(ConsoleState state, NodeView node) {

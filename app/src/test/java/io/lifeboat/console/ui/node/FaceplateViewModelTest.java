@@ -64,6 +64,19 @@ class FaceplateViewModelTest {
   }
 
   @Test
+  void nodeThatNeverRanHasNoFigures() {
+    NodeId added = NodeId.of(4);
+    ConsoleState state =
+        Facts.healthy(3)
+            .add(new Fact.NodeStarting(added))
+            .add(new Fact.NodeStartRefused(added, "etcdserver: unhealthy cluster"))
+            .state();
+
+    assertThat(of(state, 4).indexes()).allMatch(row -> row.value().key() == UiMsg.NOT_KNOWN);
+    assertThat(of(state, 4).rows()).noneMatch(row -> row.value().key() == UiMsg.FACE_FIGURES_OLD);
+  }
+
+  @Test
   void silentNodesFiguresAreMarkedAsLastReported() {
     ConsoleState state = Facts.healthy(3).add(new Fact.NodeAnswering(NodeId.of(2), false)).state();
 
