@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
+import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
@@ -60,11 +61,13 @@ final class ProcessEvents {
   }
 
   static EventText nodeStarting(NarrationContext context, NodeId node) {
+    MembersView.Change change = context.before().members().change();
+    boolean isNew = change != null && change.adds(node);
     return EventText.process(
             node,
             Severity.NORMAL,
-            Text.of(FactsMsg.NODE_STARTING, node),
-            Text.of(FactsMsg.NODE_STARTING_WHY))
+            Text.of(isNew ? FactsMsg.NODE_PREPARING : FactsMsg.NODE_STARTING, node),
+            Text.of(isNew ? FactsMsg.NODE_PREPARING_WHY : FactsMsg.NODE_STARTING_WHY))
         .withCauses(context.commandAsCause());
   }
 
