@@ -3,6 +3,7 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
@@ -24,6 +25,7 @@ import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.text.Language;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import javafx.event.Event;
 import javafx.geometry.Bounds;
@@ -31,9 +33,11 @@ import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.stage.Stage;
@@ -423,6 +427,40 @@ class ConsoleWindowTest extends GuiTest {
     await("its events", () -> rows().size() > folded);
     press(KeyCode.ENTER);
     await("one row again", () -> rows().size() == folded);
+  }
+
+  @Test
+  void eventsFollowNewestRow() throws Exception {
+    click("show-occurrences");
+    for (int round = 0; round < 12; round++) {
+      for (Command command : List.of(new KillNode(N2, 0), new HealAll("test"))) {
+        int before = state().events().size();
+        cluster.pass(10_000);
+        cluster.submit(command);
+        await("new events", () -> state().events().size() > before);
+        awaitFrames();
+        await("the newest row", this::isLastEventShown);
+      }
+    }
+  }
+
+  private boolean isLastEventShown() {
+    VirtualFlow<?> flow = (VirtualFlow<?>) find("occurrence-list").lookup(".virtual-flow");
+    IndexedCell<?> last = flow.getLastVisibleCell();
+    return last != null && last.getIndex() == rows().size() - 1;
+  }
+
+  @Test
+  void longPreviewHasScrollBar() throws Exception {
+    cluster.submit(new KillNode(N2, 0));
+    await("the killed node", () -> describe("n2").contains("Killed"));
+    press(KeyCode.DIGIT2);
+    hover("action-replace");
+
+    await("the warning", () -> textOf("face-preview").contains("Warning"));
+    await(
+        "a scroll bar",
+        () -> find("faceplate").lookup(".preview-place > .scroll-bar:vertical").isVisible());
   }
 
   @Test

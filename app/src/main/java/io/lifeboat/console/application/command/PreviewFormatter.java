@@ -238,11 +238,11 @@ final class PreviewFormatter {
       return what;
     }
     int raised = Quorum.of(now.voters().size() + 1);
-    return joinSentences(
-        withConsequence(what, EngineAdapter.of(state).refusalToAdd()),
+    Text warning =
         raised > now.quorum()
             ? Text.of(CommandMsg.PREVIEW_ADD_RAISES_QUORUM, Wording.of(dead), now.quorum(), raised)
-            : Text.of(CommandMsg.PREVIEW_ADD_WITH_ABSENT, Wording.of(dead)));
+            : Text.of(CommandMsg.PREVIEW_ADD_WITH_ABSENT, Wording.of(dead));
+    return withConsequence(joinSentences(what, warning), EngineAdapter.of(state).refusalToAdd());
   }
 
   private static Text withConsequence(Text what, @Nullable Text consequence) {

@@ -418,9 +418,8 @@ public final class EventLogView extends BorderPane {
   }
 
   private void scrollToEnd() {
-    if (!rows.isEmpty()) {
-      list.scrollTo(rows.size() - 1);
-    }
+    // With the index of the last row, JavaFX sometimes stops one row short of it.
+    list.scrollTo(rows.size());
   }
 
   private String title(ClusterEvent occurrence) {

@@ -116,10 +116,8 @@ public final class FaceplateView extends VBox implements Foldable {
     reason.setWrapText(true);
     preview.setId("face-preview");
     preview.setTooltip(wholePreview);
-    preview.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
     // Its height is fixed, so that the buttons below it do not move under the pointer.
     ScrollPane previewPlace = LiveScrollPane.vertical(preview, "preview-place");
-    previewPlace.setFitToHeight(true);
     terminal.setId("face-terminal");
     terminal.setMaxWidth(Double.MAX_VALUE);
     Labels.showOrHide(terminal, null);
