@@ -160,7 +160,7 @@ public final class MembershipChanges {
             });
     return voting
         .orTimeout(ADD_LIMIT_MS, TimeUnit.MILLISECONDS)
-        .handle((votes, error) -> completeAdd(node, hasStarted.get(), error));
+        .handle((votes, error) -> completeAdd(id, node, hasStarted.get(), error));
   }
 
   /** Gives a node its links, unless it has them. Its process brings the address. */
@@ -171,13 +171,15 @@ public final class MembershipChanges {
     }
   }
 
-  private Outcome completeAdd(NodeId node, boolean hasStarted, @Nullable Throwable error) {
+  private Outcome completeAdd(
+      CommandId id, NodeId node, boolean hasStarted, @Nullable Throwable error) {
     // A process that is killed while it joins also fails with an IOException.
     boolean refused = error != null && !hasStarted && wasRefused(error);
     context.run(
         () -> {
           if (refused) {
             processes.terminate(context.nodeHandle(node), NodeStatus.REMOVED);
+            processes.endProcessFaults(node, Explanation.NODE_WAS_REMOVED.of(), id);
             context.publish(new Fact.NodeRemoved(node), null);
           }
           persistMembers();

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -184,6 +185,22 @@ class EtcdMembersTest {
           .as(repaired.toString())
           .isTrue();
       assertThat(etcd.type("ETCDCTL_ENDPOINTS=$N1_CLIENT etcdctl member list")).contains("n4");
+    }
+  }
+
+  @Test
+  void healAllSucceedsAfterKillOfNodeThatIsBeingAdded() throws Exception {
+    try (EtcdTerminal etcd = new EtcdTerminal(home, 3)) {
+      var _ = etcd.run(new OperatorCommand.TransferLeadership(NodeId.of(1)));
+      etcd.awaitWrites(20);
+      etcd.carryOut(new NemesisCommand.KillNode(NodeId.of(2), 0));
+      etcd.awaitWrites(20);
+
+      var added = etcd.cluster.submit(new OperatorCommand.AddNode(N4));
+      etcd.carryOut(new NemesisCommand.KillNode(N4, 0));
+      assertThat(added.outcome()).succeedsWithin(Duration.ofMinutes(1));
+
+      assertThat(etcd.run(new NemesisCommand.HealAll("test"))).isInstanceOf(Outcome.Ok.class);
     }
   }
 }
