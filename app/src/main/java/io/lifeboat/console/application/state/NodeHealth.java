@@ -20,7 +20,8 @@ public record NodeHealth(Answer runs, Answer reports, Answer isHeard) {
 
   public static NodeHealth of(ConsoleState state, NodeView node) {
     if (node.status() == NodeStatus.STARTING) {
-      return new NodeHealth(Answer.YES, Answer.NOT_KNOWN, Answer.NOT_KNOWN);
+      Answer runs = node.canParticipate() ? Answer.YES : Answer.NOT_KNOWN;
+      return new NodeHealth(runs, Answer.NOT_KNOWN, Answer.NOT_KNOWN);
     }
     if (node.status() != NodeStatus.RUNNING && node.status() != NodeStatus.FROZEN) {
       return new NodeHealth(Answer.NO, Answer.NO, Answer.NO);

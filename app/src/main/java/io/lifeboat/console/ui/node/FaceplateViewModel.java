@@ -159,8 +159,7 @@ record FaceplateViewModel(
   }
 
   private static boolean hasIndexes(NodeView node) {
-    boolean hasReported = node.term() > 0 || node.lastLogIndex() > 0;
-    return hasLocalView(node) || (hasReported && node.status() != NodeStatus.STARTING);
+    return hasLocalView(node) || (node.lastLogIndex() > 0 && node.status() != NodeStatus.STARTING);
   }
 
   private static List<Row> rows(ConsoleState state, NodeView node) {

@@ -77,6 +77,21 @@ class FaceplateViewModelTest {
   }
 
   @Test
+  void removedNodeHasNoFigures() {
+    ConsoleState state =
+        Facts.healthy(3).levels(2, 1, 1, 10).add(new Fact.NodeRemoved(NodeId.of(2))).state();
+
+    assertThat(of(state, 2).indexes()).allMatch(row -> row.value().key() == UiMsg.NOT_KNOWN);
+  }
+
+  @Test
+  void processOfStartingNodeIsNotKnownToRun() {
+    ConsoleState state = Facts.healthy(3).add(new Fact.NodeStarting(NodeId.of(4))).state();
+
+    assertThat(of(state, 4).checks()).allMatch(row -> row.value().key() == UiMsg.NOT_KNOWN);
+  }
+
+  @Test
   void silentNodesFiguresAreMarkedAsLastReported() {
     ConsoleState state = Facts.healthy(3).add(new Fact.NodeAnswering(NodeId.of(2), false)).state();
 
