@@ -307,7 +307,9 @@ public record Headline(
                           asked.id().equals(event.cause())
                               && (asked.command() instanceof OperatorCommand.AddNode
                                   || asked.command() instanceof OperatorCommand.ReplaceNode));
-      what = isNew ? what : Text.of(HeadlineMsg.NODE_RUNS, what.arguments().getFirst());
+      what =
+          Text.of(
+              isNew ? HeadlineMsg.NODE_JOINS : HeadlineMsg.NODE_RUNS, what.arguments().getFirst());
     } else if (what.key() == DetectionMsg.REPAIR_COMPLETED
         || what.key() == DetectionMsg.REPAIR_COMPLETED_AFTER) {
       what = Text.of(HeadlineMsg.REPAIRED, what.arguments().getFirst());

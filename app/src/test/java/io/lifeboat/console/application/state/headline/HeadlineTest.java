@@ -113,7 +113,7 @@ class HeadlineTest {
             .requested("c9", new OperatorCommand.AddNode(added))
             .add(new Fact.NodeStarted(added, 0, 0), "c9");
 
-    assertThat(said(facts)).startsWith("n6 joins");
+    assertThat(said(facts)).startsWith("n6 joins the cluster.");
   }
 
   @Test
