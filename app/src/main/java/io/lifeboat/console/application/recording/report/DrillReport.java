@@ -163,7 +163,7 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
     }
 
     private Duration duration(long fromMicros, long toMicros) {
-      return Duration.ofMillis(course.holds().awakeMicros(fromMicros, toMicros) / 1_000);
+      return Duration.ofMillis(Math.round(course.holds().awakeMicros(fromMicros, toMicros) / 1e3));
     }
   }
 }
