@@ -36,6 +36,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
@@ -451,7 +452,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void longPreviewHasScrollBar() throws Exception {
+  void longPreviewScrollsFromItsButtonAndEndsWithSelection() throws Exception {
     cluster.submit(new KillNode(N2, 0));
     await("the killed node", () -> describe("n2").contains("Killed"));
     press(KeyCode.DIGIT2);
@@ -461,6 +462,15 @@ class ConsoleWindowTest extends GuiTest {
     await(
         "a scroll bar",
         () -> find("faceplate").lookup(".preview-place > .scroll-bar:vertical").isVisible());
+
+    turnWheel(3);
+    await(
+        "the rest of the preview",
+        () -> ((ScrollPane) find("faceplate").lookup(".preview-place")).getVvalue() > 0);
+
+    hover("node-n3");
+    press(KeyCode.DIGIT3);
+    await("no preview", () -> textOf("face-preview").startsWith("Point"));
   }
 
   @Test

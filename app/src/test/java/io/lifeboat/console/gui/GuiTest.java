@@ -416,6 +416,10 @@ abstract class GuiTest {
     WaitForAsyncUtils.waitForFxEvents();
   }
 
+  void turnWheel(int notches) {
+    mouse().scroll(notches);
+  }
+
   private MouseRobot mouse() {
     return robot.robotContext().getMouseRobot();
   }

@@ -38,7 +38,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
+import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -88,7 +88,8 @@ public final class FaceplateView extends VBox implements Foldable {
   private final GridPane rest = Boxes.grid("action-grid", 2);
   private final ToggleButton more = new ToggleButton();
   private final Label preview = Labels.wrapping("preview-line");
-  private final Tooltip wholePreview = Tooltips.wrapping();
+  // Its height is fixed, so that the buttons below it do not move under the pointer.
+  private final ScrollPane previewPlace = LiveScrollPane.vertical(preview, "preview-place");
   private final Label terminal = Labels.wrapping("preview-terminal", "command-line");
   private final VBox body;
   private final Map<String, ActionButton> byId = new LinkedHashMap<>();
@@ -115,9 +116,10 @@ public final class FaceplateView extends VBox implements Foldable {
     disagreement.setWrapText(true);
     reason.setWrapText(true);
     preview.setId("face-preview");
-    preview.setTooltip(wholePreview);
-    // Its height is fixed, so that the buttons below it do not move under the pointer.
-    ScrollPane previewPlace = LiveScrollPane.vertical(preview, "preview-place");
+    preview.setTooltip(Tooltips.bound(preview.textProperty()));
+    // On its way to the preview, the pointer would cross other buttons.
+    List.of(buttons, rest).forEach(grid -> grid.setOnScroll(this::scrollPreview));
+    display.selectedProperty().subscribe((was, is) -> lookedAt = null);
     terminal.setId("face-terminal");
     terminal.setMaxWidth(Double.MAX_VALUE);
     Labels.showOrHide(terminal, null);
@@ -184,7 +186,13 @@ public final class FaceplateView extends VBox implements Foldable {
 
   private void previewAction(String id) {
     lookedAt = id;
+    previewPlace.setVvalue(0);
     showPreview();
+  }
+
+  private void scrollPreview(ScrollEvent event) {
+    preview.fireEvent(event.copyFor(preview, preview));
+    event.consume();
   }
 
   @Override
@@ -211,19 +219,16 @@ public final class FaceplateView extends VBox implements Foldable {
 
   /** The action's command, or null while it is not possible. */
   private @Nullable Command command(String id) {
-    return items.stream()
-        .filter(item -> item.id().equals(id) && item.isPossible())
-        .map(ActionItem::command)
-        .findFirst()
-        .orElse(null);
+    return findItem(id).filter(ActionItem::isPossible).map(ActionItem::command).orElse(null);
   }
 
   private void runAction(String id) {
     display.previewedProperty().set(null);
-    items.stream()
-        .filter(item -> item.id().equals(id))
-        .findFirst()
-        .ifPresent(item -> actions.submit(item.command()));
+    findItem(id).ifPresent(item -> actions.submit(item.command()));
+  }
+
+  private Optional<ActionItem> findItem(@Nullable String id) {
+    return items.stream().filter(item -> item.id().equals(id)).findFirst();
   }
 
   public void show(ConsoleState state) {
@@ -235,8 +240,7 @@ public final class FaceplateView extends VBox implements Foldable {
   }
 
   private void refresh() {
-    FaceplateViewModel model = last;
-    showModel(model);
+    showModel(last);
     items = List.of();
     showActions();
   }
@@ -369,8 +373,7 @@ public final class FaceplateView extends VBox implements Foldable {
   }
 
   private void showPreview() {
-    Optional<ActionItem> looked =
-        items.stream().filter(item -> item.id().equals(lookedAt)).findFirst();
+    Optional<ActionItem> looked = findItem(lookedAt);
     List<String> lines = looked.map(actions::terminalLinesOf).orElse(List.of());
     Labels.showOrHide(terminal, lines.isEmpty() ? null : "$ " + String.join("\n$ ", lines));
     preview.setText(
@@ -382,7 +385,6 @@ public final class FaceplateView extends VBox implements Foldable {
                         "set-up".equals(lookedAt)
                             ? NemesisMsg.NODE_SET_UP_LINE
                             : UiMsg.FACE_PREVIEW_HINT)));
-    wholePreview.setText(preview.getText());
   }
 
   /** Actions apply to the running cluster, also while the panel shows an earlier moment. */
