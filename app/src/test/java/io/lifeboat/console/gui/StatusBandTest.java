@@ -87,7 +87,7 @@ class StatusBandTest extends GuiTest {
           // The title lasts for the off-delay of 2 s. If no frame showed it, the alarm is repeated.
           scripted.tell(
               isThere("alarm-banner") ? Degradations.figures(400, 0) : Degradations.figures(0, 40));
-          return textOf("banner-title").startsWith("Live: Just ended: Many requests");
+          return textOf("banner-title").startsWith("Live: Alarm clearing: Many requests");
         });
     awaitFrames();
     assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();

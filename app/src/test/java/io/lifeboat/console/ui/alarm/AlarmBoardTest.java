@@ -114,7 +114,7 @@ class AlarmBoardTest {
     assertThat(bannerTitle(facts)).isEqualTo("The service is degraded");
 
     facts.add(Degradations.level(ServiceLevel.NORMAL, null));
-    assertThat(bannerTitle(facts)).isEqualTo("Just ended: The service is degraded");
+    assertThat(bannerTitle(facts)).isEqualTo("Alarm clearing: The service is degraded");
   }
 
   @Test
