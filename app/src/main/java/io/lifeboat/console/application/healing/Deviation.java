@@ -8,6 +8,7 @@ import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchPosition;
@@ -64,22 +65,17 @@ record Deviation(Kind kind, String what, Command command) {
     }
     for (NodeView node : state.nodes()) {
       boolean down = node.status() == NodeStatus.KILLED || node.status() == NodeStatus.STOPPED;
-      if (down && !state.isDamaged(node)) {
+      if (down && !state.isDamaged(node) && !state.members().isAdding(node.node())) {
         all.add(new Deviation(Kind.DOWN, node.node().toString(), new StartNode(node.node())));
       }
     }
     String by = OperatorName.current();
-    state.degradation().switches().entrySet().stream()
-        .filter(entry -> entry.getValue().isForced())
-        .sorted(java.util.Map.Entry.comparingByKey())
-        .forEach(
-            entry ->
-                all.add(
-                    new Deviation(
-                        Kind.SWITCH,
-                        entry.getKey().name(),
-                        new ForceSwitch(
-                            entry.getKey(), SwitchPosition.AUTO, by, reason, null, false))));
+    for (DegradeSwitch name : DegradeSwitch.values()) {
+      if (state.degradation().switchOf(name).filter(each -> each.isForced()).isPresent()) {
+        Command release = new ForceSwitch(name, SwitchPosition.AUTO, by, reason, null, false);
+        all.add(new Deviation(Kind.SWITCH, name.name(), release));
+      }
+    }
     LevelView level = state.degradation().level();
     if (level != null && level.chosen() != null) {
       all.add(new Deviation(Kind.LEVEL, "", new ChooseLevel(null, by, reason, null, false)));

@@ -203,7 +203,8 @@ public final class HealingProcedure {
   /** Summarises the completed and the remaining work. */
   public Text report(ConsoleState state) {
     List<Deviation> left = remainingDeviations(state);
-    List<Deviation> done = given.stream().filter(each -> !contains(left, each)).toList();
+    List<Deviation> done =
+        given.stream().filter(each -> !contains(left, each) && !hasFailed(each, state)).toList();
     if (isNormal(state)) {
       return done.isEmpty()
           ? Text.of(wasNormal ? HealingMsg.DONE_NOTHING : HealingMsg.DONE_BY_ITSELF)

@@ -47,10 +47,11 @@ public record MembersView(
    * @param node the node that it adds, removes or replaces
    * @param with the new node of a replacement, else null
    */
-  public record Change(CommandId command, ChangeKind kind, NodeId node, @Nullable NodeId with) {
-    public boolean adds(NodeId other) {
-      return other.equals(kind == ChangeKind.ADD ? node : with);
-    }
+  public record Change(CommandId command, ChangeKind kind, NodeId node, @Nullable NodeId with) {}
+
+  /** Whether the change in progress adds this node. */
+  public boolean isAdding(NodeId node) {
+    return change != null && node.equals(change.kind == ChangeKind.ADD ? change.node : change.with);
   }
 
   public Set<NodeId> voters() {

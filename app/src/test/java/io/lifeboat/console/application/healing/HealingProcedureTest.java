@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.OperatorCommand.AddNode;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.Outcome;
@@ -99,6 +100,32 @@ class HealingProcedureTest {
     assertThat(english(healing.report(state())))
         .isEqualTo("Back to normal: one fault reverted, n3 started and n2 repaired.");
     assertThat(healing.suggestedCommand(state())).isNull();
+  }
+
+  @Test
+  void doesNotStartNodeWhoseAdditionIsBeingRefused() {
+    Facts adding =
+        Facts.healthy(3)
+            .requested("c1", new AddNode(N4))
+            .add(new Fact.NodeStarting(N4), "c1")
+            .add(new Fact.NodeStartRefused(N4, "etcdserver: unhealthy cluster"), "c1");
+
+    assertThat(Deviation.of(adding.state(), "")).isEmpty();
+  }
+
+  @Test
+  void failedStartOfNodeThatIsThenRemovedIsNotReportedAsDone() {
+    Facts stopped = Facts.healthy(5).pause(5_000).add(new Fact.NodeStopped(N3));
+    HealingProcedure healing =
+        new HealingProcedure(stopped.state(), "", false, (command, now) -> true, 0);
+    assertThat(healing.nextCommands(stopped.state(), 1)).containsExactly(new StartNode(N3));
+
+    stopped
+        .requested("c1", new StartNode(N3))
+        .add(new Fact.NodeRemoved(N3))
+        .completed("c1", new Outcome.Fail(FailReason.WRONG_STATE, "n3 was removed"));
+
+    assertThat(english(healing.report(stopped.state()))).doesNotContain("n3 started");
   }
 
   @Test

@@ -159,8 +159,7 @@ final class MembershipEvents {
    * because other events cover them.
    */
   static @Nullable EventText removed(NarrationContext context, Fact.NodeRemoved f) {
-    MembersView.Change change = context.before().members().change();
-    if ((change != null && change.adds(f.node()))
+    if (context.before().members().isAdding(f.node())
         || context
             .before()
             .node(f.node())

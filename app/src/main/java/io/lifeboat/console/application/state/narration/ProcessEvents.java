@@ -5,7 +5,6 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
-import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
@@ -61,8 +60,7 @@ final class ProcessEvents {
   }
 
   static EventText nodeStarting(NarrationContext context, NodeId node) {
-    MembersView.Change change = context.before().members().change();
-    boolean isNew = change != null && change.adds(node);
+    boolean isNew = context.before().members().isAdding(node);
     return EventText.process(
             node,
             Severity.NORMAL,
