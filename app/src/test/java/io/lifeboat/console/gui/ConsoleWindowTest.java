@@ -443,6 +443,9 @@ class ConsoleWindowTest extends GuiTest {
         await("the newest row", this::isLastEventShown);
       }
     }
+
+    ringAt(1280, 640);
+    await("the newest row in a smaller list", this::isLastEventShown);
   }
 
   private boolean isLastEventShown() {

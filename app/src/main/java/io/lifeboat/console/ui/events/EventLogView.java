@@ -141,6 +141,7 @@ public final class EventLogView extends BorderPane {
                 follow.setSelected(false);
               }
             });
+    list.heightProperty().subscribe(this::update);
     list.addEventFilter(ScrollEvent.SCROLL, e -> onScrolled(e.getDeltaY() > 0));
     list.addEventFilter(MouseEvent.MOUSE_RELEASED, e -> onScrolled(false));
     list.addEventHandler(
