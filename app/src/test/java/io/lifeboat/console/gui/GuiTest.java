@@ -21,8 +21,11 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import javafx.application.Platform;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
@@ -38,6 +41,7 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -455,11 +459,32 @@ abstract class GuiTest {
   }
 
   void await(String what, BooleanSupplier condition) {
-    org.awaitility.Awaitility.await(what)
-        .atMost(PATIENCE)
-        .pollDelay(Duration.ZERO)
-        .pollInterval(GLANCE)
-        .until(() -> onFx(() -> isTrueOfWhatIsThere(condition)));
+    try {
+      org.awaitility.Awaitility.await(what)
+          .atMost(PATIENCE)
+          .pollDelay(Duration.ZERO)
+          .pollInterval(GLANCE)
+          .until(() -> onFx(() -> isTrueOfWhatIsThere(condition)));
+    } catch (ConditionTimeoutException e) {
+      e.addSuppressed(new AssertionError(describeWindows()));
+      throw e;
+    }
+  }
+
+  /** What a person would have seen, so that a rare timeout can be explained from its report. */
+  private static String describeWindows() {
+    Callable<String> texts =
+        () ->
+            Window.getWindows().stream()
+                .flatMap(window -> Clipping.shownIn(window.getScene().getRoot()))
+                .map(node -> node instanceof Labeled label ? label.getText() : null)
+                .filter(text -> text != null && !text.isBlank())
+                .collect(Collectors.joining(" | ", "The windows showed: ", ""));
+    try {
+      return WaitForAsyncUtils.asyncFx(texts).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    } catch (InterruptedException | ExecutionException | TimeoutException e) {
+      return "The windows could not be read: " + e;
+    }
   }
 
   private static boolean isTrueOfWhatIsThere(BooleanSupplier condition) {
