@@ -205,8 +205,10 @@ class ReturnFromDrillTest extends GuiTest {
     leaveDrillEarlyAndFindEverythingAgain(FIVE.withAlgorithm(Algorithm.PAXOS), "paxos");
   }
 
+  /** Five JVMs start next to the window, and a drill waits until its cluster raises no alarm. */
   @Test
   @Tag("slow")
+  @Tag("exclusive")
   void processClusterReturnsWithFaultsEventsAndSelection() throws Exception {
     leaveDrillEarlyAndFindEverythingAgain(FIVE.withHosting(Hosting.PROCESSES), "processes");
   }
