@@ -1,6 +1,7 @@
 package io.lifeboat.console.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lifeboat.cluster.command.CommandSupport;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -45,11 +47,19 @@ class ThirdReleaseFilesTest {
     output("run", file("read-sample.json"), "--data", file(data));
   }
 
+  /** The sample names its ports, which the cluster of another test can hold for a while. */
   @Test
   void etcdDirectoryKeepsItsKeys() {
     assumeTrue(
         CommandSupport.of(EngineKind.ETCD).unavailableReason().isEmpty(), "etcd is not installed");
-    output("run", file("read-sample.json"), "--data", file("data-etcd"));
+    CommandRun run =
+        await("the sample's ports are free")
+            .pollInSameThread()
+            .atMost(Duration.ofMinutes(4))
+            .until(
+                () -> CommandRun.of("run", file("read-sample.json"), "--data", file("data-etcd")),
+                attempt -> !attempt.output().contains("another program uses the port"));
+    assertThat(run.code()).as(run.output()).isZero();
   }
 
   @Test
