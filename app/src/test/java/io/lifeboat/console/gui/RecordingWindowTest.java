@@ -14,7 +14,9 @@ import io.lifeboat.console.application.settings.ThemeChoice;
 import io.lifeboat.console.application.training.drill.DrillRecordings;
 import io.lifeboat.console.bootstrap.RecordingWindows;
 import io.lifeboat.console.bootstrap.RecordingWindows.OpenWindow;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -390,6 +392,23 @@ class RecordingWindowTest extends GuiTest {
         });
     await("room for the drill", () -> table().getVisibleLeafColumns().size() == 7);
     shot("recordings-with-drill-narrow");
+  }
+
+  @Test
+  void listShowsStartingRunOnceItHasFacts() throws Exception {
+    String header = Files.readAllLines(file).getFirst() + "\n";
+    Path starting = Files.writeString(folder.resolve("starting.lifeboat"), header);
+    press(KeyCode.CONTROL, KeyCode.O);
+    await("the list", () -> isThere("recordings-table"));
+    await("both rows", () -> table().getItems().size() == 2);
+    assertThat(onFx(() -> String.valueOf(table().getColumns().getFirst().getCellData(0))))
+        .isEqualTo("nothing recorded yet");
+    assertThat(find("recording-open").isDisabled()).isTrue();
+
+    Files.move(Files.copy(file, folder.resolve("facts")), starting, StandardCopyOption.ATOMIC_MOVE);
+
+    await("Open is enabled", () -> !find("recording-open").isDisabled());
+    assertThat(table().getSelectionModel().getSelectedItem().file()).isEqualTo(starting);
   }
 
   @Test

@@ -62,7 +62,7 @@ public record RecordingSummary(
   /** A short description of the run: its drill, or else its faults, or else its leaders. */
   public Text description() {
     if (facts == 0) {
-      return Text.of(RecordingMsg.ABOUT_NOTHING);
+      return Text.of(awaitsFirstFact() ? RecordingMsg.ABOUT_EMPTY : RecordingMsg.ABOUT_NOTHING);
     }
     if (drill != null) {
       return trainees.isEmpty()
@@ -82,6 +82,10 @@ public record RecordingSummary(
   /** Whether its run is probably still in progress. */
   public boolean mayBeInProgress() {
     return end != History.End.CLOSED && end != History.End.DAMAGED && fresh;
+  }
+
+  public boolean awaitsFirstFact() {
+    return facts == 0 && mayBeInProgress();
   }
 
   /** How the recording ends, in words. */

@@ -21,6 +21,7 @@ import java.time.format.FormatStyle;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javafx.animation.PauseTransition;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.ReadOnlyStringWrapper;
@@ -33,9 +34,9 @@ import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import javafx.util.Duration;
 
 /** Lists the recordings and their actions. */
 public final class RecordingsView extends BorderPane {
@@ -50,6 +51,7 @@ public final class RecordingsView extends BorderPane {
   private final Label note = new Label();
   private final Label room = Labels.plain("muted");
   private final TextField title = new TextField();
+  private final PauseTransition nextRefresh = new PauseTransition(Duration.seconds(1));
   private final Confirmation asking;
 
   /**
@@ -76,13 +78,14 @@ public final class RecordingsView extends BorderPane {
     setBottom(below);
     desk.setOnChange(this::show);
     i18n.languageProperty().addListener((o, was, is) -> show());
-    sceneProperty()
-        .subscribe(
-            scene -> {
-              if (scene != null) {
-                desk.refresh();
-              }
-            });
+    sceneProperty().subscribe(scene -> refreshIfShown());
+    nextRefresh.setOnFinished(e -> refreshIfShown());
+  }
+
+  private void refreshIfShown() {
+    if (getScene() != null) {
+      desk.refresh();
+    }
   }
 
   private void buildTable() {
@@ -163,15 +166,11 @@ public final class RecordingsView extends BorderPane {
     title.setId("recording-title");
     Inputs.setPrompt(title, i18n.bind(RecordingMsg.TITLE_PROMPT));
     title.disableProperty().bind(nothing);
-    title.setOnAction(e -> withSelected(one -> desk.setTitle(one.file(), title.getText())));
-    Button give =
-        button(
-            "recording-entitle",
-            RecordingMsg.GIVE_TITLE,
-            one -> desk.setTitle(one.file(), title.getText()));
+    Consumer<RecordingSummary> setTitle = one -> desk.setTitle(one.file(), title.getText());
+    title.setOnAction(e -> withSelected(setTitle));
+    Button give = button("recording-entitle", RecordingMsg.GIVE_TITLE, setTitle);
     give.disableProperty().bind(nothing);
-    Region gap = new Region();
-    HBox.setHgrow(gap, Priority.ALWAYS);
+    Region gap = Boxes.stretched(new Region());
     Button other =
         Buttons.of("recording-open-file", i18n.bind(RecordingMsg.OPEN_FILE), this::openFile);
     return Boxes.centredRow(8, openIt, report, export, delete, title, give, gap, other);
@@ -222,21 +221,13 @@ public final class RecordingsView extends BorderPane {
                 .ifPresent(to -> desk.writeReport(one.file(), format, i18n.language(), to)));
   }
 
-  // Drawing
-
   private void show() {
-    RecordingSummary chosen = table.getSelectionModel().getSelectedItem();
-    rows.setAll(desk.recordings());
-    rows.stream()
-        .filter(row -> chosen != null && row.file().equals(chosen.file()))
-        .findFirst()
-        .ifPresentOrElse(
-            table.getSelectionModel()::select,
-            () -> {
-              if (!rows.isEmpty()) {
-                table.getSelectionModel().select(0);
-              }
-            });
+    if (!rows.equals(desk.recordings())) {
+      replaceRows();
+    }
+    if (rows.stream().anyMatch(RecordingSummary::awaitsFirstFact)) {
+      nextRefresh.playFromStart();
+    }
     table.refresh();
     String said =
         i18n.text(desk.message())
@@ -247,6 +238,16 @@ public final class RecordingsView extends BorderPane {
             : said
                 + "  "
                 + i18n.text(RecordingMsg.DELETED, desk.deleted().size(), desk.deleted().getLast()));
+  }
+
+  private void replaceRows() {
+    var selection = table.getSelectionModel();
+    RecordingSummary chosen = selection.getSelectedItem();
+    rows.setAll(desk.recordings());
+    rows.stream()
+        .filter(row -> chosen != null && row.file().equals(chosen.file()))
+        .findFirst()
+        .ifPresentOrElse(selection::select, selection::selectFirst);
   }
 
   /** The recording's title, if any, and a summary of what happened. */

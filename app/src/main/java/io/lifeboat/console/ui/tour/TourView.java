@@ -73,8 +73,7 @@ public final class TourView extends Pane {
     skip = Buttons.of("tour-skip", this::stop, "flat", "small");
     skipPart =
         Buttons.of("tour-skip-part", i18n.bind(TourMsg.SKIP_PART), this::advance, "flat", "small");
-    Region gap = new Region();
-    HBox.setHgrow(gap, javafx.scene.layout.Priority.ALWAYS);
+    Region gap = Boxes.stretched(new Region());
     HBox buttons = Boxes.centredRow(6, skip, skipPart, gap, back, next);
     callout = new VBox(8, title, words, buttons);
     callout.setId("tour-callout");
