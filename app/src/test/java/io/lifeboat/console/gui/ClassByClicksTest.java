@@ -134,14 +134,6 @@ class ClassByClicksTest extends ClassConsoleTest {
     }
   }
 
-  private void focus(String id) throws Exception {
-    onFx(
-        () -> {
-          find(id).requestFocus();
-          return null;
-        });
-  }
-
   private List<String> cells() {
     return find("class-table").lookupAll(".table-cell").stream()
         .map(cell -> String.valueOf(((Labeled) cell).getText()))
@@ -206,9 +198,12 @@ class ClassByClicksTest extends ClassConsoleTest {
       await("the window", () -> !isThere("held"));
       click("class-dismiss");
       reveal("drill-give-up");
-      focus("drill-give-up"); // new tasks move the button
+      // By keyboard, because a new task can move these buttons at any time.
+      focus("drill-give-up");
       press(KeyCode.SPACE);
-      click("drill-give-up-confirm");
+      await("the question", () -> isThere("drill-give-up-confirm"));
+      focus("drill-give-up-confirm");
+      press(KeyCode.SPACE);
       await("the result", () -> roster.rows().getFirst().isDone());
 
       RecordedScore received = RecordedScore.of(roster.rows().getFirst().recording());

@@ -38,14 +38,6 @@ class DegradationTest extends GuiTest {
     await("the page", () -> isThere("degrade-read-only"));
   }
 
-  private void focus(String id) throws Exception {
-    onFx(
-        () -> {
-          find(id).requestFocus();
-          return null;
-        });
-  }
-
   /** Chooses by place, from 0. */
   private void choose(String box, int place) throws Exception {
     onFx(

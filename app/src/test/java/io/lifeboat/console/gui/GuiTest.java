@@ -285,6 +285,14 @@ abstract class GuiTest {
         });
   }
 
+  void focus(String id) throws Exception {
+    onFx(
+        () -> {
+          find(id).requestFocus();
+          return null;
+        });
+  }
+
   static void scrollTo(Node node) {
     for (Node at = node; at != null; at = at.getParent()) {
       if (at instanceof ScrollPane pane) {

@@ -76,14 +76,6 @@ class LogsTest extends GuiTest {
     clickHere();
   }
 
-  private void focus(String id) throws Exception {
-    onFx(
-        () -> {
-          find(id).requestFocus();
-          return null;
-        });
-  }
-
   private String focused() {
     Node owner = stage().getScene().getFocusOwner();
     return owner == null ? "" : String.valueOf(owner.getId());
@@ -175,6 +167,29 @@ class LogsTest extends GuiTest {
     click("log-cells");
     clickRow(1, 0.5);
     await("single entries near it", () -> index() > 4_600_000);
+  }
+
+  /** A replay can go back to before the selected node was added. */
+  @Test
+  void selectsInLeadersRowIfSelectedNodeHasNone() throws Exception {
+    openOnLogs(1440, 900);
+    selectNode(NodeId.of(6));
+    focus("log-index");
+    type("7");
+    press(KeyCode.ENTER);
+    await("the typed index", () -> chosen().contains("n2") && index() == 7);
+
+    selectNode(NodeId.of(6));
+    press(KeyCode.RIGHT);
+    await("an entry", () -> chosen().contains("n2") && chosen().contains("term 1"));
+  }
+
+  private void selectNode(NodeId node) throws Exception {
+    onFx(
+        () -> {
+          console().display().selectedProperty().set(node);
+          return null;
+        });
   }
 
   @Test

@@ -126,14 +126,6 @@ class TourTest extends GuiTest {
     assertThat(cluster.asked()).isEmpty();
   }
 
-  private void focus(String id) throws Exception {
-    onFx(
-        () -> {
-          find(id).requestFocus();
-          return null;
-        });
-  }
-
   @Test
   void canBeSkippedAndRestarted() throws Exception {
     firstStart(1440, 900);

@@ -6,7 +6,6 @@ import io.lifeboat.console.ui.i18n.LogMsg;
 import io.lifeboat.console.ui.log.LogViewModel.Row;
 import io.lifeboat.console.ui.theme.Appearance;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalLong;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -190,7 +189,7 @@ final class LogCanvas extends Region {
     long inside = picture.bounds().clamp(index);
     follow.set(false);
     window = window.centredOn(inside, picture.bounds());
-    selectCell(chosen == null ? picture.reference() : chosen, inside);
+    selectCell(chosen, inside);
   }
 
   /** Brings the next difference into view. */
@@ -214,9 +213,10 @@ final class LogCanvas extends Region {
             });
   }
 
-  /** Selects a cell. Index 0 selects only the row. */
+  /** Selects a cell, in the reference's row if the node has none. Index 0 selects only the node. */
   void selectCell(@Nullable NodeId node, long index) {
-    chosen = node;
+    boolean hasRow = node != null && picture.row(node).isPresent();
+    chosen = hasRow || index == 0 ? node : picture.reference();
     selected = index;
     updateAccessibleText();
     paint();
@@ -340,7 +340,7 @@ final class LogCanvas extends Region {
     long index = picture.bounds().clamp(from + by);
     follow.set(false);
     window = window.scrolledTo(index, picture.bounds());
-    selectCell(chosen == null ? picture.reference() : chosen, index);
+    selectCell(chosen, index);
   }
 
   private void stepRow(int by) {
@@ -348,7 +348,7 @@ final class LogCanvas extends Region {
     if (nodes.isEmpty()) {
       return;
     }
-    int at = chosen == null ? 0 : nodes.indexOf(Objects.requireNonNull(chosen)) + by;
+    int at = chosen == null ? 0 : nodes.indexOf(chosen) + by;
     selectCell(nodes.get(Math.clamp(at, 0, nodes.size() - 1)), selected);
   }
 }
