@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The trainees of {@link FourTraineesTest} in the drills on real etcd. {@code -Detcd.drills=REGEX}
- * selects drills.
+ * selects drills. Tests with a shell run alone: each {@code lifeboat} command starts a JVM, which
+ * can take half a minute next to other clusters, while the drill's clock runs.
  */
 @Tag("slow")
 @Timeout(1_800)
@@ -196,6 +197,7 @@ class EtcdDrillsPlayedTest {
   }
 
   @Test
+  @Tag("exclusive")
   void listedCommandsEarnFullPoints() {
     checkAll(
         BuiltInDrills.WITH_ETCD.reversed().stream()
@@ -205,11 +207,13 @@ class EtcdDrillsPlayedTest {
   }
 
   @Test
+  @Tag("exclusive")
   void anotherWayEarnsFullPoints() {
     checkAll(OTHER_WAYS, EtcdDrillsPlayedTest::assertSolves);
   }
 
   @Test
+  @Tag("exclusive")
   void harmfulShortcutNeverPasses() {
     checkAll(
         HARMFUL,
