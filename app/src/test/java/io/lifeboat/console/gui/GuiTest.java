@@ -6,6 +6,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.ThemeChoice;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.reducer.ScriptedStore;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.bootstrap.CompositionRoot;
 import io.lifeboat.console.bootstrap.RunRecording;
@@ -105,7 +106,9 @@ abstract class GuiTest {
           root =
               new CompositionRoot(
                   cluster,
-                  CompositionRoot.storeOf(cluster),
+                  cluster instanceof ScriptedCluster
+                      ? ScriptedStore.of(cluster)
+                      : CompositionRoot.storeOf(cluster),
                   (code, headline, detail, after) -> said.add(code + " " + headline),
                   preferences,
                   folder.resolve("policies.json"),

@@ -17,17 +17,15 @@ import io.lifeboat.console.ui.status.Healed;
 import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The band on a real cluster shows the present. */
+/** The band shows the present. */
 @Tag("slow")
 class StatusBandTest extends GuiTest {
   private EmbeddedCluster cluster;
 
-  @BeforeEach
-  void openOnServingCluster() throws Exception {
+  private void openOnServingCluster() throws Exception {
     cluster =
         new EmbeddedCluster(
             ClusterConfig.defaults(7)
@@ -41,6 +39,7 @@ class StatusBandTest extends GuiTest {
 
   @Test
   void wrongReplicaTakesBandUntilItsRepair() throws Exception {
+    openOnServingCluster();
     click("quick-damage-data");
     await(
         "the difference",
@@ -61,6 +60,7 @@ class StatusBandTest extends GuiTest {
 
   @Test
   void electionStandsAboveAlarm() throws Exception {
+    openOnServingCluster();
     click("quick-kill-leader");
     hover("status-leader");
     await("the alarm", () -> isThere("alarm-banner") && textOf("banner-news").contains("is down"));
@@ -70,7 +70,6 @@ class StatusBandTest extends GuiTest {
 
   @Test
   void longAlarmTitleShrinksInsteadOfBeingCut() throws Exception {
-    closeWindow();
     ScriptedCluster scripted = new ScriptedCluster(5, true);
     open(scripted, 1080, 640);
     awaitLeader(NodeId.of(1));
@@ -84,9 +83,7 @@ class StatusBandTest extends GuiTest {
     await(
         "the longest title",
         () -> {
-          // The title lasts for the off-delay of 2 s. If no frame showed it, the alarm is repeated.
-          scripted.tell(
-              isThere("alarm-banner") ? Degradations.figures(400, 0) : Degradations.figures(0, 40));
+          scripted.tell(Degradations.figures(400, 0));
           return textOf("banner-title").startsWith("Live: Alarm clearing: Many requests");
         });
     awaitFrames();
@@ -116,7 +113,6 @@ class StatusBandTest extends GuiTest {
 
   @Test
   void secondLineOfAlarmShowsOnlyWholeSentences() throws Exception {
-    closeWindow();
     ScriptedCluster scripted = new ScriptedCluster(5, true);
     open(scripted, 1920, 1080);
     awaitLeader(NodeId.of(1));
@@ -137,6 +133,7 @@ class StatusBandTest extends GuiTest {
 
   @Test
   void healAllOffersWayBackFromPolicy() throws Exception {
+    openOnServingCluster();
     String script = "function decide(r, h) return r.kind == 'WRITE' and 'SHED' or 'FULL' end";
     cluster.submit(
         new SwitchCommand.ActivatePolicy(
@@ -152,7 +149,6 @@ class StatusBandTest extends GuiTest {
 
   @Test
   void lateReturnToNormalIsNotDatedBackToHealAll() throws Exception {
-    closeWindow();
     ScriptedCluster scripted = new ScriptedCluster(5, true);
     open(scripted, 1440, 900);
     awaitLeader(NodeId.of(1));
@@ -171,7 +167,6 @@ class StatusBandTest extends GuiTest {
 
   @Test
   void bandNamesRestoreAfterHealAll() throws Exception {
-    closeWindow();
     cluster =
         new EmbeddedCluster(ClusterConfig.defaults(7).withDataDirectory(folder.resolve("cluster")));
     open(cluster, 1280, 640);
