@@ -17,8 +17,11 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -255,13 +258,12 @@ class ScriptEnginesTest {
     }
   }
 
-  /** Two to ten seconds of one builtin that looks at no interruption; the gate lets none in. */
+  /** The builtin looks at no interruption; the gate lets none such in. */
   @Test
   void abandonsHostStuckInUninterruptibleBuiltin() throws PolicyFaultException {
     PythonHost host = new PythonRuntime().newHost(Sources.GOOD_PYTHON, "sum");
     host.start(Sources.GOOD_PYTHON);
-    Source sum =
-        Source.newBuilder(PythonHost.LANGUAGE, "sum(range(2 * 10**8))", "sum").buildLiteral();
+    Source sum = sumLasting(Duration.ofSeconds(5), host);
     // A fast machine reaches the limit of memory first: this is about that of time.
     assertThatThrownBy(
             () -> host.run(Sources.GOOD_PYTHON, Budgets.onlyTime(50), () -> host.evaluate(sum)))
@@ -277,6 +279,24 @@ class ScriptEnginesTest {
             PolicyFaultException.class,
             e -> assertThat(e.fault().kind()).isEqualTo(PolicyFault.Kind.ENGINE));
     host.close();
+  }
+
+  /** Sized for this JVM, because the abandoned thread takes a core from later tests. */
+  private static Source sumLasting(Duration processorTime, PythonHost host) {
+    long sampleCount = 2_000_000;
+    long fastestNanos = Long.MAX_VALUE;
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    for (int sample = 0; sample < 3; sample++) {
+      long startNanos = threads.getCurrentThreadCpuTime();
+      host.evaluate(sumOf(sampleCount));
+      fastestNanos = Math.min(fastestNanos, threads.getCurrentThreadCpuTime() - startNanos);
+    }
+    // Windows counts processor time in ticks, so a sample can take none.
+    return sumOf(sampleCount * processorTime.toNanos() / Math.max(fastestNanos, 10_000_000));
+  }
+
+  private static Source sumOf(long count) {
+    return Source.create(PythonHost.LANGUAGE, "sum(range(" + count + "))");
   }
 
   @Test
