@@ -6,6 +6,7 @@ import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -65,5 +66,10 @@ public final class Boxes {
   public static <T extends Node> T styled(T node, String style) {
     node.getStyleClass().add(style);
     return node;
+  }
+
+  /** Adds the content once the hidden pane is shown, because JavaFX styles hidden nodes too. */
+  public static void addWhenShown(Pane pane, Node content) {
+    pane.visibleProperty().subscribe(() -> pane.getChildren().setAll(content));
   }
 }

@@ -4,6 +4,7 @@ import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.training.glossary.Glossary;
 import io.lifeboat.console.application.training.glossary.Term;
+import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
@@ -90,7 +91,7 @@ public final class GlossaryView extends SearchOverlay {
     box.getStyleClass().add("overlay-box");
     box.setMaxSize(960, Region.USE_COMPUTED_SIZE);
     StackPane.setAlignment(box, Pos.TOP_CENTER);
-    getChildren().add(box);
+    Boxes.addWhenShown(this, box);
     addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     i18n.languageProperty()
         .addListener(

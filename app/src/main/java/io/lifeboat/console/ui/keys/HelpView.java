@@ -63,7 +63,7 @@ public final class HelpView extends StackPane {
     VBox box = Boxes.column("overlay-box", scroll);
     box.setMaxSize(820, Region.USE_PREF_SIZE);
     StackPane.setAlignment(box, Pos.CENTER);
-    getChildren().add(box);
+    Boxes.addWhenShown(this, box);
     setOnMousePressed(e -> setVisible(false));
   }
 
