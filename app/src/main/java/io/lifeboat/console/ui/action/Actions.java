@@ -316,16 +316,6 @@ public final class Actions {
     return CommandText.of(command).name();
   }
 
-  /** "n1, n2", in order. */
-  public static String formatNodes(Iterable<NodeId> nodes) {
-    return String.join(
-        ", ",
-        java.util.stream.StreamSupport.stream(nodes.spliterator(), false)
-            .sorted()
-            .map(NodeId::toString)
-            .toList());
-  }
-
   public AccessRole role() {
     return service.role();
   }

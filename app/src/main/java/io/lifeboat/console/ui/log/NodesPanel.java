@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.log;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.ReplicationProgress;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MemberConfiguration;
@@ -9,7 +10,6 @@ import io.lifeboat.console.application.state.NodeLog;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.ReplicationView;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.NodeFormatter;
 import io.lifeboat.console.ui.control.TextTable;
@@ -98,10 +98,10 @@ final class NodesPanel extends VBox {
         from == null || current.index() == 0
             ? Text.of(LogMsg.CONFIGURATION_FIRST)
             : Text.of(LogMsg.CONFIGURATION_AT, current.index(), from);
-    Text voters = Text.of(LogMsg.CONFIGURATION_VOTERS, Actions.formatNodes(members.voters()));
+    Text voters = Text.of(LogMsg.CONFIGURATION_VOTERS, NodeSet.copyOf(members.voters()));
     List<String> words = new ArrayList<>(List.of(i18n.text(where), i18n.text(voters)));
     if (!members.learners().isEmpty()) {
-      words.add(i18n.text(LogMsg.CONFIGURATION_LEARNERS, Actions.formatNodes(members.learners())));
+      words.add(i18n.text(LogMsg.CONFIGURATION_LEARNERS, NodeSet.copyOf(members.learners())));
     }
     if (members.isChanging()) {
       words.add(i18n.text(LogMsg.CONFIGURATION_CHANGING));

@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.log;
 
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ElectionsView.SplitVote;
 import io.lifeboat.console.application.state.VoteRoundView;
-import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.TextTable;
 import io.lifeboat.console.ui.control.VoteTally;
@@ -44,7 +44,7 @@ final class VotesPanel extends VBox {
           i18n.text(
               over ? LogMsg.SPLIT_VOTE_OVER : LogMsg.SPLIT_VOTE,
               vote.term(),
-              Actions.formatNodes(vote.candidates())));
+              NodeSet.copyOf(vote.candidates())));
     }
   }
 
