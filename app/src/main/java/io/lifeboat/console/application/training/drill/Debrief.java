@@ -158,38 +158,18 @@ public record Debrief(
                 task.stage() == Stage.MET));
       }
     }
-    course
-        .acknowledged()
-        .forEach(
-            each ->
-                marks.add(
-                    new Mark(
-                        each.atMicros(),
-                        Seen.ACKNOWLEDGEMENT,
-                        Text.of(DrillMsg.MARK_ACKNOWLEDGED, DrillFormatter.acknowledgement(each)),
-                        true)));
-    course
-        .diagnoses()
-        .forEach(
-            each ->
-                marks.add(
-                    new Mark(
-                        each.atMicros(),
-                        Seen.DIAGNOSIS,
-                        DrillFormatter.verdict(each),
-                        each.verdict() == Diagnosis.Verdict.INCOMPLETE
-                            ? null
-                            : (Boolean) each.right())));
-    course
-        .actions()
-        .forEach(
-            each ->
-                marks.add(
-                    new Mark(
-                        each.atMicros(),
-                        Seen.ACTION,
-                        Text.of(DrillMsg.MARK_ACTION, DrillFormatter.action(each)),
-                        isBeneficial(each))));
+    for (DrillReducer.Acknowledgement each : course.acknowledged()) {
+      Text label = Text.of(DrillMsg.MARK_ACKNOWLEDGED, DrillFormatter.acknowledgement(each));
+      marks.add(new Mark(each.atMicros(), Seen.ACKNOWLEDGEMENT, label, true));
+    }
+    for (Diagnosis each : course.diagnoses()) {
+      Boolean right = each.verdict() == Diagnosis.Verdict.INCOMPLETE ? null : each.right();
+      marks.add(new Mark(each.atMicros(), Seen.DIAGNOSIS, DrillFormatter.verdict(each), right));
+    }
+    for (TraineeAction each : course.actions()) {
+      Text label = Text.of(DrillMsg.MARK_ACTION, DrillFormatter.action(each));
+      marks.add(new Mark(each.atMicros(), Seen.ACTION, label, isBeneficial(each)));
+    }
     for (Pauses.Pause hold : course.holds().all()) {
       long from = Math.max(hold.fromMicros(), course.begunMicros());
       Duration length = Duration.ofMillis((Math.min(hold.untilMicros(), to) - from) / 1_000);
