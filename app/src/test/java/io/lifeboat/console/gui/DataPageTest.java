@@ -83,6 +83,10 @@ class DataPageTest extends GuiTest {
     await("the other copy", () -> cluster.asked().contains(new InspectRecords(N1, 1_912, 1)));
     await("the byte", () -> textOf("record-facts").contains("One byte differs"));
     shot("data-record-en-light-1440x900");
+
+    assertThat(isThere("records-live")).isFalse();
+    click("freeze-display");
+    await("the records are marked as live", () -> isThere("records-live"));
   }
 
   @ParameterizedTest

@@ -174,6 +174,8 @@ class LogsTest extends GuiTest {
   void selectsInLeadersRowIfSelectedNodeHasNone() throws Exception {
     openOnLogs(1440, 900);
     selectNode(NodeId.of(6));
+    awaitFrames();
+    assertThat(isThere("log-compact")).isFalse();
     focus("log-index");
     type("7");
     press(KeyCode.ENTER);
@@ -182,6 +184,26 @@ class LogsTest extends GuiTest {
     selectNode(NodeId.of(6));
     press(KeyCode.RIGHT);
     await("an entry", () -> chosen().contains("n2") && chosen().contains("term 1"));
+  }
+
+  @Test
+  void frozenDisplayDescribesEntryAsItWas() throws Exception {
+    openOnLogs(1440, 900);
+    await("the last entry", () -> state().logOf(N3).commitIndex() == LAST - 2);
+    selectNode(N2);
+    click("freeze-display");
+    await("the frozen display", () -> !console().display().isLive());
+    cluster.tell(new Fact.NodeLevels(N2, 2, N2, LAST, LAST, LAST));
+    shape(N3, LAST, new TermRun(1, 1), new TermRun(TERM_2, 2), new TermRun(LAST, 3));
+
+    focus("log-index");
+    type(Long.toString(LAST));
+    press(KeyCode.ENTER);
+    cluster.tell(new Fact.LogEntries(N2, List.of(new LogEntry(LAST, 2, "Command", 9, "put k7"))));
+
+    await("the content", () -> textOf("log-entry-summary").equals("put k7"));
+    assertThat(textOf("log-entry-facts")).endsWith("not committed, according to this node");
+    assertThat(textOf("log-entry-others")).contains("n3: = same term 2");
   }
 
   private void selectNode(NodeId node) throws Exception {

@@ -29,6 +29,7 @@ final class JournalView extends VBox {
   private final Label headline = Labels.wrapping("kit-title");
   private final VBox findings = new VBox(4);
   private final FlowPane segments = new FlowPane(6, 6);
+  private final Label live;
   private final RecordInspector inspector;
   private List<Object> listed = List.of();
 
@@ -37,8 +38,10 @@ final class JournalView extends VBox {
     this.display = display;
     this.i18n = i18n;
     inspector = new RecordInspector(actions, i18n);
+    live = Labels.bound(i18n.bind(DetectionPanelMsg.RECORDS_LIVE), "muted");
+    live.setId("records-live");
     headline.setId("journal-headline");
-    getChildren().addAll(headline, findings, segments, inspector);
+    getChildren().addAll(headline, findings, segments, live, inspector);
   }
 
   void show(ConsoleState state) {
@@ -50,6 +53,7 @@ final class JournalView extends VBox {
     Fact.NodeScrubbed scan = files.scan();
     headline.setText(i18n.text(headline(state, node)));
     Labels.setShown(inspector, Unavailable.reason(new InspectRecords(node, 1, 1), state).isEmpty());
+    Labels.setShown(live, inspector.isVisible() && !display.isLive());
     inspector.show(display.latest(), node);
     List<SegmentSummary> all = scan == null || files.isDiskEmpty() ? List.of() : scan.segments();
     List<Object> next = List.of(files.findings(), all, i18n.language());

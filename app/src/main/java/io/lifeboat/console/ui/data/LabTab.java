@@ -52,7 +52,7 @@ final class LabTab extends Sheet {
     form.getStyleClass().addAll("data-form", "lab-texts");
     addPicture(form, tiles);
     LabTrials trials = new LabTrials(display, i18n, written::getText);
-    addDetail("trials", i18n.bind(DetectionPanelMsg.DETAIL_TRIALS), trials, trials::show)
+    addDetail("trials", i18n.bind(DetectionPanelMsg.DETAIL_TRIALS), trials, _ -> trials.show())
         .selectedProperty()
         .subscribe(
             open -> {

@@ -3,7 +3,6 @@ package io.lifeboat.console.ui.data;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.JournalRecord;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.training.lab.ExperimentResult;
 import io.lifeboat.console.application.training.lab.ExperimentSettings;
@@ -101,14 +100,14 @@ final class LabTrials extends VBox {
     box.setId(name.key());
     box.getItems().setAll(first.getDeclaringClass().getEnumConstants());
     box.setValue(first);
-    box.valueProperty().addListener((o, was, is) -> show(display.latest()));
+    box.valueProperty().addListener((o, was, is) -> show());
     return new LabelledField(i18n.bind(name), box);
   }
 
   private LabelledField field(DetectionPanelMsg name, TextField field) {
     field.setId(name.key());
     field.setPrefColumnCount(7);
-    field.textProperty().addListener((o, was, is) -> show(display.latest()));
+    field.textProperty().addListener((o, was, is) -> show());
     field.setOnAction(e -> run());
     return new LabelledField(i18n.bind(name), field);
   }
@@ -120,13 +119,13 @@ final class LabTrials extends VBox {
   // Input
 
   /** The experiment, or empty while the form is incomplete. */
-  private Optional<ExperimentSettings> buildExperiment(ConsoleState state) {
+  private Optional<ExperimentSettings> buildExperiment() {
     long count = parseNumber(trials.getText(), Laboratory.MAX_TRIALS);
     int bits = (int) parseNumber(burst.getText(), MAX_BITS);
     if (count < 1 || (error.getValue() == LabError.BURST && bits < 1)) {
       return Optional.empty();
     }
-    List<String> records = records(state);
+    List<String> records = records();
     String bytes =
         switch (source.getValue()) {
           case TEXT -> HexFormat.of().formatHex(text.get().getBytes(StandardCharsets.UTF_8));
@@ -151,10 +150,11 @@ final class LabTrials extends VBox {
     return HexFormat.of().formatHex(bytes);
   }
 
-  /** The records of the selected node that were read last. */
-  private List<String> records(ConsoleState state) {
+  /** The records of the selected node that were read last, even while the display is frozen. */
+  private List<String> records() {
     NodeId node = display.selected();
-    Fact.JournalRecords read = node == null ? null : state.detection().records().get(node);
+    Fact.JournalRecords read =
+        node == null ? null : display.latest().detection().records().get(node);
     return read == null
         ? List.of()
         : read.records().stream()
@@ -173,10 +173,10 @@ final class LabTrials extends VBox {
     return value <= most ? value : 0;
   }
 
-  void show(ConsoleState state) {
+  void show() {
     Labels.setShown(burstField, error.getValue() == LabError.BURST);
-    boolean possible = !running && buildExperiment(state).isPresent();
-    boolean noRecord = source.getValue() == Source.RECORD && records(state).isEmpty();
+    boolean possible = !running && buildExperiment().isPresent();
+    boolean noRecord = source.getValue() == Source.RECORD && records().isEmpty();
     run.show(
         i18n,
         running ? DetectionPanelMsg.LAB_RUNNING : DetectionPanelMsg.LAB_RUN,
@@ -190,12 +190,12 @@ final class LabTrials extends VBox {
     if (running) {
       return;
     }
-    buildExperiment(display.latest())
+    buildExperiment()
         .ifPresent(
             asked -> {
               running = true;
               seed++;
-              show(display.latest());
+              show();
               laboratory.run(asked, found -> FxThread.later(() -> onResult(found)));
             });
   }
@@ -204,7 +204,7 @@ final class LabTrials extends VBox {
     running = false;
     answer = found;
     showTexts();
-    show(display.latest());
+    show();
   }
 
   private void showTexts() {

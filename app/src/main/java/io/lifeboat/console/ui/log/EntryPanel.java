@@ -36,26 +36,26 @@ final class EntryPanel extends VBox {
   }
 
   /**
-   * Shows the entry.
+   * Shows the entry as it was in the shown state.
    *
-   * @param known the latest state, so that responses appear even while the display is frozen
+   * @param latest the latest state, so that responses appear even while the display is frozen
    * @param node the selected node, or null if there is none
    * @param index the selected index, or 0 if there is none
    */
-  void show(ConsoleState known, @Nullable NodeId node, long index) {
-    if (node == null || index < 1) {
+  void show(ConsoleState shown, ConsoleState latest, @Nullable NodeId node, long index) {
+    if (node == null || index < 1 || shown.node(node).isEmpty()) {
       Labels.showOrHide(title, "");
       Labels.showOrHide(facts, i18n.text(LogMsg.ENTRY_HINT));
       Labels.showOrHide(summary, "");
       Labels.showOrHide(others, "");
       return;
     }
-    NodeLog log = known.logOf(node);
-    LogEntry entry = log.entry(index).orElse(null);
+    NodeLog log = shown.logOf(node);
+    LogEntry entry = LogEntryLookup.find(log, latest.logOf(node), index).orElse(null);
     Labels.showOrHide(title, i18n.text(LogMsg.ENTRY_TITLE, index, node));
     if (entry == null) {
       Labels.showOrHide(facts, describeTermAndStatus(log, index));
-      Labels.showOrHide(summary, i18n.text(LogEntryLookup.status(known, node, index)));
+      Labels.showOrHide(summary, i18n.text(LogEntryLookup.status(log, latest, index)));
     } else {
       Labels.showOrHide(
           facts,
@@ -67,7 +67,7 @@ final class EntryPanel extends VBox {
               commitStatus(log, index)));
       Labels.showOrHide(summary, entry.summary());
     }
-    Labels.showOrHide(others, describeOtherNodes(known, log, index));
+    Labels.showOrHide(others, describeOtherNodes(shown, log, index));
   }
 
   private String describeTermAndStatus(NodeLog log, long index) {
@@ -84,12 +84,12 @@ final class EntryPanel extends VBox {
     return Text.of(log.isCommitted(index) ? LogMsg.FATE_COMMITTED : LogMsg.FATE_UNCOMMITTED);
   }
 
-  private String describeOtherNodes(ConsoleState known, NodeLog log, long index) {
+  private String describeOtherNodes(ConsoleState shown, NodeLog log, long index) {
     List<String> lines =
-        known.nodes().stream()
+        shown.nodes().stream()
             .map(NodeView::node)
             .filter(node -> !node.equals(log.node()))
-            .map(node -> i18n.text(describeComparison(known.logOf(node), log, index)))
+            .map(node -> i18n.text(describeComparison(shown.logOf(node), log, index)))
             .toList();
     return String.join("\n", lines);
   }

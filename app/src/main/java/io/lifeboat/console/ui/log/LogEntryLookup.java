@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.log;
 
 import io.lifeboat.cluster.command.OperatorCommand.InspectLog;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -30,9 +31,14 @@ final class LogEntryLookup {
     return Optional.of(new InspectLog(log.node(), from, count));
   }
 
-  /** The information available before the entry is read. */
-  static Text status(ConsoleState state, NodeId node, long index) {
-    NodeLog log = state.logOf(node);
+  /** An entry that was read later is the same entry if its term is the same (Raft §5.3). */
+  static Optional<LogEntry> find(NodeLog shown, NodeLog latest, long index) {
+    return shown.entry(index).or(() -> shown.withFetched(latest.fetched()).entry(index));
+  }
+
+  /** The information available before an entry of the shown log is read. */
+  static Text status(NodeLog log, ConsoleState latest, long index) {
+    NodeId node = log.node();
     if (index > log.lastIndex()) {
       return Text.of(LogMsg.ENTRY_NOT_THERE, node, log.lastIndex());
     }
@@ -41,7 +47,11 @@ final class LogEntryLookup {
           ? Text.of(LogMsg.ENTRY_IN_SNAPSHOT, node, log.snapshotIndex())
           : Text.of(LogMsg.ENTRY_MISSING, node, log.firstIndex());
     }
-    return describeRequest(lastRequest(state, node, index), node);
+    if (log.termAt(index).isPresent()
+        && !log.termAt(index).equals(latest.logOf(node).termAt(index))) {
+      return Text.of(LogMsg.ENTRY_GONE, node);
+    }
+    return describeRequest(lastRequest(latest, node, index), node);
   }
 
   private static Text describeRequest(@Nullable CommandView question, NodeId node) {

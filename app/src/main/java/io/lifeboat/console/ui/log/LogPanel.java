@@ -58,7 +58,8 @@ final class LogPanel extends Sheet {
             i18n.bind(LogMsg.ENTRY_HEADING),
             selected,
             state ->
-                selected.show(display.latest(), canvas.selectedNode(), canvas.selectedIndex()));
+                selected.show(
+                    state, display.latest(), canvas.selectedNode(), canvas.selectedIndex()));
     NodesPanel nodes = new NodesPanel(i18n);
     addDetail("indices", i18n.bind(LogMsg.NODES_HEADING), nodes, nodes::show);
     VotesPanel votes = new VotesPanel(i18n);
@@ -140,7 +141,7 @@ final class LogPanel extends Sheet {
     canvas.show(picture);
     showComparison(picture);
     NodeId node = display.selected();
-    Labels.setShown(compact, node != null);
+    Labels.setShown(compact, node != null && picture.row(node).isPresent());
     if (node != null) {
       compact.show(actions.item("compact", new CompactLog(node)));
     }

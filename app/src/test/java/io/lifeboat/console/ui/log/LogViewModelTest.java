@@ -260,8 +260,24 @@ class LogViewModelTest {
     assertThat(status(facts, 57)).isEqualTo(LogMsg.ENTRY_MISSING);
   }
 
+  @Test
+  void rewoundLogTakesOnlyLaterReadsOfSameTerm() {
+    Facts facts = three();
+    NodeLog shown = log(facts, N2);
+    LogEntry kept = new LogEntry(98, 1, "Command", 123, "put k7");
+    shape(facts, 2, 60, 100, 59, new TermRun(60, 1), new TermRun(99, 2));
+    facts.add(new Fact.LogEntries(N2, List.of(kept, new LogEntry(99, 2, "Command", 9, "put k8"))));
+
+    assertThat(LogEntryLookup.find(shown, log(facts, N2), 98)).contains(kept);
+    assertThat(LogEntryLookup.find(shown, log(facts, N2), 99)).isEmpty();
+    assertThat(List.of(50, 99))
+        .as("the compacted and the overwritten entry")
+        .map(index -> LogEntryLookup.status(shown, facts.state(), index).key())
+        .containsOnly(LogMsg.ENTRY_GONE);
+  }
+
   private static Object status(Facts facts, long index) {
-    return LogEntryLookup.status(facts.state(), N2, index).key();
+    return LogEntryLookup.status(log(facts, N2), facts.state(), index).key();
   }
 
   @Test
