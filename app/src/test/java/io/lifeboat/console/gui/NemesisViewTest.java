@@ -141,6 +141,18 @@ class NemesisViewTest extends GuiTest {
   }
 
   @Test
+  void formAimsAtLiveLeaderWhileDisplayIsFrozen() throws Exception {
+    choose("target-role", "the leader");
+    await("the first leader", () -> textOf("inject").equals("Kill n1"));
+    click("freeze-display");
+
+    cluster.elect(N2);
+    awaitLeader(N2);
+
+    assertThat(onFx(() -> textOf("inject"))).isEqualTo("Kill n2");
+  }
+
+  @Test
   void partitionsTwoGroups() {
     click("family-links");
     choose("fault-type", "Partition");

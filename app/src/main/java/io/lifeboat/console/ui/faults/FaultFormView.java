@@ -82,8 +82,7 @@ final class FaultFormView extends BorderPane {
             new KindsPart(i18n, this::updateForm),
             new LastCopyPart(i18n, this::updateForm));
     aboutButton =
-        FormPart.chip(
-            "fault-about-button", i18n.bind(NemesisMsg.ABOUT_BUTTON), () -> show(display.latest()));
+        FormPart.chip("fault-about-button", i18n.bind(NemesisMsg.ABOUT_BUTTON), () -> show());
     newcomer.setId("newcomer");
     newcomerRow = FormPart.row(i18n, NemesisMsg.FIELD_NEWCOMER, newcomer);
     durationRow =
@@ -102,8 +101,8 @@ final class FaultFormView extends BorderPane {
     confirm = new Confirmation("fault", i18n);
     confirm.setOnClose(() -> Labels.setShown(inject, true));
     setBottom(createFooter());
-    i18n.languageProperty().addListener((o, was, is) -> show(display.latest()));
-    display.faultDurationMsProperty().addListener((o, was, is) -> show(display.latest()));
+    i18n.languageProperty().addListener((o, was, is) -> show());
+    display.faultDurationMsProperty().addListener((o, was, is) -> show());
   }
 
   private Node createFooter() {
@@ -165,7 +164,7 @@ final class FaultFormView extends BorderPane {
   void setForm(FaultForm other) {
     confirm.close();
     form = other;
-    show(display.latest());
+    show();
   }
 
   /** Focuses the fault type. */
@@ -174,7 +173,9 @@ final class FaultFormView extends BorderPane {
   }
 
   /** Shows the form for this state. The preview uses the latest state. */
-  void show(ConsoleState state) {
+  /** Commands act on the present, also while the display is frozen. */
+  void show() {
+    ConsoleState state = display.latest();
     families.forEach((family, button) -> button.setSelected(form.type().family() == family));
     type.show(FaultType.in(form.type().family()), form.type());
     about.setText(i18n.text(form.type().about()));

@@ -56,7 +56,7 @@ public final class NemesisView extends BorderPane implements Foldable {
 
   @Override
   public List<Part> parts() {
-    form.show(display.shown());
+    form.show();
     ledger.show(display.shown());
     return List.of(
         new Part("", form, () -> openPage(form)), new Part("", ledger, () -> openPage(ledger)));
@@ -65,7 +65,7 @@ public final class NemesisView extends BorderPane implements Foldable {
   public void show(ConsoleState state) {
     activePage.setText(activeTabTitle(state));
     if (getCenter() == form) {
-      form.show(state);
+      form.show();
     } else {
       ledger.show(state);
     }
