@@ -19,6 +19,8 @@ import io.lifeboat.console.ui.theme.Theme;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
@@ -87,6 +89,10 @@ class DataPageTest extends GuiTest {
     assertThat(isThere("records-live")).isFalse();
     click("freeze-display");
     await("the records are marked as live", () -> isThere("records-live"));
+
+    cluster.tell(new Fact.JournalRecords(N2, List.of()));
+    Label placeholder = (Label) ((ListView<?>) find("record-list")).getPlaceholder();
+    await("the empty answer", () -> placeholder.getText().equals("No records at this index."));
   }
 
   @ParameterizedTest

@@ -73,7 +73,9 @@ final class JournalView extends VBox {
     return scan == null
         ? Text.of(DetectionPanelMsg.JOURNAL_NOT_SCANNED, node)
         : Text.of(
-            DetectionPanelMsg.JOURNAL_HEAD,
+            scan.records() == 0 && files.findings().isEmpty()
+                ? DetectionPanelMsg.JOURNAL_NO_RECORDS
+                : DetectionPanelMsg.JOURNAL_HEAD,
             node,
             scan.records(),
             scan.segments().size(),

@@ -41,6 +41,7 @@ final class RecordInspector extends VBox {
   private final CommandButton compare;
   private final ListView<JournalRecord> list = new ListView<>();
   private final Label facts = Labels.wrapping();
+  private final Label placeholder = Labels.wrapping("muted");
   private final HexDump dump = new HexDump();
   private @Nullable NodeId node;
   private @Nullable ConsoleState shown;
@@ -72,7 +73,7 @@ final class RecordInspector extends VBox {
     list.getStyleClass().add("record-list");
     list.setCellFactory(view -> new RecordCell());
     list.setPrefHeight(190);
-    list.setPlaceholder(Labels.bound(i18n.bind(DetectionPanelMsg.RECORDS_NONE), "muted"));
+    list.setPlaceholder(placeholder);
     list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> showRecord());
     facts.setId("record-facts");
     VBox right = Boxes.column("record-bytes", facts, dump);
@@ -110,6 +111,9 @@ final class RecordInspector extends VBox {
       last = null;
     }
     Fact.JournalRecords records = state.detection().records().get(of);
+    placeholder.setText(
+        i18n.text(
+            records == null ? DetectionPanelMsg.RECORDS_NONE : DetectionPanelMsg.RECORDS_ABSENT));
     if (!Objects.equals(records, listed)) {
       showRecordList(records);
     }

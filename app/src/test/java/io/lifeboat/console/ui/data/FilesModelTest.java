@@ -103,6 +103,17 @@ class FilesModelTest {
   }
 
   @Test
+  void journalWithoutRecordsDoesNotSoundDamaged() {
+    List<SegmentSummary> segments = List.of(new SegmentSummary("n1-1.log", 1, 0, 0, 64, 0));
+    facts.add(
+        new Fact.NodeScrubbed(
+            N1, ScanOccasion.ON_DEMAND, ScanVerdict.SOUND, 0, 0, 64, 1, 0, 0, 900, segments));
+
+    assertThat(say(JournalView.headline(facts.state(), N1)))
+        .isEqualTo("The journal of n1 had no records when it was scanned just now.");
+  }
+
+  @Test
   void cleanScanShowsItsAgeAndWhatIsLeft() {
     facts.add(scrubbed(N1, 0)).pause(7_000).add(scrubbed(N2, 0));
     assertThat(say(files(N1).activity(facts.state()))).isEqualTo("Scanned 7 s ago");
