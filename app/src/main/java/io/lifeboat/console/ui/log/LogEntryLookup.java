@@ -11,6 +11,7 @@ import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.LogMsg;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The request for a selected log entry, and its status. */
@@ -47,9 +48,9 @@ final class LogEntryLookup {
           ? Text.of(LogMsg.ENTRY_IN_SNAPSHOT, node, log.snapshotIndex())
           : Text.of(LogMsg.ENTRY_MISSING, node, log.firstIndex());
     }
-    if (log.termAt(index).isPresent()
-        && !log.termAt(index).equals(latest.logOf(node).termAt(index))) {
-      return Text.of(LogMsg.ENTRY_GONE, node);
+    OptionalLong liveTerm = latest.logOf(node).termAt(index);
+    if (log.termAt(index).isPresent() && !log.termAt(index).equals(liveTerm)) {
+      return Text.of(liveTerm.isPresent() ? LogMsg.ENTRY_OVERWRITTEN : LogMsg.ENTRY_GONE, node);
     }
     return describeRequest(lastRequest(latest, node, index), node);
   }

@@ -273,7 +273,7 @@ class LogViewModelTest {
     assertThat(List.of(50, 99))
         .as("the compacted and the overwritten entry")
         .map(index -> LogEntryLookup.status(shown, facts.state(), index).key())
-        .containsOnly(LogMsg.ENTRY_GONE);
+        .containsExactly(LogMsg.ENTRY_GONE, LogMsg.ENTRY_OVERWRITTEN);
   }
 
   private static Object status(Facts facts, long index) {
