@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.theme.Theme;
 import javafx.scene.control.Hyperlink;
+import javafx.scene.control.ListCell;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,5 +55,10 @@ class GlossaryTest extends GuiTest {
     await(
         "the term",
         () -> isThere("glossary-name") && textOf("glossary-name").equals(link.getText()));
+    await(
+        "its row in the list",
+        () ->
+            Clipping.shownIn(find("glossary-list"))
+                .anyMatch(node -> node instanceof ListCell<?> row && row.isSelected()));
   }
 }

@@ -123,13 +123,11 @@ public final class GlossaryView extends SearchOverlay {
   /** Opens the glossary at this term. */
   public void open(Term term) {
     open();
-    for (Row row : rows) {
-      if (row instanceof Row.OfTerm found && found.term() == term) {
-        list.getSelectionModel().select(row);
-        list.scrollTo(row);
-        return;
-      }
-    }
+    // The list must know the heights of its new rows before it scrolls.
+    applyCss();
+    layout();
+    list.getSelectionModel().select(new Row.OfTerm(term));
+    list.scrollTo(list.getSelectionModel().getSelectedIndex());
   }
 
   private void rebuildRows() {
