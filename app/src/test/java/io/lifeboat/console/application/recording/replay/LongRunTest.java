@@ -49,6 +49,7 @@ class LongRunTest {
     ConsoleReducer whole = fold(half, facts.subList(first.size(), facts.size()));
 
     assertThat(whole.state().failovers().getLast().number()).isEqualTo(2 * saturated);
+    assertThat(whole.state().safety().hasViolation()).isTrue();
     // Chunks are dropped as a whole, so the size varies by less than one object for a failover.
     assertThat(Reachable.count(whole) - Reachable.count(half)).isLessThan(saturated);
     assertThat(Reachable.count(List.of(whole, facts)) - Reachable.count(List.of(half, first)))
@@ -124,7 +125,8 @@ class LongRunTest {
       int lost = (i - 1) % 3 + 1;
       int next = i % 3 + 1;
       long term = i + 1L;
-      long index = 100L * term;
+      // The next leader starts at this committed index, so each term adds a safety violation too.
+      long index = 10L * (term + 1);
       facts
           .requested("c" + i, new KillNode(NodeId.of(lost), 0))
           .fault("f" + i, FaultKind.KILL, lost, FaultPhase.INJECTING, null)
