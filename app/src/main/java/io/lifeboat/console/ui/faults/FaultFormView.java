@@ -172,7 +172,6 @@ final class FaultFormView extends BorderPane {
     type.requestFocus();
   }
 
-  /** Shows the form for this state. The preview uses the latest state. */
   /** Commands act on the present, also while the display is frozen. */
   void show() {
     ConsoleState state = display.latest();
