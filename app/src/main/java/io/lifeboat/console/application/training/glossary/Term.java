@@ -27,6 +27,7 @@ public enum Term {
   QUORUM("Raft §5.2"),
   QUORUM_MARGIN("console"),
   LOG("Raft §5.3"),
+  JOURNAL("Atomix"),
   ENTRY("Raft §5.3"),
   LOG_INDEX("Raft §5.3"),
   COMMIT_INDEX("Raft §5.3"),
