@@ -58,6 +58,8 @@ final class Clipping {
                 String name = nameOf(label) + " “" + label.getText() + "”";
                 if (isCut(label, drawn)) {
                   found.add(name + " is cut to “" + drawn.getText() + "”");
+                } else if (hidesLine(drawn)) {
+                  found.add(name + " hides a line");
                 } else if (isBeyondAnEdge(label, drawn)) {
                   found.add(name + " lies beyond an edge");
                 }
@@ -78,6 +80,13 @@ final class Clipping {
   private static boolean isCut(Labeled label, Text drawn) {
     String shown = drawn.getText();
     return shown.isEmpty() || (shown.endsWith("...") && !label.getText().endsWith("..."));
+  }
+
+  /** A label that is too low for its wrapped text may clip it without an ellipsis. */
+  private static boolean hidesLine(Text drawn) {
+    return drawn.getClip() instanceof Node clip
+        && drawn.getLayoutBounds().getHeight() - clip.getLayoutBounds().getHeight()
+            >= drawn.getFont().getSize();
   }
 
   private static boolean isBeyondAnEdge(Labeled label, Text drawn) {
