@@ -25,6 +25,7 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
+import javafx.scene.shape.Rectangle;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +117,51 @@ class DataPageTest extends GuiTest {
       shot("data-record-" + language + "-" + width);
       assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
     }
+  }
+
+  @Test
+  void readsNoRecordsFromInvalidIndex() throws Exception {
+    click("files-inspect-n2");
+    await("the index", () -> isThere("record-index"));
+    focus("record-index");
+
+    type("x");
+    press(KeyCode.ENTER);
+    assertThat(onFx(() -> find("read-records").isDisabled())).isTrue();
+    assertThat(cluster.asked()).noneMatch(InspectRecords.class::isInstance);
+
+    press(KeyCode.BACK_SPACE);
+    press(KeyCode.ENTER);
+    assertThat(cluster.asked())
+        .last()
+        .isInstanceOfSatisfying(InspectRecords.class, read -> assertThat(read.fromIndex()).isOne());
+  }
+
+  @Test
+  void fileNamesAreWholeOnNarrowCards() throws Exception {
+    press(KeyCode.CONTROL, KeyCode.B);
+    await("the side panel", () -> isThere("show-faults"));
+    // Five cards just fit into one row.
+    for (int width = 1460; width >= 1400; width -= 5) {
+      size(width, 900);
+      awaitFrames();
+      assertThat(onFx(() -> Clipping.in(stage().getScene()))).as("at %d", width).isEmpty();
+    }
+  }
+
+  @Test
+  void findsPlantedHiddenLine() throws Exception {
+    await("the file", () -> isThere("part-n1-seals"));
+    awaitFrames();
+    assertThat(
+            onFx(
+                () -> {
+                  Label file = (Label) find("part-n1-seals");
+                  assertThat(Clipping.in(stage().getScene())).isEmpty();
+                  file.getChildrenUnmodifiable().getLast().setClip(new Rectangle(100, 1));
+                  return Clipping.in(stage().getScene());
+                }))
+        .anyMatch(line -> line.endsWith("hides a line"));
   }
 
   @Test

@@ -15,6 +15,13 @@ public final class Inputs {
     field.accessibleTextProperty().bind(prompt);
   }
 
+  /** Parses an integer from 1 to the maximum, such as 1912 or 1,912. Returns 0 if invalid. */
+  public static long parseNumber(String typed, long max) {
+    String digits = typed.strip().replaceAll("(?U)(?<=\\d)[,，.\\s](?=\\d{3}\\b)", "");
+    long value = digits.matches("[0-9０-９]{1,17}") ? Long.parseLong(digits) : 0;
+    return value <= max ? value : 0;
+  }
+
   /** Sets what a double click or Enter does in a list or a table. */
   public static void setOnOpen(Node list, Runnable open) {
     list.setOnMouseClicked(

@@ -11,6 +11,7 @@ import io.lifeboat.console.application.training.lab.Laboratory;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Converters;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.LabelledField;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.TextTable;
@@ -120,8 +121,8 @@ final class LabTrials extends VBox {
 
   /** The experiment, or empty while the form is incomplete. */
   private Optional<ExperimentSettings> buildExperiment() {
-    long count = parseNumber(trials.getText(), Laboratory.MAX_TRIALS);
-    int bits = (int) parseNumber(burst.getText(), MAX_BITS);
+    long count = Inputs.parseNumber(trials.getText(), Laboratory.MAX_TRIALS);
+    int bits = (int) Inputs.parseNumber(burst.getText(), MAX_BITS);
     if (count < 1 || (error.getValue() == LabError.BURST && bits < 1)) {
       return Optional.empty();
     }
@@ -161,16 +162,6 @@ final class LabTrials extends VBox {
             .map(JournalRecord::content)
             .filter(content -> content.length() >= 4)
             .toList();
-  }
-
-  /** Parses an integer from 1 to the maximum. Returns 0 if invalid. */
-  static long parseNumber(String typed, long most) {
-    String digits = typed.replaceAll("[,.\\s\u202f\u00a0]", "");
-    if (digits.isEmpty() || digits.length() > 9 || !digits.chars().allMatch(Character::isDigit)) {
-      return 0;
-    }
-    long value = Long.parseLong(digits);
-    return value <= most ? value : 0;
   }
 
   void show() {

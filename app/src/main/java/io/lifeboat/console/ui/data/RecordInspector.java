@@ -37,6 +37,7 @@ final class RecordInspector extends VBox {
   private final Actions actions;
   private final I18n i18n;
   private final TextField index = new TextField();
+  private final Label hint = Labels.plain("data-warning");
   private final CommandButton read;
   private final CommandButton compare;
   private final ListView<JournalRecord> list = new ListView<>();
@@ -68,7 +69,7 @@ final class RecordInspector extends VBox {
     index.textProperty().addListener((o, was, is) -> showItems());
     read = new CommandButton("read-records", actions, i18n);
     compare = new CommandButton("compare-record", actions, i18n);
-    FlowPane bar = new FlowPane(6, 4, index, read, compare);
+    FlowPane bar = new FlowPane(6, 4, index, read, compare, hint);
     list.setId("record-list");
     list.getStyleClass().add("record-list");
     list.setCellFactory(view -> new RecordCell());
@@ -84,18 +85,18 @@ final class RecordInspector extends VBox {
   }
 
   private void read() {
-    if (node != null) {
+    if (node != null && startIndex() > 0) {
       actions.submit(request(node));
     }
   }
 
   private Command request(NodeId of) {
-    return new InspectRecords(of, parseStartIndex(index.getText()), COUNT);
+    return new InspectRecords(of, Math.max(1, startIndex()), COUNT);
   }
 
   /** Requests the records from this position on. */
   void inspect(long from) {
-    index.setText(Long.toString(from));
+    index.setText(Long.toString(Math.max(1, from)));
     read();
   }
 
@@ -143,6 +144,8 @@ final class RecordInspector extends VBox {
       return;
     }
     read.show(actions.item("read-records", request(of)));
+    read.setDisable(startIndex() == 0);
+    Labels.showOrHide(hint, read.isDisable() ? i18n.text(DetectionPanelMsg.BAD_INDEX) : "");
     JournalRecord record = list.getSelectionModel().getSelectedItem();
     NodeId peer = findSourcePeer(state, of).orElse(null);
     Labels.setShown(compare, record != null && peer != null);
@@ -153,9 +156,8 @@ final class RecordInspector extends VBox {
     }
   }
 
-  static long parseStartIndex(String typed) {
-    String digits = typed.replaceAll("\\D", "");
-    return digits.isEmpty() || digits.length() > 17 ? 1 : Math.max(1, Long.parseLong(digits));
+  private long startIndex() {
+    return index.getText().isBlank() ? 1 : Inputs.parseNumber(index.getText(), Long.MAX_VALUE);
   }
 
   /** The node that supplies the copy: the leader, or the first other undamaged node. */

@@ -103,9 +103,9 @@ final class LogPanel extends Sheet {
   }
 
   private void jumpToTypedIndex() {
-    String digits = index.getText().replaceAll("\\D", "");
-    if (!digits.isEmpty() && digits.length() < 18) {
-      canvas.jumpTo(Long.parseLong(digits));
+    long typed = Inputs.parseNumber(index.getText(), Long.MAX_VALUE);
+    if (typed > 0) {
+      canvas.jumpTo(typed);
       canvas.requestFocus();
     }
     index.clear();

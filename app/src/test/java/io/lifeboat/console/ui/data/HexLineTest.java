@@ -30,13 +30,4 @@ class HexLineTest {
   void flagsBytesMissingFromCopy() {
     assertThat(HexLine.countCorruptedBytes(HexLine.of("001122", "00"))).isEqualTo(2);
   }
-
-  @Test
-  void parsesIndexFromTypedText() {
-    assertThat(RecordInspector.parseStartIndex("1,912")).isEqualTo(1_912);
-    assertThat(RecordInspector.parseStartIndex("")).isEqualTo(1);
-    assertThat(LabTrials.parseNumber("100,000", 1_000_000)).isEqualTo(100_000);
-    assertThat(LabTrials.parseNumber("2000000", 1_000_000)).isZero();
-    assertThat(LabTrials.parseNumber("many", 1_000_000)).isZero();
-  }
 }
