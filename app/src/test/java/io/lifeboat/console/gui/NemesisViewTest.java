@@ -101,6 +101,21 @@ class NemesisViewTest extends GuiTest {
   }
 
   @Test
+  void previewGrowsWithItsText() throws Exception {
+    cluster.submit(new KillNode(N1, 0));
+    awaitLeader(N2);
+    type(".");
+    click("target-n1");
+    await("the refusal", () -> textOf("fault-preview").contains("not running"));
+    awaitFrames();
+
+    choose("target-role", "the leader");
+
+    await("the preview", () -> textOf("fault-preview").startsWith("Kills n2"));
+    await("its last line", () -> at("fault-preview", 0, 1).getY() < at("inject", 0, 0).getY());
+  }
+
+  @Test
   void outOfRangeNumberShowsValidRange() {
     click("family-links");
     choose("fault-type", "Lose messages");

@@ -20,6 +20,7 @@ import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
 import java.util.List;
@@ -116,6 +117,8 @@ final class FaultFormView extends BorderPane {
     scroll
         .prefHeightProperty()
         .bind(Bindings.min(preview.heightProperty(), heightProperty().divide(4)));
+    // The height changes during a layout, and JavaFX then drops the request for another one.
+    preview.heightProperty().subscribe(() -> FxThread.later(scroll::requestLayout));
     return Boxes.column("fault-foot", scroll, confirm, inject);
   }
 

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.policy;
 import io.lifeboat.console.application.policy.DraftFault;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -33,6 +34,7 @@ final class PolicyErrorList extends ScrollPane {
     setHbarPolicy(ScrollBarPolicy.NEVER);
     // A scroll pane would ask for the height of unwrapped lines.
     prefViewportHeightProperty().bind(rows.heightProperty());
+    rows.heightProperty().subscribe(() -> FxThread.later(this::requestLayout));
     Labels.setShown(this, false);
   }
 
