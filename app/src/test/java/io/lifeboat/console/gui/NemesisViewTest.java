@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
+import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
@@ -113,6 +114,20 @@ class NemesisViewTest extends GuiTest {
 
     await("the preview", () -> textOf("fault-preview").startsWith("Kills n2"));
     await("its last line", () -> at("fault-preview", 0, 1).getY() < at("inject", 0, 0).getY());
+  }
+
+  @Test
+  void loadTakesOnlyWholeRates() {
+    click("show-load");
+    number("workload-rate-field", "1,5");
+    press(KeyCode.ENTER);
+    assertThat(cluster.asked()).isEmpty();
+
+    number("workload-rate-field", "1,500");
+    press(KeyCode.ENTER);
+    assertThat(cluster.asked())
+        .map(command -> ((SetWorkload) command).settings().operationsPerSecond())
+        .containsOnly(1_500);
   }
 
   @Test

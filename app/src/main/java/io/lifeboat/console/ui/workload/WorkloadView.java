@@ -12,6 +12,7 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Switch;
 import io.lifeboat.console.ui.faults.FaultForm;
@@ -147,17 +148,13 @@ public final class WorkloadView extends VBox {
   }
 
   private void onRateEntered() {
-    try {
-      int typed = Integer.parseInt(rateField.getText().strip().replace(",", ""));
-      int operations = Math.clamp(typed, 1, 5_000);
-      if (operations != settings.operationsPerSecond()) {
-        send(settings.withOperationsPerSecond(operations));
-      }
-      rateField.setText(Integer.toString(operations));
-    } catch (NumberFormatException e) {
-      // Invalid input resets the field to the current value.
-      rateField.setText(Integer.toString(settings.operationsPerSecond()));
+    long typed = Inputs.parseNumber(rateField.getText(), Long.MAX_VALUE);
+    // Invalid input resets the field to the current value.
+    int operations = typed == 0 ? settings.operationsPerSecond() : Math.clamp(typed, 1, 5_000);
+    if (operations != settings.operationsPerSecond()) {
+      send(settings.withOperationsPerSecond(operations));
     }
+    rateField.setText(Integer.toString(operations));
   }
 
   private void onWritesSliderMoved() {
