@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
@@ -14,11 +15,14 @@ import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.status.Healed;
+import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The band shows the present. */
 @Tag("slow")
@@ -100,6 +104,28 @@ class StatusBandTest extends GuiTest {
     click("freeze-display");
     refuseUntilAlarm(scripted);
     await("the usual size", () -> title.getFont().getSize() == usual);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Language.class)
+  void crowdedFirstRowShrinksInsteadOfBeingCut(Language language) throws Exception {
+    ScriptedCluster scripted = new ScriptedCluster(9, true);
+    open(scripted, 1920, 640);
+    awaitLeader(NodeId.of(1));
+    language(language);
+    awaitFrames();
+    Label leader = (Label) find("status-leader");
+    double usual = onFx(() -> leader.getFont().getSize());
+    scripted.tell(new Fact.WritesCounted(1_000_000, null, 90L, true));
+    await("the restore", () -> textOf("status-writes").contains("1,000,000"));
+
+    for (int width : List.of(1000, 1200, 1280, 1440, 1920)) {
+      size(width, 640);
+      awaitFrames();
+      shot("band-crowded-" + language + "-" + width);
+      assertThat(onFx(() -> Clipping.in(stage().getScene()))).as("at %d", width).isEmpty();
+    }
+    assertThat(onFx(() -> leader.getFont().getSize())).isEqualTo(usual);
   }
 
   private void refuseUntilAlarm(ScriptedCluster scripted) {

@@ -49,6 +49,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
  */
 public final class StatusBand extends VBox {
   private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
+  private static final PseudoClass CROWDED = PseudoClass.getPseudoClass("crowded");
   private static final PseudoClass LED = PseudoClass.getPseudoClass("led");
 
   private final Actions actions;
@@ -63,6 +64,7 @@ public final class StatusBand extends VBox {
   private final Label writes = label("status-writes");
   private final ActionButton heal;
   private final ToggleButton freeze;
+  private final HBox statusRow;
   private final HeadlineView headline;
   private final Label past = pill("past-mark", MaterialDesignH.HISTORY);
   private final HBox marks = Boxes.row("status-marks", past);
@@ -87,7 +89,9 @@ public final class StatusBand extends VBox {
             "icon-button",
             "flat");
     headline = new HeadlineView(i18n);
-    getChildren().addAll(createStatusRow(), createHeadlineRow());
+    statusRow = createStatusRow();
+    statusRow.widthProperty().subscribe(this::fitStatusRow);
+    getChildren().addAll(statusRow, createHeadlineRow());
   }
 
   private HBox createStatusRow() {
@@ -162,9 +166,18 @@ public final class StatusBand extends VBox {
     Labels.setShown(heal, !shown.ledger().hidden());
     ActionItem all = actions.healAll();
     heal.show(i18n, all);
+    fitStatusRow();
     // A trainee must also acknowledge the alarms that have cleared.
     boolean waits = alarm.isVisible() || (shown.ledger().hidden() && alarm.alarm() != null);
     action.offer(waits && offer == null ? alarm.acknowledgement() : suggestedAction(offer));
+  }
+
+  /** A row that does not fit is set in smaller type, but is measured in the usual size. */
+  private void fitStatusRow() {
+    statusRow.pseudoClassStateChanged(CROWDED, false);
+    statusRow.applyCss();
+    statusRow.pseudoClassStateChanged(CROWDED, statusRow.prefWidth(-1) > statusRow.getWidth());
+    statusRow.applyCss();
   }
 
   private void show(StatusModel model) {
