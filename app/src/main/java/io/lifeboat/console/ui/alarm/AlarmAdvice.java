@@ -39,10 +39,10 @@ final class AlarmAdvice extends StackPane {
     this.i18n = i18n;
     getStyleClass().add("alarm-advice");
     setId(id + "-advice");
-    cause = createLabel(id + "-cause");
-    consequence = createLabel(id + "-consequence");
-    guidance = createLabel(id + "-guidance");
-    following = createLabel(id + "-following");
+    cause = Labels.withId(Labels.wrapping(), id + "-cause");
+    consequence = Labels.withId(Labels.wrapping(), id + "-consequence");
+    guidance = Labels.withId(Labels.wrapping(), id + "-guidance");
+    following = Labels.withId(Labels.wrapping(), id + "-following");
     evidence.setId(id + "-evidence");
     evidence.setWrapText(true);
     open = Buttons.of(id + "-open-display", this::openDisplay, "small");
@@ -70,12 +70,6 @@ final class AlarmAdvice extends StackPane {
   /** The button that opens the related display. */
   Button openButton() {
     return open;
-  }
-
-  private static Label createLabel(String id) {
-    Label label = Labels.wrapping();
-    label.setId(id);
-    return label;
   }
 
   /** Shows the catalogue's texts, and the alarm's current state, if it is listed. */

@@ -156,11 +156,7 @@ public final class AlarmBanner extends HBox {
     setAccessibleHelp(whole.getText());
     // Good news, such as an election, does not take the colour of the alarm below it.
     boolean isRed = model.line().priority() == AlarmPriority.CRITICAL && gist.isEmpty();
-    if (!isRed) {
-      getStyleClass().remove("critical");
-    } else if (!getStyleClass().contains("critical")) {
-      getStyleClass().add("critical");
-    }
+    Labels.setTroubled(this, isRed);
     return related.isPresent();
   }
 

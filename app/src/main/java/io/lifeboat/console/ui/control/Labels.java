@@ -57,6 +57,11 @@ public final class Labels {
     return label;
   }
 
+  public static Label withId(Label label, String id) {
+    label.setId(id);
+    return label;
+  }
+
   /** Marks a node as abnormal, for the style sheets. */
   public static void setTroubled(Node node, boolean troubled) {
     node.pseudoClassStateChanged(TROUBLED, troubled);

@@ -29,11 +29,11 @@ public final class DrillFrame extends HBox {
   private final DrillController desk;
   private final I18n i18n;
   private final BooleanSupplier areTasksShown;
-  private final Label title = label("frame-title");
-  private final Label clock = label("frame-clock");
-  private final Label task = label("frame-task");
+  private final Label title = Labels.withId(new Label(), "frame-title");
+  private final Label clock = Labels.withId(new Label(), "frame-clock");
+  private final Label task = Labels.withId(new Label(), "frame-task");
   private final Tooltip wholeTask = Tooltips.wrapping(520);
-  private final Label points = label("frame-points");
+  private final Label points = Labels.withId(new Label(), "frame-points");
   private final ActionButton tasks;
   private final ActionButton leave;
   private final Confirmation ask;
@@ -77,12 +77,6 @@ public final class DrillFrame extends HBox {
     } else {
       desk.leave();
     }
-  }
-
-  private static Label label(String id) {
-    Label label = new Label();
-    label.setId(id);
-    return label;
   }
 
   public void show() {

@@ -19,7 +19,7 @@ final class GuardRow extends VBox {
   private final SwitchName name;
   private final I18n i18n;
   private final Switch toggle = new Switch();
-  private final Label words = Labels.wrapping();
+  private final Label words = Labels.wrapping("guard-effect");
 
   GuardRow(SwitchName name, SafetyPanelMsg title, Actions actions, I18n i18n) {
     this.name = name;
@@ -40,9 +40,6 @@ final class GuardRow extends VBox {
         i18n.text(
             on ? SafetyPanelMsg.GUARD_ON : SafetyPanelMsg.GUARD_OFF,
             i18n.text(SwitchFormatter.effect(name, on))));
-    words.getStyleClass().remove("guard-off");
-    if (!on) {
-      words.getStyleClass().add("guard-off");
-    }
+    Labels.setTroubled(words, !on);
   }
 }
