@@ -84,7 +84,8 @@ final class Clipping {
 
   /** A label that is too low for its wrapped text may clip it without an ellipsis. */
   private static boolean hidesLine(Text drawn) {
-    return drawn.getClip() instanceof Node clip
+    Node clip = drawn.getClip();
+    return clip != null
         && drawn.getLayoutBounds().getHeight() - clip.getLayoutBounds().getHeight()
             >= drawn.getFont().getSize();
   }
