@@ -76,7 +76,11 @@ class OverloadOnEachEngineTest {
       TrafficSummary medium = TrafficSummary.of(samples);
       RequestRates critical = medium.of(RequestPriority.CRITICAL);
       LOG.info("{}, seed 49: all {}, critical {}", engine, medium.total(), critical);
-      assertThat(1 - medium.total().served() / medium.total().ended()).isBetween(0.35, 0.55);
+      assertThat(1 - medium.total().served() / medium.total().ended())
+          .as(
+              "unserved share of %s",
+              samples.stream().map(each -> TrafficSummary.of(List.of(each)).total()).toList())
+          .isBetween(0.35, 0.55);
       assertThat(critical.served() / critical.ended()).isGreaterThanOrEqualTo(0.99);
       assertAgreesWithHistory(samples);
     }
