@@ -92,11 +92,15 @@ public final class ChecksumWriter {
       return;
     }
     StoredChecksums seals = read.get();
-    List<StoredChecksums.Segment> committed =
-        seals.segments().stream().filter(s -> s.upTo() <= seals.committed()).toList();
+    // A kill while a snapshot replaces the log may leave none. The engine then starts one at 1.
+    LogPrefix prefix = LogPrefix.read(directory);
+    boolean isReplaced = prefix.firstIndex() == 0 && prefix.snapshotIndex() >= seals.committed();
+    long committed = isReplaced ? 0 : seals.committed();
+    List<StoredChecksums.Segment> segments =
+        seals.segments().stream().filter(s -> s.upTo() <= committed).toList();
     List<StoredChecksums.FileChecksum> snapshots =
         seals.files().stream().filter(file -> file.file().endsWith(".snapshot")).toList();
-    new StoredChecksums(false, seals.committed(), committed, snapshots).write(directory);
+    new StoredChecksums(false, committed, segments, snapshots).write(directory);
   }
 
   /** Removes the checksums of a segment that is about to be rewritten. */

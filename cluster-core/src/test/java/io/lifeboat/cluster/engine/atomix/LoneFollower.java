@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
   static final NodeId NODE = NodeId.of(2);
   private static final int PART_BYTES = 32 * 1024;
-  private static final ClusterConfig CONFIG =
+  static final ClusterConfig CONFIG =
       ClusterConfig.defaults(1).withSize(3).withTimeouts(60_000, 100).withSegmentKb(64);
 
   final AtomixNode node;

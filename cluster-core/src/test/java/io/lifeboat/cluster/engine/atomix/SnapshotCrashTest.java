@@ -3,6 +3,7 @@ package io.lifeboat.cluster.engine.atomix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.journal.ChecksumWriter;
+import io.lifeboat.cluster.journal.JournalScanner;
 import io.lifeboat.cluster.journal.LogPrefix;
 import io.lifeboat.cluster.journal.NodeScanner;
 import io.lifeboat.cluster.journal.ScanOptions;
@@ -51,7 +52,9 @@ class SnapshotCrashTest {
     assertThat(dataFiles(stages.getLast())).isEqualTo(dataFiles(after));
     leader.elected(9);
     for (Path stage : stages) {
+      start(stage).close(); // A second kill, before the node has heard of a leader.
       try (LoneFollower follower = start(stage)) {
+        storeChecksums(stage, follower.report().commitIndex());
         assertThat(follower.votesFor(2, 399, 1)).as("lacks an acknowledged entry").isFalse();
         follower.accept(leader.append(400, 410));
         follower.assertHasKeys(3, 410);
@@ -71,18 +74,57 @@ class SnapshotCrashTest {
     }
     replaceSnapshot(after, 800);
     deleteSegmentsBefore(701);
+    for (int size : List.of(0, 64 * 1024)) {
+      Files.write(nextStage().resolve("n2-1.log"), new byte[size]);
+    }
     Files.write(nextStage().resolve("n2-1.log"), withoutEntries(after.resolve("n2-1.log")));
 
     assertThat(dataFiles(stages.getLast())).isEqualTo(dataFiles(after));
     leader.elected(9);
     for (Path stage : stages) {
+      start(stage).close(); // A second kill, before the node has heard of a leader.
       try (LoneFollower follower = start(stage)) {
+        storeChecksums(stage, follower.report().commitIndex());
         assertThat(follower.votesFor(2, 399, 1)).as("lacks an acknowledged entry").isFalse();
         assertThat(follower.installs(LoneFollower.parts(snapshot, 9))).isTrue();
         follower.accept(leader.appendAfterCompaction(700, 810));
         follower.assertHasKeys(3, 810);
       }
     }
+  }
+
+  /** Each log that follows an installation starts with the same file name. */
+  @Test
+  void killBetweenTwoLogsOfSecondInstallationIsNoDamage() throws IOException {
+    SnapshotImage first = LoneFollower.snapshotOf(leader, 400, root.resolve("first"));
+    SnapshotImage second = LoneFollower.snapshotOf(leader, 800, root.resolve("second"));
+    Path directory = root.resolve("node");
+    try (LoneFollower follower = new LoneFollower(directory)) {
+      assertThat(follower.installs(LoneFollower.parts(first, 1))).isTrue();
+      follower.accept(leader.appendAfterCompaction(390, 410));
+      storeChecksums(directory, 410);
+      assertThat(follower.installs(LoneFollower.parts(second, 1))).isTrue();
+    }
+    stages.add(directory);
+    deleteSegmentsBefore(701);
+
+    try (LoneFollower follower = start(stages.getLast())) {
+      storeChecksums(stages.getLast(), follower.report().commitIndex());
+      follower.accept(leader.appendAfterCompaction(700, 810));
+      follower.assertHasKeys(3, 810);
+    }
+    assertThat(scan(stages.getLast()).findings()).isEmpty();
+  }
+
+  @Test
+  void detectsDeletedLogThatNoSnapshotCoversEvenAfterUncheckedStart() throws IOException {
+    stages.add(nodeWithSnapshotAndLogUpTo400());
+    deleteSegmentsBefore(401);
+
+    startWithoutScan(stages.getLast()).close();
+
+    assertThat(JournalScanner.scan(stages.getLast(), ScanOptions.forStoppedNode()).verdict())
+        .isEqualTo(ScanVerdict.DAMAGED);
   }
 
   @Test
@@ -116,13 +158,20 @@ class SnapshotCrashTest {
       assertThat(follower.compact().snapshotIndex()).isEqualTo(120);
       follower.accept(leader.append(120, 400));
     }
-    ChecksumWriter.EngineState known = new ChecksumWriter.EngineState(400, null, null);
-    assertThat(
-            ChecksumWriter.storeForRunningNode(
-                    directory, known, ScanOptions.running(400), ChecksumWriter.Write::run)
-                .sealed())
-        .isTrue();
+    storeChecksums(directory, 400);
     return directory;
+  }
+
+  /** As a background scan does, which must find nothing. */
+  private static void storeChecksums(Path directory, long committed) throws IOException {
+    ChecksumWriter.Outcome outcome =
+        ChecksumWriter.storeForRunningNode(
+            directory,
+            new ChecksumWriter.EngineState(committed, null, null),
+            ScanOptions.running(committed),
+            ChecksumWriter.Write::run);
+    assertThat(outcome.scan().findings()).as("%s", dataFiles(directory)).isEmpty();
+    assertThat(outcome.sealed()).isTrue();
   }
 
   private void replaceSnapshot(Path after, long index) throws IOException {
@@ -182,6 +231,11 @@ class SnapshotCrashTest {
 
   private static LoneFollower start(Path stage) throws IOException {
     assertThat(scan(stage).findings()).as("%s", dataFiles(stage)).isEmpty();
+    return startWithoutScan(stage);
+  }
+
+  private static LoneFollower startWithoutScan(Path stage) throws IOException {
+    new AtomixFiles().prepare(LoneFollower.NODE, stage, LoneFollower.CONFIG, false);
     return new LoneFollower(stage);
   }
 }
