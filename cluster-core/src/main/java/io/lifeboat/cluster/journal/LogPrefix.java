@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The start of a node's log and the snapshot that covers earlier entries, read from the files
@@ -31,18 +30,12 @@ public record LogPrefix(long firstIndex, long snapshotIndex) {
     }
     List<SegmentFile.Name> segments = SegmentFile.list(directory);
     long covered = 0;
-    for (Path snapshot : snapshots(directory)) {
-      ByteBuffer header = SegmentFile.readHeader(snapshot, HEADER_BYTES);
+    for (NodeFiles.NumberedFile snapshot : NodeFiles.list(directory).snapshots()) {
+      ByteBuffer header = SegmentFile.readHeader(snapshot.file(), HEADER_BYTES);
       if (header.limit() == HEADER_BYTES && header.get(SNAPSHOT_LOCKED_AT) == 1) {
         covered = Math.max(covered, header.getLong(0));
       }
     }
     return new LogPrefix(segments.isEmpty() ? 0 : segments.getFirst().firstIndex(), covered);
-  }
-
-  private static List<Path> snapshots(Path directory) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.filter(file -> file.getFileName().toString().endsWith(".snapshot")).toList();
-    }
   }
 }
