@@ -215,12 +215,9 @@ commit=${commit}
       </properties>
     </profile>
     <profile>
-      <id>all-tests</id>
+      <id>exclusive-tests</id>
       <activation>
         <jdk>[25,)</jdk>
-        <property>
-          <name>tests.all</name>
-        </property>
       </activation>
       <build>
         <plugins>

@@ -1,8 +1,5 @@
 package io.lifeboat.console.ui.traffic;
 
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.DSYNC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -24,19 +21,14 @@ import io.lifeboat.console.application.state.DegradationView.GatewaySample;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.Logger;
@@ -48,18 +40,19 @@ import org.slf4j.LoggerFactory;
 class OverloadOnEachEngineTest {
   private static final Logger LOG = LoggerFactory.getLogger(OverloadOnEachEngineTest.class);
   private static final long MEASURED_MICROS = 5_000_000;
-  private static final long SETTLING_MICROS = 2_000_000;
-
-  /** If a flush takes longer, 32 requests in flight cannot use a capacity of 300 a second. */
-  private static final long MAX_FLUSH_NANOS = 100_000_000;
-
-  @TempDir private Path folder;
 
   private final List<ClientOperation> history = new CopyOnWriteArrayList<>();
   private ConsoleStore store;
 
+  /** Next to other tests, etcd can lack the processor or the disk for 300 requests a second. */
+  @Test
+  @Tag("exclusive")
+  void mediumServesCriticalRequestsOnEtcd() throws Exception {
+    mediumServesCriticalRequestsThatTimeOutAtLow(EngineKind.ETCD);
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "ETCD", mode = EnumSource.Mode.EXCLUDE)
   void mediumServesCriticalRequestsThatTimeOutAtLow(EngineKind engine) throws Exception {
     assumeTrue(CommandSupport.of(engine).unavailableReason().isEmpty(), "etcd is not installed");
     ClusterConfig config =
@@ -84,7 +77,8 @@ class OverloadOnEachEngineTest {
       await(state -> TrafficModel.of(state).of(RequestPriority.CRITICAL).timedOut() > 20);
       cluster.submit(new SwitchCommand.SetTolerance(ToleranceLevel.MEDIUM));
       await(state -> state.degradation().isOn(DegradeSwitch.SHED_BATCH));
-      long from = awaitPeriodWithoutDiskStall();
+      long from = store.latest().nowMicros() + 2_000_000;
+      await(state -> state.nowMicros() > from + MEASURED_MICROS);
 
       List<GatewaySample> samples = store.latest().degradation().gateway().since(from);
       TrafficSummary medium = TrafficSummary.of(samples);
@@ -98,33 +92,6 @@ class OverloadOnEachEngineTest {
       assertThat(critical.served() / critical.ended()).isGreaterThanOrEqualTo(0.99);
       assertAgreesWithHistory(samples);
     }
-  }
-
-  /**
-   * Returns the start of the period to measure. etcd answers nothing while another program, such as
-   * the build, stalls the disk. The test flushes its own file to notice that, so a stall that the
-   * gateway causes still counts.
-   */
-  private long awaitPeriodWithoutDiskStall() {
-    AtomicLong from = new AtomicLong(store.latest().nowMicros() + SETTLING_MICROS);
-    await(
-        state -> {
-          if (flushNanos() > MAX_FLUSH_NANOS) {
-            from.set(store.latest().nowMicros() + SETTLING_MICROS);
-          }
-          return state.nowMicros() > from.get() + MEASURED_MICROS;
-        });
-    return from.get();
-  }
-
-  private long flushNanos() {
-    long start = System.nanoTime();
-    try {
-      Files.write(folder.resolve("probe"), new byte[1], CREATE, APPEND, DSYNC);
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
-    return System.nanoTime() - start;
   }
 
   /** The clients record their acknowledged writes and reads of one key for the checks. */
