@@ -235,7 +235,8 @@ commit=${commit}
                 </goals>
                 <configuration>
                   <groups>exclusive</groups>
-                  <excludedGroups>${tests.exclude}</excludedGroups>
+                  <!-- An empty value would otherwise inherit the exclusion above. -->
+                  <excludedGroups combine.self="override">${tests.exclude}</excludedGroups>
                   <forkCount>1</forkCount>
                   <reportNameSuffix>exclusive</reportNameSuffix>
                 </configuration>
