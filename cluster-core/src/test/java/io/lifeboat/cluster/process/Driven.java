@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.runtime.CommandRetries;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.runtime.FactWatch;
 import java.time.Duration;
@@ -65,12 +66,8 @@ final class Driven implements AutoCloseable {
         .isInstanceOf(Outcome.Ok.class);
   }
 
-  /** For commands that need a leader, which a busy machine may change at any time. */
   void eventually(Supplier<Command> command) {
-    Awaitility.await()
-        .atMost(PATIENCE)
-        .pollDelay(Duration.ZERO)
-        .untilAsserted(() -> ok(command.get()));
+    CommandRetries.untilDone(cluster, PATIENCE, command);
   }
 
   void served() {

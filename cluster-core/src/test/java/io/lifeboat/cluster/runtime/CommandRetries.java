@@ -1,0 +1,57 @@
+package io.lifeboat.cluster.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.Role;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.awaitility.Awaitility;
+
+/** Repeats commands that need a leader, which a busy machine may change at any time. */
+public final class CommandRetries {
+  private CommandRetries() {}
+
+  /** Repeats a command until it has succeeded. A failure lists every different outcome. */
+  public static void untilDone(Cluster cluster, Duration patience, Supplier<Command> next) {
+    Set<Outcome> outcomes = new LinkedHashSet<>();
+    Awaitility.await()
+        .atMost(patience)
+        .pollDelay(Duration.ZERO)
+        .untilAsserted(
+            () -> {
+              Command command = next.get();
+              Outcome outcome = cluster.submit(command).outcome().toCompletableFuture().join();
+              outcomes.add(outcome);
+              assertThat(
+                      outcome instanceof Outcome.Ok || hasSucceededLate(cluster, command, outcomes))
+                  .as("%s ended as %s in %s", command, outcomes, cluster.report())
+                  .isTrue();
+            });
+  }
+
+  /** A membership change goes on after its time limit, and its repetition is then refused. */
+  private static boolean hasSucceededLate(Cluster cluster, Command command, Set<Outcome> outcomes) {
+    return switch (command) {
+      case OperatorCommand.AddNode add ->
+          includes(outcomes, Explanation.NOT_VOTING_YET)
+              && cluster.report().nodes().stream()
+                  .filter(each -> each.node().equals(add.node()))
+                  .anyMatch(each -> each.role() == Role.FOLLOWER || each.role() == Role.LEADER);
+      case OperatorCommand.RemoveNode _ ->
+          includes(outcomes, Explanation.REMOVAL_NOT_SETTLED)
+              && includes(outcomes, Explanation.ALREADY_REMOVED);
+      default -> false;
+    };
+  }
+
+  private static boolean includes(Set<Outcome> outcomes, Explanation explanation) {
+    return outcomes.stream().anyMatch(each -> each.explanation().is(explanation));
+  }
+}
