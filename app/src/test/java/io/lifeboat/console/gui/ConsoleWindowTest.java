@@ -98,6 +98,9 @@ class ConsoleWindowTest extends GuiTest {
     assertThat(find("action-start").isDisabled()).isTrue();
     hover("action-start");
     await("a reason", () -> textOf("face-preview").equals("n1 is already running."));
+
+    hover("node-n3");
+    await("no preview", () -> textOf("face-preview").startsWith("Point"));
   }
 
   @Test
@@ -471,7 +474,7 @@ class ConsoleWindowTest extends GuiTest {
         "the rest of the preview",
         () -> ((ScrollPane) find("faceplate").lookup(".preview-place")).getVvalue() > 0);
 
-    hover("node-n3");
+    hover("face-name");
     press(KeyCode.DIGIT3);
     await("no preview", () -> textOf("face-preview").startsWith("Point"));
   }

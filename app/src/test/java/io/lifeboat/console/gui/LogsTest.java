@@ -154,7 +154,10 @@ class LogsTest extends GuiTest {
   void jumpsToIndexAndFitsMillionsOfEntries() throws Exception {
     openOnLogs(1440, 900);
     focus("log-index");
-    type("2500000");
+    type("2500000x");
+    press(KeyCode.ENTER);
+    await("the mistake", () -> isThere("log-index-hint"));
+    press(KeyCode.BACK_SPACE);
     press(KeyCode.ENTER);
     await("the index", () -> chosen().contains("index 2500000, term 1"));
     assertThat(focused()).isEqualTo("log-canvas");

@@ -119,8 +119,12 @@ class NemesisViewTest extends GuiTest {
   @Test
   void loadTakesOnlyWholeRates() {
     click("show-load");
-    number("workload-rate-field", "1,5");
-    press(KeyCode.ENTER);
+    for (String mistake : List.of("1,5", "5001")) {
+      number("workload-rate-field", mistake);
+      press(KeyCode.ENTER);
+      await("the range", () -> isThere("workload-rate-field-hint"));
+    }
+    assertThat(textOf("workload-rate-field-hint")).endsWith("from 1 to 5,000.");
     assertThat(cluster.asked()).isEmpty();
 
     number("workload-rate-field", "1,500");
@@ -128,6 +132,7 @@ class NemesisViewTest extends GuiTest {
     assertThat(cluster.asked())
         .map(command -> ((SetWorkload) command).settings().operationsPerSecond())
         .containsOnly(1_500);
+    assertThat(isThere("workload-rate-field-hint")).isFalse();
   }
 
   @Test

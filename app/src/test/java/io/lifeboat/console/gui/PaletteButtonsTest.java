@@ -10,6 +10,7 @@ import io.lifeboat.console.ui.palette.PaletteEntry;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
@@ -69,6 +70,21 @@ class PaletteButtonsTest extends WholeWindowTest {
 
     await("the fault", () -> firstEntry().possible());
     assertThat(onFx(this::firstEntry).name()).isEqualTo("Kill n3");
+  }
+
+  @Test
+  void showsWholeDescriptionOfSelectedEntry() throws Exception {
+    press(KeyCode.CONTROL, KeyCode.K);
+    type("replace n");
+    press(KeyCode.DOWN);
+    awaitFrames();
+
+    await(
+        "several whole lines",
+        () ->
+            find("palette-list").lookup(".list-cell:selected .menu-line") instanceof Label line
+                && line.getHeight() > 2 * line.getFont().getSize()
+                && !line.isTextTruncated());
   }
 
   private PaletteEntry firstEntry() {

@@ -141,6 +141,9 @@ class TrafficWindowTest extends GuiTest {
     assertThat(textOf("degrade-queue-writes-line")).contains("on this gateway only");
     assertThat(textOf("flow-note")).startsWith("There is no quorum");
     assertThat(state().degradation().isOn(DegradeSwitch.READ_ONLY)).isTrue();
+    click("show-cluster");
+    await("no promise of reads", () -> textOf("ring-switch-read-only").equals("No writes"));
+    click("show-degradation");
 
     policyForgetsQuorumLossThatEndedAtLow();
   }

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.control;
 
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 
@@ -20,6 +21,16 @@ public final class Inputs {
     String digits = typed.strip().replaceAll("(?U)(?<=\\d)[,，.\\s](?=\\d{3}\\b)", "");
     long value = digits.matches("[0-9０-９]{1,17}") ? Long.parseLong(digits) : 0;
     return value <= max ? value : 0;
+  }
+
+  /** A hint that shows while the field has a text that {@link #parseNumber} refuses. */
+  public static Label numberHint(TextField field, long max, ObservableValue<String> text) {
+    Label hint = Labels.withId(Labels.line(text, "data-warning"), field.getId() + "-hint");
+    field
+        .textProperty()
+        .subscribe(
+            typed -> Labels.setShown(hint, !typed.isBlank() && parseNumber(typed, max) == 0));
+    return hint;
   }
 
   /** Sets what a double click or Enter does in a list or a table. */

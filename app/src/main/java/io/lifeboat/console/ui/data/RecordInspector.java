@@ -37,7 +37,6 @@ final class RecordInspector extends VBox {
   private final Actions actions;
   private final I18n i18n;
   private final TextField index = new TextField();
-  private final Label hint = Labels.plain("data-warning");
   private final CommandButton read;
   private final CommandButton compare;
   private final ListView<JournalRecord> list = new ListView<>();
@@ -69,6 +68,7 @@ final class RecordInspector extends VBox {
     index.textProperty().addListener((o, was, is) -> showItems());
     read = new CommandButton("read-records", actions, i18n);
     compare = new CommandButton("compare-record", actions, i18n);
+    Label hint = Inputs.numberHint(index, Long.MAX_VALUE, i18n.bind(DetectionPanelMsg.BAD_INDEX));
     FlowPane bar = new FlowPane(6, 4, index, read, compare, hint);
     list.setId("record-list");
     list.getStyleClass().add("record-list");
@@ -145,7 +145,6 @@ final class RecordInspector extends VBox {
     }
     read.show(actions.item("read-records", request(of)));
     read.setDisable(startIndex() == 0);
-    Labels.showOrHide(hint, read.isDisable() ? i18n.text(DetectionPanelMsg.BAD_INDEX) : "");
     JournalRecord record = list.getSelectionModel().getSelectedItem();
     NodeId peer = findSourcePeer(state, of).orElse(null);
     Labels.setShown(compare, record != null && peer != null);

@@ -12,6 +12,7 @@ import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Sheet;
 import io.lifeboat.console.ui.control.Switch;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.LogMsg;
 import io.lifeboat.console.ui.theme.Appearance;
@@ -93,7 +94,8 @@ final class LogPanel extends Sheet {
           cells.setDisable(canvas.isShowing(canvas.entries()));
           whole.setDisable(canvas.isShowing(canvas.whole()));
         });
-    return new FlowPane(8, 4, cells, whole, index, compact, follow);
+    Label hint = Inputs.numberHint(index, Long.MAX_VALUE, i18n.bind(DetectionPanelMsg.BAD_INDEX));
+    return new FlowPane(8, 4, cells, whole, index, hint, compact, follow);
   }
 
   /** The canvas takes the focus, because the button is disabled once it has done its work. */
@@ -107,8 +109,8 @@ final class LogPanel extends Sheet {
     if (typed > 0) {
       canvas.jumpTo(typed);
       canvas.requestFocus();
+      index.clear();
     }
-    index.clear();
   }
 
   /** Requests the selected entry and selects its node in the other views. */

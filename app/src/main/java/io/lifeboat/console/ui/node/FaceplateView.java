@@ -79,8 +79,8 @@ public final class FaceplateView extends VBox implements Foldable {
   private final Label name = Labels.plain("face-name");
   private final Label role = Labels.plain("face-role");
   private final GridPane comparison = new GridPane();
-  private final Label disagreement = Labels.plain("disagreement");
-  private final Label reason = Labels.plain("disagreement");
+  private final Label disagreement = Labels.wrapping("disagreement");
+  private final Label reason = Labels.wrapping("disagreement");
   private final GridPane checks = Boxes.grid("figures", 3);
   private final GridPane indexes = Boxes.grid("figures", 3);
   private final GridPane rows = new GridPane();
@@ -113,13 +113,12 @@ public final class FaceplateView extends VBox implements Foldable {
     name.setId("face-name");
     role.setId("face-role");
     disagreement.setId("face-disagreement");
-    disagreement.setWrapText(true);
-    reason.setWrapText(true);
     preview.setId("face-preview");
     preview.setTooltip(Tooltips.bound(preview.textProperty()));
     // On its way to the preview, the pointer would cross other buttons.
     List.of(buttons, rest).forEach(grid -> grid.setOnScroll(this::scrollPreview));
     display.selectedProperty().subscribe((was, is) -> lookedAt = null);
+    setOnMouseExited(e -> previewAction(null));
     terminal.setId("face-terminal");
     terminal.setMaxWidth(Double.MAX_VALUE);
     Labels.showOrHide(terminal, null);
@@ -184,7 +183,7 @@ public final class FaceplateView extends VBox implements Foldable {
     return button;
   }
 
-  private void previewAction(String id) {
+  private void previewAction(@Nullable String id) {
     lookedAt = id;
     previewPlace.setVvalue(0);
     showPreview();

@@ -158,14 +158,12 @@ public final class PaletteView extends SearchOverlay {
   /** A cell with the name, the description below it and the shortcut on the right. */
   private static final class Cell extends ListCell<PaletteEntry> {
     private final Label name = new Label();
-    private final Label line = new Label();
-    private final Label keys = new Label();
+    private final Label line = Labels.plain("menu-line");
+    private final Label keys = Boxes.uncut(Labels.plain("key"));
     private final HBox box;
 
     Cell() {
-      line.getStyleClass().add("menu-line");
-      keys.getStyleClass().add("key");
-      keys.setMinWidth(Region.USE_PREF_SIZE);
+      line.wrapTextProperty().bind(selectedProperty());
       VBox words = new VBox(name, line);
       words.setMinWidth(0);
       words.setAlignment(Pos.CENTER_LEFT);
@@ -182,9 +180,7 @@ public final class PaletteView extends SearchOverlay {
         return;
       }
       name.setText(entry.name());
-      line.setText(entry.line());
-      boolean hasLine = !entry.line().isEmpty();
-      Labels.setShown(line, hasLine);
+      Labels.showOrHide(line, entry.line());
       keys.setText(entry.keys());
       keys.setVisible(!entry.keys().isEmpty());
       box.setDisable(!entry.possible());

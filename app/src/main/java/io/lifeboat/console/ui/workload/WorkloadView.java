@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.RequestMix;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.ClientView;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.DrillFormMsg;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Boxes;
@@ -35,11 +36,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Controls the built-in client's load, and shows the results. */
 public final class WorkloadView extends VBox {
+  private static final int MAX_RATE = 5_000;
+
   private final Actions actions;
   private final I18n i18n;
   private final Switch enabled = new Switch();
   private final Switch mixed = new Switch();
-  private final Slider rate = new Slider(0, Math.log10(5_000), Math.log10(50));
+  private final Slider rate = new Slider(0, Math.log10(MAX_RATE), Math.log10(50));
   private final TextField rateField = new TextField();
   private final Slider writes = new Slider(0, 100, 50);
   private final Label writesValue = new Label();
@@ -112,7 +115,9 @@ public final class WorkloadView extends VBox {
     mixed.accessibleHelpProperty().bind(mix.textProperty());
     VBox switches = new VBox(6, enabled, mixed, mix);
     switches.getStyleClass().add("switches");
-    return new VBox(8, switches, grid);
+    Label hint =
+        Inputs.numberHint(rateField, MAX_RATE, i18n.bind(DrillFormMsg.NOT_WHOLE, 1, MAX_RATE));
+    return new VBox(8, switches, grid, hint);
   }
 
   /** Opens the fault form for load faults. */
@@ -142,19 +147,18 @@ public final class WorkloadView extends VBox {
     if (!updating) {
       rateField.setText(Integer.toString(operations));
       if (!rate.isValueChanging() && operations != settings.operationsPerSecond()) {
-        send(settings.withOperationsPerSecond(Math.clamp(operations, 1, 5_000)));
+        send(settings.withOperationsPerSecond(Math.clamp(operations, 1, MAX_RATE)));
       }
     }
   }
 
   private void onRateEntered() {
-    long typed = Inputs.parseNumber(rateField.getText(), Long.MAX_VALUE);
-    // Invalid input resets the field to the current value.
-    int operations = typed == 0 ? settings.operationsPerSecond() : Math.clamp(typed, 1, 5_000);
-    if (operations != settings.operationsPerSecond()) {
+    int operations = (int) Inputs.parseNumber(rateField.getText(), MAX_RATE);
+    if (rateField.getText().isBlank()) {
+      rateField.setText(Integer.toString(settings.operationsPerSecond()));
+    } else if (operations > 0 && operations != settings.operationsPerSecond()) {
       send(settings.withOperationsPerSecond(operations));
     }
-    rateField.setText(Integer.toString(operations));
   }
 
   private void onWritesSliderMoved() {
@@ -210,27 +214,17 @@ public final class WorkloadView extends VBox {
   private void showFigures(WorkloadViewModel model) {
     figures.getChildren().clear();
     ClientView c = model.client();
-    boolean known = model.counted();
-    addFigure(0, 0, UiMsg.FIGURE_OK, known ? formatRate(c.acknowledgedPerSecond()) : "–", false);
-    addFigure(1, 0, UiMsg.FIGURE_REFUSED, known ? formatRate(c.refusedPerSecond()) : "–", false);
-    addFigure(2, 0, UiMsg.FIGURE_NOT_KNOWN, known ? formatRate(c.notKnownPerSecond()) : "–", false);
-    addFigure(3, 0, UiMsg.FIGURE_IN_FLIGHT, known ? Integer.toString(c.inFlight()) : "–", false);
+    addFigure(0, 0, UiMsg.FIGURE_OK, formatCount(Math.round(c.acknowledgedPerSecond())), false);
+    addFigure(1, 0, UiMsg.FIGURE_REFUSED, formatCount(Math.round(c.refusedPerSecond())), false);
+    addFigure(2, 0, UiMsg.FIGURE_NOT_KNOWN, formatCount(Math.round(c.notKnownPerSecond())), false);
+    addFigure(3, 0, UiMsg.FIGURE_IN_FLIGHT, formatCount(c.inFlight()), false);
     addFigure(0, 1, UiMsg.FIGURE_P50, formatLatency(c.p50Ms()), false);
     addFigure(1, 1, UiMsg.FIGURE_P99, formatLatency(c.p99Ms()), false);
-    addFigure(0, 2, UiMsg.FIGURE_TOTAL_OK, known ? formatCount(c.totalAcknowledged()) : "–", false);
-    addFigure(1, 2, UiMsg.FIGURE_TOTAL_REFUSED, known ? formatCount(c.totalRefused()) : "–", false);
+    addFigure(0, 2, UiMsg.FIGURE_TOTAL_OK, formatCount(c.totalAcknowledged()), false);
+    addFigure(1, 2, UiMsg.FIGURE_TOTAL_REFUSED, formatCount(c.totalRefused()), false);
     addFigure(
-        2,
-        2,
-        UiMsg.FIGURE_TOTAL_NOT_KNOWN,
-        known ? formatCount(c.totalNotKnown()) : "–",
-        c.totalNotKnown() > 0);
-    addFigure(
-        3,
-        2,
-        UiMsg.FIGURE_TOTAL_FAILED,
-        known ? formatCount(c.totalFailed()) : "–",
-        c.totalFailed() > 0);
+        2, 2, UiMsg.FIGURE_TOTAL_NOT_KNOWN, formatCount(c.totalNotKnown()), c.totalNotKnown() > 0);
+    addFigure(3, 2, UiMsg.FIGURE_TOTAL_FAILED, formatCount(c.totalFailed()), c.totalFailed() > 0);
   }
 
   private void addFigure(int column, int row, UiMsg key, String text, boolean notable) {
@@ -243,12 +237,8 @@ public final class WorkloadView extends VBox {
     figures.add(new VBox(number, caption), column, row);
   }
 
-  private String formatRate(double perSecond) {
-    return i18n.number(perSecond, 0);
-  }
-
-  private String formatCount(long total) {
-    return i18n.number((double) total, 0);
+  private String formatCount(long count) {
+    return last != null && last.counted() ? i18n.number((double) count, 0) : "–";
   }
 
   private String formatLatency(double ms) {

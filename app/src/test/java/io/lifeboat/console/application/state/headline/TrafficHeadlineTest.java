@@ -85,6 +85,6 @@ class TrafficHeadlineTest {
     Fact paused = Degradations.turned(DegradeSwitch.PAUSE_SCANS, SwitchPosition.FORCED_ON);
 
     assertThat(sentenceAfter(new int[] {90, 0, 0}, new int[] {300, 0, 0}, paused))
-        .isEqualTo("Every request is served. Switched on: pause scans.");
+        .isEqualTo("Every request is served. Switched on: pause key scans.");
   }
 }
