@@ -74,8 +74,6 @@ public final class ConsoleApplication {
   private final ComparisonRunner runs;
   private final Path data;
   private final @Nullable String givenName;
-  private final @Nullable Language language;
-  private final @Nullable ThemeChoice theme;
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile int exitCode = NOT_STARTED;
   private volatile Session session;
@@ -89,6 +87,8 @@ public final class ConsoleApplication {
   // Confined to the JavaFX thread.
   private volatile @Nullable OpenSession open;
   private @Nullable DrillController drills;
+  private @Nullable Language language;
+  private @Nullable ThemeChoice theme;
 
   /**
    * The console's initial session.
@@ -294,7 +294,7 @@ public final class ConsoleApplication {
     if (demo != null) {
       console.window().startDemo(demo, this::returnToOwnCluster, () -> demonstrate(demo));
     } else {
-      console.choices().addChoiceListener(() -> saveChoices(console.choices()));
+      console.choices().addChoiceListener(() -> saveChoices(console));
     }
     if (trainee != null) {
       trainee.show(stage);
@@ -535,9 +535,12 @@ public final class ConsoleApplication {
             () -> then.accept(was));
   }
 
-  /** Saves a choice at once, because the process may be killed. */
-  private void saveChoices(WindowPreferences choices) {
-    chosen = choices.captureChoices(chosen);
+  /** Saves a choice at once, because the process may be killed. It ends an option's override. */
+  private void saveChoices(CompositionRoot console) {
+    chosen = console.choices().captureChoices(chosen);
+    Preferences shown = console.currentPreferences(chosen);
+    language = shown.language() == language ? language : null;
+    theme = shown.theme() == theme ? theme : null;
     Thread.ofVirtual().name("save-settings").start(this::save);
   }
 

@@ -118,6 +118,17 @@ class ReturnFromDrillTest extends GuiTest {
     await("the text", () -> ((CodeArea) find("drill-text")).getText().equals("draft"));
   }
 
+  @Test
+  void chosenLanguageOutlastsOptionInDrill() throws Exception {
+    openConsole(FIVE); // as with --lang en
+    click("language");
+
+    startDrill();
+
+    await("the briefing", () -> isThere("drill-begin"));
+    assertThat(onFx(() -> textOf("frame-title"))).containsPattern("\\p{IsHan}");
+  }
+
   private void openEditor() {
     click("show-drills");
     click("drill-page-editor");
