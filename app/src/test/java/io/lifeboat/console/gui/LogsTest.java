@@ -154,10 +154,12 @@ class LogsTest extends GuiTest {
   void jumpsToIndexAndFitsMillionsOfEntries() throws Exception {
     openOnLogs(1440, 900);
     focus("log-index");
-    type("2500000x");
-    press(KeyCode.ENTER);
-    await("the mistake", () -> isThere("log-index-hint"));
-    press(KeyCode.BACK_SPACE);
+    type("25000000x");
+    for (String hint : List.of("Enter a whole number", "Index 25,000,000 was not found")) {
+      press(KeyCode.ENTER);
+      await(hint, () -> isThere("log-index-hint") && textOf("log-index-hint").startsWith(hint));
+      press(KeyCode.BACK_SPACE);
+    }
     press(KeyCode.ENTER);
     await("the index", () -> chosen().contains("index 2500000, term 1"));
     assertThat(focused()).isEqualTo("log-canvas");

@@ -37,6 +37,7 @@ final class LogPanel extends Sheet {
   private final ToggleButton entry;
   private final CommandButton compact;
   private final TextField index = new TextField();
+  private final Label hint = Labels.withId(Labels.plain("data-warning"), "log-index-hint");
   private final Button difference;
 
   LogPanel(Display display, Actions actions, I18n i18n, Appearance look) {
@@ -84,6 +85,7 @@ final class LogPanel extends Sheet {
     index.setId("log-index");
     index.setPrefColumnCount(7);
     Inputs.setPrompt(index, i18n.bind(LogMsg.JUMP_TO));
+    index.textProperty().subscribe(typed -> Labels.setShown(hint, false));
     index.setOnAction(e -> jumpToTypedIndex());
     Button cells =
         Buttons.of("log-cells", i18n.bind(LogMsg.ZOOM_CELLS), () -> zoomTo(canvas.entries()));
@@ -94,7 +96,6 @@ final class LogPanel extends Sheet {
           cells.setDisable(canvas.isShowing(canvas.entries()));
           whole.setDisable(canvas.isShowing(canvas.whole()));
         });
-    Label hint = Inputs.numberHint(index, Long.MAX_VALUE, i18n.bind(DetectionPanelMsg.BAD_INDEX));
     return new FlowPane(8, 4, cells, whole, index, hint, compact, follow);
   }
 
@@ -106,7 +107,11 @@ final class LogPanel extends Sheet {
 
   private void jumpToTypedIndex() {
     long typed = Inputs.parseNumber(index.getText(), Long.MAX_VALUE);
-    if (typed > 0) {
+    if (typed == 0) {
+      Labels.showOrHide(hint, i18n.text(DetectionPanelMsg.BAD_INDEX));
+    } else if (LogViewModel.of(display.shown()).bounds().clamp(typed) != typed) {
+      Labels.showOrHide(hint, i18n.text(LogMsg.INDEX_NOT_FOUND, typed));
+    } else {
       canvas.jumpTo(typed);
       canvas.requestFocus();
       index.clear();

@@ -91,6 +91,7 @@ public final class FaceplateView extends VBox implements Foldable {
   // Its height is fixed, so that the buttons below it do not move under the pointer.
   private final ScrollPane previewPlace = LiveScrollPane.vertical(preview, "preview-place");
   private final Label terminal = Labels.wrapping("preview-terminal", "command-line");
+  private final ActionButton setUp = new ActionButton("action-set-up", this::openFaultForm);
   private final VBox body;
   private final Map<String, ActionButton> byId = new LinkedHashMap<>();
   private List<ActionItem> items = List.of();
@@ -108,8 +109,7 @@ public final class FaceplateView extends VBox implements Foldable {
     this.i18n = i18n;
     setId("faceplate");
     getStyleClass().add("panel");
-    empty = Labels.line(i18n.bind(UiMsg.FACE_EMPTY), "empty-words");
-    empty.setWrapText(true);
+    empty = Labels.bound(i18n.bind(UiMsg.FACE_EMPTY), "empty-words");
     name.setId("face-name");
     role.setId("face-role");
     disagreement.setId("face-disagreement");
@@ -164,9 +164,7 @@ public final class FaceplateView extends VBox implements Foldable {
       rest.add(button(REST.get(i)), i % 2, i / 2);
     }
     more.selectedProperty().subscribe(isOpen -> Labels.setShown(rest, isOpen));
-    ActionButton setUp = new ActionButton("action-set-up", this::openFaultForm);
     setUp.setOnPreview(() -> previewAction("set-up"));
-    byId.put("set-up", setUp);
     rest.add(setUp, 0, REST.size() / 2, 2, 1);
   }
 
@@ -364,10 +362,7 @@ public final class FaceplateView extends VBox implements Foldable {
         button.show(i18n, item);
       }
     }
-    ActionButton setUp = byId.get("set-up");
-    if (setUp != null) {
-      setUp.show(i18n, NemesisMsg.NODE_SET_UP, NemesisMsg.NODE_SET_UP_LINE, node != null);
-    }
+    setUp.show(i18n, NemesisMsg.NODE_SET_UP, NemesisMsg.NODE_SET_UP_LINE, node != null);
     showPreview();
   }
 

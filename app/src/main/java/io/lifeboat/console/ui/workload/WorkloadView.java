@@ -109,9 +109,7 @@ public final class WorkloadView extends VBox {
         .selectedProperty()
         .addListener(
             (o, was, is) -> send(settings.withMix(is ? RequestMix.VARIED : RequestMix.PLAIN)));
-    Label mix = label(UiMsg.WORKLOAD_MIX);
-    mix.setWrapText(true);
-    mix.setMinWidth(0);
+    Label mix = Labels.bound(i18n.bind(UiMsg.WORKLOAD_MIX), "row-label");
     mixed.accessibleHelpProperty().bind(mix.textProperty());
     VBox switches = new VBox(6, enabled, mixed, mix);
     switches.getStyleClass().add("switches");
