@@ -22,12 +22,14 @@ public record WorkloadSettings(
     int valueBytes,
     @Nullable RequestMix mix) {
 
+  public static final int MAX_RATE = 5_000;
+
   /** A low rate, because the console starts with it. */
   public static final WorkloadSettings DEFAULT = new WorkloadSettings(true, 50, 50, 100, 64);
 
   public WorkloadSettings {
     mix = RequestMix.PLAIN.equals(mix) ? null : mix;
-    requireRange("operationsPerSecond", operationsPerSecond, 1, 5_000);
+    requireRange("operationsPerSecond", operationsPerSecond, 1, MAX_RATE);
     requireRange("writePercent", writePercent, 0, 100);
     requireRange("keys", keys, 1, 100_000);
     requireRange("valueBytes", valueBytes, 16, 65_536);

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.scenario;
 
+import static io.lifeboat.cluster.model.WorkloadSettings.MAX_RATE;
+
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
@@ -242,7 +244,7 @@ public final class ScenarioParser {
       throws BadScenarioException {
     return new WorkloadSettings(
         fields.yesOrNo("enabled", before.enabled()),
-        (int) fields.wholeNumber("operationsPerSecond", 1, 5_000, before.operationsPerSecond()),
+        (int) fields.wholeNumber("operationsPerSecond", 1, MAX_RATE, before.operationsPerSecond()),
         (int) fields.wholeNumber("writePercent", 0, 100, before.writePercent()),
         (int) fields.wholeNumber("keys", 1, 100_000, before.keys()),
         (int) fields.wholeNumber("valueBytes", 16, 65_536, before.valueBytes()),

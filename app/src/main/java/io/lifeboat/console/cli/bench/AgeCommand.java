@@ -1,5 +1,7 @@
 package io.lifeboat.console.cli.bench;
 
+import static io.lifeboat.cluster.model.WorkloadSettings.MAX_RATE;
+
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.text.JsonMappers;
@@ -30,7 +32,6 @@ final class AgeCommand extends BaseCommand {
   private static final int MAX_WRITES = 9_000_000;
   private static final int DEFAULT_RATE = 2_000;
   private static final int LEAST_RATE = 50;
-  private static final int MAX_RATE = 5_000;
   private static final int SECONDS_TO_MEASURE = 15;
   private static final double BYTES_PER_MIB = 1 << 20;
 

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.workload;
 
+import static io.lifeboat.cluster.model.WorkloadSettings.MAX_RATE;
 import static io.lifeboat.console.application.text.EnumNames.kebabCase;
 
 import io.lifeboat.cluster.command.Description;
@@ -36,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Controls the built-in client's load, and shows the results. */
 public final class WorkloadView extends VBox {
-  private static final int MAX_RATE = 5_000;
 
   private final Actions actions;
   private final I18n i18n;
