@@ -105,6 +105,15 @@ class DrillReducerTest {
   }
 
   @Test
+  void taskCutShortIsNotDescribedAsTimedOut() {
+    DrillRun run = DrillRun.begun().leaderDies().cue("diagnose").end(DrillEnd.TIME_OVER);
+    assertThat(run.score().lines())
+        .filteredOn(line -> line.subject().equals("diagnose"))
+        .map(line -> Messages.of(Language.ENGLISH).format(line.why()))
+        .containsExactly("not done; the limit was 60 s");
+  }
+
+  @Test
   void machinePauseDoesNotCountAgainstTrainee() {
     DrillRun run = DrillRun.begun().leaderDies().cue("diagnose");
     DrillReducer.DrillProgress before = run.course();
