@@ -7,17 +7,17 @@ import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.BehindLeaderException;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
-import io.lifeboat.cluster.model.NodeReport;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.network.RefusedException;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Transfers leadership to the node that an operator chooses. */
 public record LeadershipTransfers(ClusterContext context) {
@@ -36,49 +36,26 @@ public record LeadershipTransfers(ClusterContext context) {
       // from.
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.DOES_NOT_HEAR_LEADER, handle.node());
     }
-    NodeProcess leader = context.leader().map(NodeHandle::process).orElse(null);
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    takeOver(
+    return takeOver(
             process::acquireLeadership,
             process::hasKnownLeader,
             System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS / 2))
         .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
-        .whenComplete(
-            (done, error) -> {
-              if (error == null) {
-                result.complete(Outcome.Ok.PLAIN);
-              } else if (Outcomes.isTimeout(error)) {
-                result.complete(new Outcome.Info(Explanation.NO_ANSWER_IN_MS.of(TIMEOUT_MS)));
-              } else {
-                result.complete(
-                    toFailureOutcome(
-                        error, process.lastReport(), leader == null ? null : leader.lastReport()));
-              }
-            });
-    return result;
+        .handle((_, error) -> error == null ? Outcome.Ok.PLAIN : toOutcome(error, handle.node()));
   }
 
-  /**
-   * Maps a failed transfer to an outcome. The engine gives no reason when a lagging node loses its
-   * leader and finds it again. Without a refusal, the leader may have stepped down.
-   */
-  static Outcome toFailureOutcome(Throwable error, NodeReport target, @Nullable NodeReport leader) {
-    Throwable cause = Futures.unwrap(error);
-    if (cause instanceof BehindLeaderException) {
-      return new Outcome.Fail(FailReason.BEHIND, Outcomes.reasonOf(error));
+  /** Only a refusal is a definite failure. Without one, the leader may have stepped down. */
+  static Outcome toOutcome(Throwable error, NodeId target) {
+    if (Outcomes.isTimeout(error)) {
+      return new Outcome.Info(Explanation.NO_ANSWER_IN_MS.of(TIMEOUT_MS));
     }
-    if (!(cause instanceof RefusedByNodeException)
-        && leader != null
-        && leader.role() == Role.LEADER
-        && leader.commitIndex() > target.lastLogIndex()) {
-      long missing = leader.lastLogIndex() - target.lastLogIndex();
-      return new Outcome.Fail(
-          FailReason.BEHIND, Explanation.LACKS_ENTRIES.of(target.node(), missing, leader.node()));
-    }
-    return cause instanceof RefusedByNodeException || cause instanceof RefusedException
-        ? new Outcome.Fail(FailReason.ENGINE, Outcomes.reasonOf(error))
-        : new Outcome.Info(
-            Explanation.TRANSFER_NOT_COMPLETED.of(target.node(), Outcomes.reasonOf(error)));
+    Phrase reason = Outcomes.reasonOf(error);
+    return switch (Futures.unwrap(error)) {
+      case BehindLeaderException _ -> new Outcome.Fail(FailReason.BEHIND, reason);
+      case RefusedByNodeException _, RefusedException _ ->
+          new Outcome.Fail(FailReason.ENGINE, reason);
+      default -> new Outcome.Info(Explanation.TRANSFER_NOT_COMPLETED.of(target, reason));
+    };
   }
 
   /**

@@ -7,9 +7,6 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.BehindLeaderException;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeReport;
-import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -19,18 +16,12 @@ import org.junit.jupiter.api.Test;
 class LeadershipTransfersTest {
   private final Exception noReason = new IllegalStateException("Failed to transfer leadership");
 
-  private static NodeReport report(int node, Role role, long index) {
-    return new NodeReport(
-        NodeId.of(node), NodeStatus.RUNNING, role, 1, NodeId.of(1), index, index, index);
-  }
-
   @Test
-  void failureWithoutReasonReportsLagIfAny() {
-    NodeReport leader = report(1, Role.LEADER, 50);
-    assertThat(LeadershipTransfers.toFailureOutcome(noReason, report(3, Role.FOLLOWER, 20), leader))
-        .isEqualTo(
-            new Outcome.Fail(FailReason.BEHIND, Explanation.LACKS_ENTRIES.with("n3", 30, "n1")));
-    assertThat(LeadershipTransfers.toFailureOutcome(noReason, report(3, Role.FOLLOWER, 50), leader))
+  void onlyRefusalIsDefiniteFailure() {
+    Phrase lag = Explanation.LACKS_ENTRIES.of("n3", 30, "n1");
+    assertThat(LeadershipTransfers.toOutcome(new BehindLeaderException(lag), NodeId.of(3)))
+        .isEqualTo(new Outcome.Fail(FailReason.BEHIND, lag));
+    assertThat(LeadershipTransfers.toOutcome(noReason, NodeId.of(3)))
         .as("the leader may have stepped down")
         .isEqualTo(
             new Outcome.Info(Explanation.TRANSFER_NOT_COMPLETED.with("n3", noReason.getMessage())));

@@ -36,7 +36,10 @@ public final class CommandRetries {
             });
   }
 
-  /** A membership change goes on after its time limit, and its repetition is then refused. */
+  /**
+   * A membership change or a transfer goes on after its time limit, and its repetition is then
+   * refused.
+   */
   private static boolean hasSucceededLate(Cluster cluster, Command command, Set<Outcome> outcomes) {
     return switch (command) {
       case OperatorCommand.AddNode add ->
@@ -47,6 +50,11 @@ public final class CommandRetries {
       case OperatorCommand.RemoveNode _ ->
           includes(outcomes, Explanation.REMOVAL_NOT_SETTLED)
               && includes(outcomes, Explanation.ALREADY_REMOVED);
+      case OperatorCommand.TransferLeadership _ ->
+          // A node that hears no leader may also win an election of its own.
+          (outcomes.stream().anyMatch(Outcome.Info.class::isInstance)
+                  || includes(outcomes, Explanation.DOES_NOT_HEAR_LEADER))
+              && includes(outcomes, Explanation.IS_LEADER);
       default -> false;
     };
   }

@@ -224,7 +224,7 @@ public final class AtomixNode
    */
   @Override
   public CompletableFuture<?> acquireLeadership() {
-    return parts.server.promote().exceptionallyCompose(TransferRefusalCodec::decode);
+    return thread.call(parts.leadership::acquire);
   }
 
   /**

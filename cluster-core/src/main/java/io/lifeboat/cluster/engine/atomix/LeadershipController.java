@@ -2,11 +2,15 @@ package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.RaftServer;
+import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import io.atomix.protocols.raft.impl.RaftContext;
+import io.atomix.protocols.raft.protocol.TransferRequest;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.model.NodeId;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** Changes a node's leadership on request, on its Raft thread. */
 record LeadershipController(NodeId self, RaftContext context) {
@@ -29,6 +33,39 @@ record LeadershipController(NodeId self, RaftContext context) {
     if (context.getTerm() == term && context.getLastVotedFor() == null) {
       context.setLastVotedFor(member);
     }
+  }
+
+  /**
+   * Asks the leader to step down, and then campaigns. The engine's {@code promote} fails if the
+   * node finds its old leader again meanwhile, although the transfer goes on.
+   */
+  CompletableFuture<Void> acquire() {
+    RaftMember leader = context.getLeader();
+    if (leader == null || context.getRole() == RaftServer.Role.LEADER) {
+      return campaign();
+    }
+    var request = TransferRequest.builder().withMember(MemberId.from(self.value())).build();
+    var response = context.getProtocol().transfer(leader.memberId(), request);
+    return response
+        .thenAccept(TransferRefusalCodec::throwIfRefused)
+        .thenComposeAsync(_ -> campaign(), context.getThreadContext());
+  }
+
+  private CompletableFuture<Void> campaign() {
+    if (context.getRole() == RaftServer.Role.LEADER) {
+      return CompletableFuture.completedFuture(null);
+    }
+    CompletableFuture<RaftMember> elected = new CompletableFuture<>();
+    Consumer<RaftMember> listener = elected::complete;
+    context.addLeaderElectionListener(listener);
+    context.transition(RaftServer.Role.CANDIDATE);
+    return elected.thenRun(
+        () -> {
+          context.removeLeaderElectionListener(listener);
+          if (!context.isLeader()) {
+            throw new IllegalStateException("Failed to transfer leadership");
+          }
+        });
   }
 
   ClockGuard.Leader asGuarded() {

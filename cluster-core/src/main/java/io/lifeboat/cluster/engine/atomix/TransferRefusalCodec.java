@@ -1,6 +1,5 @@
 package io.lifeboat.cluster.engine.atomix;
 
-import io.atomix.primitive.PrimitiveException;
 import io.atomix.protocols.raft.RaftError;
 import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.atomix.protocols.raft.protocol.TransferResponse;
@@ -9,7 +8,6 @@ import io.lifeboat.cluster.engine.BehindLeaderException;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.history.PhraseJson;
 import io.lifeboat.cluster.text.Phrase;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Encodes why a leader refused a leadership transfer: the engine's response has one text field for
@@ -32,15 +30,13 @@ final class TransferRefusalCodec {
   }
 
   /** Decodes the reason at the node that asked. */
-  static <T> CompletableFuture<T> decode(Throwable error) {
-    Throwable cause = Futures.unwrap(error);
-    return CompletableFuture.failedFuture(
-        switch (cause) {
-          case PrimitiveException.CommandFailure behind ->
-              new BehindLeaderException(PhraseJson.read(String.valueOf(behind.getMessage())));
-          case PrimitiveException.Unavailable refused ->
-              new RefusedByNodeException(PhraseJson.read(String.valueOf(refused.getMessage())));
-          default -> cause;
-        });
+  static void throwIfRefused(TransferResponse response) {
+    if (response.status() == RaftResponse.Status.ERROR) {
+      Phrase reason =
+          PhraseJson.read(String.valueOf(response.error().createException().getMessage()));
+      throw response.error().type() == BEHIND
+          ? new BehindLeaderException(reason)
+          : new RefusedByNodeException(reason);
+    }
   }
 }

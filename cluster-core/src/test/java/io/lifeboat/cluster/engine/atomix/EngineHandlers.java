@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.cluster.messaging.ClusterCommunicationService;
+import io.atomix.protocols.raft.protocol.RaftMessage;
 import io.atomix.protocols.raft.protocol.RaftRequest;
 import io.atomix.protocols.raft.protocol.RaftResponse;
 import java.lang.reflect.Proxy;
@@ -10,10 +11,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.awaitility.Awaitility;
 
-/** A network that delivers only what the test sends. The node's own requests get no answer. */
+/** A network that delivers only what the test sends. That includes responses. */
 final class EngineHandlers {
   private final Map<String, Object> handlers = new ConcurrentHashMap<>();
+  private final Map<Object, CompletableFuture<Object>> pending = new ConcurrentHashMap<>();
 
   ClusterCommunicationService network() {
     return (ClusterCommunicationService)
@@ -24,18 +27,32 @@ final class EngineHandlers {
               if (method.getName().equals("subscribe")) {
                 handlers.put((String) arguments[0], arguments[2]);
               }
-              return method.getReturnType() == void.class ? null : new CompletableFuture<>();
+              CompletableFuture<Object> response = new CompletableFuture<>();
+              if (method.getName().equals("send")) {
+                pending.put(arguments[0], response);
+              }
+              return method.getReturnType() == void.class ? null : response;
             });
   }
 
   /** Delivers a request and waits for the response. */
   @SuppressWarnings("unchecked") // The handler is chosen by the name of the request's class.
   <R extends RaftResponse> R send(RaftRequest request, Class<R> response) {
-    String kind =
-        request.getClass().getSimpleName().replace("Request", "").toLowerCase(Locale.ROOT);
     var handler =
         (Function<RaftRequest, CompletableFuture<?>>)
-            Objects.requireNonNull(handlers.get(RaftProtocolNamespace.PREFIX + "-" + kind));
+            Objects.requireNonNull(handlers.get(subjectOf(request)));
     return response.cast(handler.apply(request).join());
+  }
+
+  /** Waits until the node has sent a request of this kind, and responds to the latest one. */
+  void respond(RaftResponse response) {
+    Awaitility.await()
+        .until(() -> pending.remove(subjectOf(response)), Objects::nonNull)
+        .complete(response);
+  }
+
+  private static String subjectOf(RaftMessage message) {
+    String kind = message.getClass().getSimpleName().replaceAll("Request|Response", "");
+    return RaftProtocolNamespace.PREFIX + "-" + kind.toLowerCase(Locale.ROOT);
   }
 }

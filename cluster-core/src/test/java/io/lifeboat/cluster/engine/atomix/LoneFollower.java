@@ -114,6 +114,10 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
     return handlers.send(request, AppendResponse.class);
   }
 
+  void respond(RaftResponse response) {
+    handlers.respond(response);
+  }
+
   void accept(AppendRequest request) {
     assertThat(send(request).succeeded()).as("accepts after %d", request.prevLogIndex()).isTrue();
   }
