@@ -27,6 +27,8 @@ import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.HeadlineMsg;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
@@ -60,6 +62,13 @@ public record Headline(
 
   /** For this long, an event is shown instead of a problem that began before it. */
   private static final long NEWS_MICROS = 10_000_000;
+
+  /**
+   * In English characters. A longer title leaves the band no room for the effect on the service.
+   */
+  private static final int MAX_TITLE_LENGTH = 110;
+
+  private static final Messages ENGLISH = Messages.of(Language.ENGLISH);
 
   public Headline(
       Text sentence, @Nullable Long atMicros, boolean abnormal, @Nullable Command offer) {
@@ -323,7 +332,7 @@ public record Headline(
     } else if (what.key() == DetectionMsg.DAMAGE_FOUND) {
       what = Text.of(HeadlineMsg.DAMAGE_FOUND, what.arguments().getFirst());
     } else if (event.category() == Category.LINK && event.weight() != Severity.NORMAL) {
-      what = describeIsolation(event, state).orElse(what);
+      what = describeIsolation(event, state).orElse(abridge(what));
     }
     NodeId damaged =
         event.category() == Category.DETECTION
@@ -334,6 +343,18 @@ public record Headline(
         event.atMicros() + event.pausedMs() * 1_000,
         event.weight() == Severity.ABNORMAL,
         damaged == null ? null : new RebuildNode(damaged));
+  }
+
+  /** A link can have any number of disturbances. They are the last argument of the title. */
+  private static Text abridge(Text title) {
+    boolean isDisturbance =
+        title.key() == FactsMsg.LINK_DISTURBED || title.key() == FactsMsg.LINKS_DISTURBED;
+    if (!isDisturbance || ENGLISH.format(title).length() <= MAX_TITLE_LENGTH) {
+      return title;
+    }
+    Object[] arguments = title.arguments().toArray();
+    arguments[arguments.length - 1] = Text.of(HeadlineMsg.SEE_EVENTS);
+    return Text.of(title.key(), arguments);
   }
 
   /** No event reports that a refused node is accepted again. */

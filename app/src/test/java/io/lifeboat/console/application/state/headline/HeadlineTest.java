@@ -17,6 +17,8 @@ import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkDisturbance;
+import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RefusalReason;
@@ -34,8 +36,10 @@ import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What the sentence under the ring says, from facts alone. */
@@ -69,6 +73,24 @@ class HeadlineTest {
   void idleClientsThatAreCutOffAreNotSaidToBeServed() {
     Facts facts = Facts.healthy(3).add(new Fact.LinkCut(NodeId.CLIENT, NodeId.of(1)));
     assertThat(said(facts)).endsWith("n1 leads, but its link to the clients is cut.");
+  }
+
+  @Test
+  void longListOfDisturbancesLeavesRoomForEffect() {
+    LinkDisturbance loss = new LinkDisturbance("f1", Set.of(), LinkEffect.NONE.withLoss(5), false);
+    List<LinkDisturbance> many = Collections.nCopies(4, loss);
+    Facts facts = Facts.healthy(5).add(new Fact.LinkDisturbed(NodeId.of(1), N2, List.of(loss)));
+    assertThat(said(facts)).contains("5 % lost");
+
+    facts.add(new Fact.LinkDisturbed(NodeId.of(1), N2, many), "c1");
+    assertThat(said(facts))
+        .isEqualTo(
+            "Messages from n1 to n2 are disrupted: the details are in Events. The cluster keeps"
+                + " working and tolerates 2 more failures.");
+
+    facts.add(new Fact.LinkDisturbed(N2, NodeId.of(1), many), "c1");
+    assertThat(said(facts))
+        .startsWith("Messages between n1 and n2 are disrupted: the details are in Events. ");
   }
 
   @Test
