@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ public record FaultView(
     FaultPhase phase,
     long sinceMicros,
     @Nullable Long expiresAtMicros,
-    @Nullable String evidence,
+    @Nullable Phrase evidence,
     @Nullable CommandId cause) {
   public FaultView {
     targets = List.copyOf(targets);

@@ -9,6 +9,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.InjectedDamage;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.FaultFormatter;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -32,7 +33,7 @@ record LedgerViewModel(List<Entry> entries) {
       Text phase,
       Text timeLeft,
       boolean verified,
-      @Nullable String evidence,
+      @Nullable Text evidence,
       Command revert) {}
 
   static LedgerViewModel of(ConsoleState state) {
@@ -63,7 +64,9 @@ record LedgerViewModel(List<Entry> entries) {
         FaultFormatter.phase(fault.phase()),
         timeLeft(fault, state.nowMicros()),
         fault.phase() == FaultPhase.VERIFIED,
-        fault.evidence(),
+        fault.evidence() == null
+            ? null
+            : Text.of(UiMsg.LEDGER_EVIDENCE, Phrases.toText(fault.evidence())),
         new RevertFault(fault.id()));
   }
 

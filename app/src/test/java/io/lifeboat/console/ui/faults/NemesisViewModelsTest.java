@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.ApplyWrongly;
 import io.lifeboat.cluster.command.NemesisCommand.ChangeState;
@@ -30,6 +31,7 @@ import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TargetRole;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.command.NumberInput;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
@@ -267,6 +269,26 @@ class NemesisViewModelsTest {
     assertThat(LedgerViewModel.of(facts.state()).entries())
         .extracting(Entry::revert)
         .containsExactly(new RebuildNode(NodeId.of(2)));
+  }
+
+  @Test
+  void ledgerTranslatesEvidenceAndDoesNotPresentItAsCurrent() {
+    Facts facts = Facts.healthy(3);
+    Phrase seen = Explanation.MESSAGES_DISTURBED.of(List.of(Explanation.COUNT_DELAYED.of(4)));
+    facts.add(
+        new Fact.FaultChanged(
+            "f1",
+            FaultKind.PARTITION,
+            List.of(N2),
+            FaultPhase.VERIFIED,
+            null,
+            seen.toString(),
+            seen));
+
+    assertThat(LedgerViewModel.of(facts.state()).entries())
+        .map(Entry::evidence)
+        .map(Messages.of(Language.CHINESE)::format)
+        .containsExactly("此前观察到：消息：延迟 4 条");
   }
 
   @Test

@@ -124,7 +124,7 @@ final class FaultLedgerReducer {
         f.phase(),
         was == null ? at : was.sinceMicros(),
         remaining == null ? null : (Long) (at + remaining * MICROS_PER_MS),
-        f.evidence() != null || was == null ? f.evidence() : was.evidence(),
+        f.evidence() != null ? f.explanation() : was == null ? null : was.evidence(),
         was == null ? cause : was.cause());
   }
 
