@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.console.application.recording.report.RunReport.ServiceStatistics;
@@ -106,6 +107,10 @@ final class ReportFormatter {
     } else {
       long elected = failovers.stream().filter(f -> f.electedMs() != null).count();
       said.add(get(ReportMsg.SUMMARY_LEADERS, failovers.size(), elected));
+      long transfers = failovers.stream().filter(f -> f.cause() == FailoverCause.TRANSFER).count();
+      if (transfers > 0) {
+        said.add(get(ReportMsg.SUMMARY_TRANSFERS, transfers));
+      }
       failovers.stream()
           .map(Failover::firstClientSuccessMs)
           .filter(Objects::nonNull)

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.ActOnAlarm;
 import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.OperatorCommand.TransferLeadership;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -109,6 +110,21 @@ class RunReportTest {
         "reports",
         "night-shift.csv",
         CsvReport.of(report, ENGLISH, CsvSeparator.COMMA).lines().toList());
+  }
+
+  @Test
+  void summaryTellsTransfersFromFailures() throws IOException {
+    write(
+        run()
+            .requested("c4", new TransferLeadership(NodeId.of(3)))
+            .add(new Fact.SteppedDown(NodeId.of(2), 2))
+            .ready(3, 3)
+            .completed("c4", Outcome.Ok.PLAIN)
+            .records(),
+        true);
+
+    assertThat(HtmlReport.of(RunReader.read(file), ENGLISH))
+        .contains("The leader was lost 2 times", "includes one requested leadership transfer.");
   }
 
   @Test
