@@ -86,6 +86,7 @@ final class LogPanel extends Sheet {
     index.setPrefColumnCount(7);
     Inputs.setPrompt(index, i18n.bind(LogMsg.JUMP_TO));
     index.textProperty().subscribe(typed -> Labels.setShown(hint, false));
+    i18n.languageProperty().subscribe(language -> Labels.setShown(hint, false));
     index.setOnAction(e -> jumpToTypedIndex());
     Button cells =
         Buttons.of("log-cells", i18n.bind(LogMsg.ZOOM_CELLS), () -> zoomTo(canvas.entries()));
