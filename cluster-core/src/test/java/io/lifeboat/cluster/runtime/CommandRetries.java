@@ -51,7 +51,7 @@ public final class CommandRetries {
           includes(outcomes, Explanation.REMOVAL_NOT_SETTLED)
               && includes(outcomes, Explanation.ALREADY_REMOVED);
       case OperatorCommand.TransferLeadership _ ->
-          // A node that hears no leader may also win an election of its own.
+          // A node without contact to the leader may also win a regular election.
           (outcomes.stream().anyMatch(Outcome.Info.class::isInstance)
                   || includes(outcomes, Explanation.DOES_NOT_HEAR_LEADER))
               && includes(outcomes, Explanation.IS_LEADER);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A follower asks for leadership, and finds its leader anew before the response arrives. */
+/** A follower asks for leadership, and finds its leader again before the response arrives. */
 @Tag("integration")
 class LeadershipControllerTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
