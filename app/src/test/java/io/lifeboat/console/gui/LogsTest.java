@@ -174,6 +174,19 @@ class LogsTest extends GuiTest {
     await("single entries near it", () -> index() > 4_600_000);
   }
 
+  @Test
+  void hidesIndexHintWhenLanguageChanges() throws Exception {
+    openOnLogs(1440, 900);
+    focus("log-index");
+    type("x");
+    press(KeyCode.ENTER);
+    await("the hint", () -> isThere("log-index-hint"));
+
+    language(Language.CHINESE);
+    await("no hint", () -> !isThere("log-index-hint"));
+    assertThat(isThere("log-index")).isTrue();
+  }
+
   /** A replay can go back to before the selected node was added. */
   @Test
   void selectsInLeadersRowIfSelectedNodeHasNone() throws Exception {
