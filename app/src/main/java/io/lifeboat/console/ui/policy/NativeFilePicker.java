@@ -33,6 +33,7 @@ public final class NativeFilePicker implements FilePicker {
 
   private FileChooser chooser(String kind, List<String> suffixes) {
     FileChooser chooser = new FileChooser();
+    chooser.setTitle(kind);
     List<String> patterns = suffixes.stream().map(suffix -> "*" + suffix).toList();
     chooser.getExtensionFilters().add(new ExtensionFilter(kind, patterns));
     if (directory != null && directory.isDirectory()) {
