@@ -4,6 +4,8 @@ import static io.lifeboat.console.application.recording.report.ReportFormatter.t
 import static io.lifeboat.console.application.text.EnumNames.kebabCase;
 
 import io.lifeboat.cluster.checker.linearizability.HistoryConflict;
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.console.application.recording.linearizability.ClientHistory;
 import io.lifeboat.console.application.recording.linearizability.ConflictHtml;
@@ -186,7 +188,10 @@ public final class HtmlReport {
           words.describeCommand(one),
           words.outcome(one));
     }
-    return Section.of(ReportMsg.DEEDS, table, ReportMsg.DEEDS_NONE);
+    return report.deeds().stream()
+            .anyMatch(one -> one.command() instanceof HealAll && one.by() != Actor.SCRIPT)
+        ? new Section(ReportMsg.DEEDS, table, List.of(ReportMsg.DEEDS_HEALING), null)
+        : Section.of(ReportMsg.DEEDS, table, ReportMsg.DEEDS_NONE);
   }
 
   private Section safety() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.ActOnAlarm;
 import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
+import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand.TransferLeadership;
 import io.lifeboat.cluster.command.Outcome;
@@ -125,6 +126,12 @@ class RunReportTest {
 
     assertThat(HtmlReport.of(RunReader.read(file), ENGLISH))
         .contains("The leader was lost 2 times", "includes one requested leadership transfer.");
+  }
+
+  @Test
+  void explainsCommandsThatHealAllGives() throws IOException {
+    write(run().requested("c4", new HealAll("")).completed("c4", Outcome.Ok.PLAIN).records(), true);
+    assertThat(HtmlReport.of(RunReader.read(file), ENGLISH)).contains("The steps of Heal all");
   }
 
   @Test
