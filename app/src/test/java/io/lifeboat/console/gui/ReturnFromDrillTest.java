@@ -119,6 +119,20 @@ class ReturnFromDrillTest extends GuiTest {
   }
 
   @Test
+  void questionAboutLeavingOffersScoreAndEndsWithDrill() throws Exception {
+    openConsole(FIVE);
+    startDrill();
+    await("the briefing", () -> isThere("drill-begin"));
+    click("drill-begin");
+    await("the drill has started", () -> isThere("drill-task-serve"));
+
+    click("drill-leave");
+    click("drill-leave-end");
+    await("the debrief alone", () -> isThere("debrief-end") && !isThere("drill-leave-question"));
+    assertThat(onFx(() -> textOf("debrief-end"))).isEqualTo("The drill was ended early.");
+  }
+
+  @Test
   void chosenLanguageOutlastsOptionInDrill() throws Exception {
     openConsole(FIVE); // as with --lang en
     click("language");

@@ -9,6 +9,7 @@ import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Tooltips;
@@ -64,6 +65,7 @@ public final class DrillFrame extends HBox {
     tasks = new ActionButton("frame-tasks", openTasks);
     leave = new ActionButton("drill-leave", this::askToLeave);
     ask = new Confirmation("drill-leave", i18n);
+    ask.addAnswer(Buttons.of("drill-leave-end", i18n.bind(DrillMsg.GIVE_UP), desk::giveUp));
     Stream.of(clock, points, tasks, leave).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
     Labels.setShown(leave, mayLeave);
     ask.visibleProperty().subscribe(isAsking -> pseudoClassStateChanged(ASKING, isAsking));
@@ -80,6 +82,9 @@ public final class DrillFrame extends HBox {
   }
 
   public void show() {
+    if (!desk.isRunning()) {
+      ask.close();
+    }
     DrillView view = desk.view();
     Long left =
         view == null || view.phase() != DrillView.Phase.RUNNING ? null : view.remainingMicros();
