@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The part of the console's state on which the conditions of alarms depend.
  *
  * @param isLed whether a node leads the highest term and reaches a majority
+ * @param leader that node, or null, also while all nodes are stopped on purpose
  * @param available members that run and can work together
  * @param margin how many more may fail; negative when the quorum is lost
  * @param unservedSinceMicros when client requests stopped being acknowledged, or null
@@ -32,6 +33,7 @@ public record AlarmContext(
     int electionTimeoutMs,
     int heartbeatMs,
     boolean isLed,
+    @Nullable NodeId leader,
     int members,
     int available,
     int margin,

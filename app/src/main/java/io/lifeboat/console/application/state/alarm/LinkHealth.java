@@ -104,15 +104,15 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
         }
       }
     }
-    return new LinkHealth(wholeSince, windows.build(), bad).evaluate(after.heartbeatMs());
+    return new LinkHealth(wholeSince, windows.build(), bad).evaluate(after, validSince);
   }
 
   private LinkWindow window(Link link) {
     return Objects.requireNonNullElse(periods.get(link), LinkWindow.EMPTY);
   }
 
-  private LinkHealth evaluate(int heartbeatMs) {
-    long slow = slowThresholdMicros(heartbeatMs * MICROS_PER_MS);
+  private LinkHealth evaluate(AlarmContext now, ValidSince validSince) {
+    long slow = slowThresholdMicros(now.heartbeatMs() * MICROS_PER_MS);
     Set<Link> nowBad = new HashSet<>();
     for (Link link : periods.links()) {
       LinkWindow counted = window(link);
@@ -122,7 +122,23 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
         nowBad.add(link);
       }
     }
+    for (Link link : bad) {
+      boolean isCounted = validSince.from(link) < Long.MAX_VALUE && !now.cut().contains(link);
+      if (isCounted && awaitsResponse(link, now)) {
+        nowBad.add(link);
+      }
+    }
     return nowBad.equals(bad) ? this : new LinkHealth(wholeSince, periods, nowBad);
+  }
+
+  /**
+   * Whether this is a bad link on which the leader has no recent response. A leader backs off for
+   * up to a minute, so few losses are no sign of recovery. Other links are idle between elections.
+   */
+  private boolean awaitsResponse(Link link, AlarmContext now) {
+    return bad.contains(link)
+        && link.from().equals(now.leader())
+        && window(link).averageResponseMicros() < 0;
   }
 
   /**
@@ -164,7 +180,7 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
   }
 
   private long badUntil(Link link, AlarmContext now) {
-    if (now.cut().contains(link)) {
+    if (now.cut().contains(link) || awaitsResponse(link, now)) {
       return Signal.NO_END;
     }
     LinkWindow counted = periods.get(link);

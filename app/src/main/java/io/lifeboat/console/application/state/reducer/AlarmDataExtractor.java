@@ -64,6 +64,7 @@ final class AlarmDataExtractor {
         state.electionTimeoutMs(),
         state.heartbeatMs(),
         rests || service.leader() != null,
+        service.leader(),
         service.voters(),
         rests ? service.voters() : service.available(),
         rests ? Quorum.margin(service.voters(), service.voters()) : service.margin(),

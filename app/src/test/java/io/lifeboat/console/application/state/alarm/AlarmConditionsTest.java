@@ -374,20 +374,62 @@ class AlarmConditionsTest {
 
   @Test
   void lossConditionClearsWhenTrafficReportsStop() {
-    Facts facts = counted(Facts.healthy(5).pause(5_000), 12, 30, 10, null);
+    Facts facts = counted(Facts.healthy(5).pause(5_000), 12, 30, 10, 900L);
     assertThat(holding(facts, 5_999)).containsExactly("link-degraded/n1-n2");
     assertThat(holding(facts, 6_000)).isEmpty();
     assertThat(later(facts, 6_000)).containsExactly("link-degraded/n1-n2");
   }
 
+  /** The leader loses all messages to n2, and waits twice as long before each new attempt. */
+  private static Facts backingOff() {
+    Facts facts = counted(Facts.healthy(5).pause(5_000), 12, 1, 1, null);
+    for (int periods = 12; periods <= 48; periods *= 2) {
+      counted(otherTraffic(facts, periods), 1, 1, 0, null);
+      counted(otherTraffic(facts, 3), 1, 0, 1, null);
+    }
+    return otherTraffic(facts, 40);
+  }
+
+  private static Facts otherTraffic(Facts facts, int periods) {
+    for (int i = 0; i < periods; i++) {
+      traffic(facts.pause(249), 30, 0, 900L, N1, N3);
+    }
+    return facts;
+  }
+
+  @Test
+  void linkAlarmHoldsDuringBackoffUntilResponse() {
+    Facts facts = backingOff();
+    assertThat(holding(facts, 60_000)).containsExactly("link-degraded/n1-n2");
+    otherTraffic(facts.add(new Fact.MachinePaused(500)).pause(500), 20);
+    assertThat(facts.state().alarms().history())
+        .extracting(AlarmTransition::reason)
+        .containsExactly(AlarmTransition.Reason.RAISED);
+    assertThat(holding(counted(facts, 1, 1, 0, 900L), 2_000)).isEmpty();
+  }
+
+  @Test
+  void alarmOfUnansweredLinkClearsWhenAnotherNodeLeads() {
+    Facts facts = backingOff().add(new Fact.RoleChanged(N1, Role.FOLLOWER, 2)).ready(3, 2);
+    assertThat(holding(facts, 2_000)).isEmpty();
+  }
+
+  @Test
+  void alarmOfUnansweredLinkDoesNotReturnAfterRestart() {
+    Facts facts = otherTraffic(backingOff().killed(2), 12);
+    assertThat(holding(facts, 0)).isEmpty();
+    facts.add(new Fact.NodeStarting(N2)).add(new Fact.NodeStarted(N2, 1, 10));
+    assertThat(holding(otherTraffic(facts, 12), 0)).isEmpty();
+  }
+
   @Test
   void linkAlarmClearsWithHysteresis() {
-    Facts facts = counted(Facts.healthy(5).pause(5_000), 12, 30, 10, null);
-    counted(facts, 40, 30, 2, null);
+    Facts facts = counted(Facts.healthy(5).pause(5_000), 12, 30, 10, 900L);
+    counted(facts, 40, 30, 2, 900L);
     assertThat(holding(facts, 0)).as("a fifteenth is lost").isNotEmpty();
-    counted(facts, 40, 30, 1, null);
+    counted(facts, 40, 30, 1, 900L);
     assertThat(holding(facts, 0)).as("a thirtieth is lost").isEmpty();
-    counted(facts, 40, 30, 2, null);
+    counted(facts, 40, 30, 2, 900L);
     assertThat(holding(facts, 0)).isEmpty();
   }
 

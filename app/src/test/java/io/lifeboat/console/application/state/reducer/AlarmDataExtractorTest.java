@@ -75,6 +75,7 @@ class AlarmDataExtractorTest {
             fine.electionTimeoutMs(),
             fine.heartbeatMs(),
             fine.isLed(),
+            fine.leader(),
             fine.members(),
             fine.available(),
             fine.margin(),
