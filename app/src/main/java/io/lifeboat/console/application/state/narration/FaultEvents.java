@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.Phrase;
@@ -137,8 +138,17 @@ final class FaultEvents {
           case RUNNING, VERIFIED, FAILED -> Severity.ABNORMAL;
           case INJECTING, REVERTING, COMPLETED -> Severity.NORMAL;
         };
-    Text title = TITLES.text(f.phase(), f.id(), name(f, context.command(cause)));
-    return EventText.of(Category.FAULT, weight, title, explain(f), f.targets()).withCauses(grounds);
+    Text name = name(f, context.command(cause));
+    // A wipe stays among the active faults, so its end is not the moment of the damage.
+    boolean leftDamage =
+        f.fault() != FaultKind.WIPED_DISK
+            && context.after().ledger().damage().size() > context.before().ledger().damage().size();
+    Text title =
+        leftDamage
+            ? Text.of(FactsMsg.FAULT_LEFT_DAMAGE, f.id(), name)
+            : TITLES.text(f.phase(), f.id(), name);
+    Text why = leftDamage ? Text.of(FactsMsg.FAULT_LEFT_DAMAGE_WHY) : explain(f);
+    return EventText.of(Category.FAULT, weight, title, why, f.targets()).withCauses(grounds);
   }
 
   private static Text explain(Fact.FaultChanged f) {

@@ -38,6 +38,7 @@ import io.lifeboat.console.application.state.DamageRun;
 import io.lifeboat.console.application.state.DegradationRun;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Language;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -387,6 +388,24 @@ class NarrativeTest {
             .collect(Collectors.toCollection(TreeSet::new));
     assertThat(kinds).isNotEmpty();
     assertThat(told).isEqualTo(kinds);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FILES", "STATE", "WRONG_APPLY"})
+  void saysThatDamageOutlastsItsFault(FaultKind kind) {
+    Facts facts =
+        Facts.healthy(3)
+            .fault("f1", kind, 2, FaultPhase.VERIFIED, null, "changed", "c1")
+            .fault("f1", kind, 2, FaultPhase.COMPLETED, null);
+    assertThat(facts.state().events().getLast().title().key())
+        .isEqualTo(FactsMsg.FAULT_LEFT_DAMAGE);
+
+    facts
+        .fault("f2", kind, 3, FaultPhase.RUNNING, null)
+        .fault("f2", kind, 3, FaultPhase.COMPLETED, null);
+    assertThat(facts.state().events().getLast().title().key())
+        .as("reverted before it acted")
+        .isEqualTo(FactsMsg.FAULT_COMPLETED);
   }
 
   @Test
