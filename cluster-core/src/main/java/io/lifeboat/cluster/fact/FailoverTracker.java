@@ -109,6 +109,9 @@ public final class FailoverTracker {
       return switch (record.fact()) {
         case Fact.ClientTally counts -> onTally(new Tally(at, counts));
         case Fact.Certificates _ -> with(suspects.next(record));
+        case Fact.NodeLevels f
+            when f.node().equals(leadership.leader) && !scene.candidatesAt(at).isEmpty() ->
+            with(scene.withLeaderCommitIndex(f.commitIndex()));
         default -> this;
       };
     }

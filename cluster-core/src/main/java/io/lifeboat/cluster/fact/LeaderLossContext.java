@@ -52,8 +52,26 @@ record LeaderLossContext(
 
   record LinkCutFault(FailoverCause kind, @Nullable CommandId command) {}
 
-  /** A period in which a node kept asking for votes without a long pause. */
-  record CampaignPeriod(long sinceMicros, long lastMicros) {}
+  /**
+   * A period in which a node kept asking for votes without a long pause.
+   *
+   * @param commitIndex the leader's last reported commit index in this period, or null
+   * @param leaderCommitted whether that index has advanced, so that the leader was not lost at the
+   *     start
+   */
+  record CampaignPeriod(
+      long sinceMicros, long lastMicros, @Nullable Long commitIndex, boolean leaderCommitted) {
+    CampaignPeriod until(long at) {
+      return new CampaignPeriod(sinceMicros, at, commitIndex, leaderCommitted);
+    }
+
+    CampaignPeriod withCommitIndex(long index) {
+      return leaderCommitted
+          ? this
+          : new CampaignPeriod(
+              sinceMicros, lastMicros, index, commitIndex != null && index > commitIndex);
+    }
+  }
 
   static LeaderLossContext of(Collection<NodeId> members, int electionTimeoutMs) {
     return new LeaderLossContext(
@@ -113,18 +131,32 @@ record LeaderLossContext(
     return askers;
   }
 
+  /** A round of requests that the leader has survived is no sign of its later loss. */
   LeaderLossContext asking(NodeId node, long at) {
     CampaignPeriod before = asking.get(node);
-    long since =
-        before != null && at - before.lastMicros <= settleMicros() ? before.sinceMicros : at;
-    NodeMap<CampaignPeriod> next = asking.with(node, new CampaignPeriod(since, at));
+    if (before == null
+        || at - before.lastMicros > settleMicros()
+        || (before.leaderCommitted && at - before.sinceMicros >= timeoutMicros)) {
+      return withAsking(asking.with(node, new CampaignPeriod(at, at, null, false)));
+    }
+    return withAsking(asking.with(node, before.until(at)));
+  }
+
+  LeaderLossContext withLeaderCommitIndex(long index) {
+    NodeMap<CampaignPeriod> next = asking;
+    for (Map.Entry<NodeId, CampaignPeriod> campaign : asking.entrySet()) {
+      next = next.with(campaign.getKey(), campaign.getValue().withCommitIndex(index));
+    }
+    return withAsking(next);
+  }
+
+  private LeaderLossContext withAsking(NodeMap<CampaignPeriod> next) {
     return new LeaderLossContext(
         members, configuredIndex, timeoutMicros, down, cut, disturbed, next, fault);
   }
 
   LeaderLossContext withoutCandidates() {
-    return new LeaderLossContext(
-        members, configuredIndex, timeoutMicros, down, cut, disturbed, NodeMap.empty(), fault);
+    return withAsking(NodeMap.empty());
   }
 
   LeaderLossContext withFault(LinkCutFault next) {

@@ -77,6 +77,29 @@ class FailoverTrackerTest {
             "a failover is told while it is under way",
             "1000 stopped n1\n1450 poll n3 n2",
             "#1 stop n1/1 at 1000 -> nobody: 450 - - -"),
+        Arguments.of(
+            "polls that the leader survived are no sign of its loss",
+            """
+            1000 poll n2 n3
+            1100 commit n1 10
+            1200 commit n1 11
+            2000 poll n2 n3
+            2100 commit n1 20
+            2200 commit n1 20
+            2300 commit n3 21
+            3000 poll n2 n3
+            3500 stepped-down n1 1
+            4000 elected n3 2
+            """,
+            "#1 unknown n1/1 at 2000 -> n3/2: 0 2000 - -"),
+        Arguments.of(
+            "commits during the winning round do not move its start",
+            "1000 poll n2 n3\n"
+                + "1010 commit n1 10\n"
+                + "1110 commit n1 11\n"
+                + "1120 vote n2 n3\n"
+                + "1150 elected n2 2",
+            "#1 unknown n1/1 at 1000 -> n2/2: 0 150 - -"),
         Arguments.of("the loss of a follower is no failover", "1000 killed n2", ""),
         Arguments.of(
             "the kill that takes the majority takes the leader",
@@ -748,6 +771,10 @@ class FailoverTrackerTest {
       case "not-known" ->
           new Fact.OperationsNotKnown(
               Long.parseLong(w[2]), Long.parseLong(w[3]) * 1000, Long.parseLong(w[4]) * 1000);
+      case "commit" -> {
+        long index = Long.parseLong(w[3]);
+        yield new Fact.NodeLevels(new NodeId(w[2]), 1, null, index, index, index);
+      }
       case "cluster" -> cluster(Integer.parseInt(w[2]));
       case "killed" -> new Fact.NodeKilled(new NodeId(w[2]));
       case "stopped" -> new Fact.NodeStopped(new NodeId(w[2]));
