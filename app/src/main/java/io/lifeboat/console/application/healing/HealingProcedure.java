@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.healing.Deviation.Kind;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -38,7 +39,7 @@ public final class HealingProcedure {
   private List<Deviation> before = List.of();
   private long changedNanos;
   private long unlockedMicros = Long.MAX_VALUE;
-  private boolean over;
+  private long finishedMicros = Long.MAX_VALUE;
 
   /**
    * Plans the first step for this state.
@@ -64,7 +65,7 @@ public final class HealingProcedure {
 
   /** The commands to submit now, usually none. */
   public List<Command> nextCommands(ConsoleState state, long nowNanos) {
-    if (over) {
+    if (isFinished()) {
       return List.of();
     }
     List<Deviation> left = remainingDeviations(state);
@@ -90,7 +91,9 @@ public final class HealingProcedure {
         return List.of();
       }
     }
-    over = late || !left.isEmpty() || !isRecovering(state);
+    if (late || !left.isEmpty() || !isRecovering(state)) {
+      finishedMicros = state.nowMicros();
+    }
     return List.of();
   }
 
@@ -155,12 +158,18 @@ public final class HealingProcedure {
 
   /** Whether a fault was injected after its start. It reverts faults only once. */
   public boolean isOvertaken(ConsoleState state) {
-    return state.faults().stream().anyMatch(fault -> fault.sinceMicros() > startedMicros);
+    return hasFaultSince(startedMicros, state);
   }
 
-  /** Whether the user has injected a fault since it unlocked them. That fault is meant to stay. */
+  /** Whether a fault was injected after it unlocked them or finished. That one is meant to stay. */
   public boolean isSuperseded(ConsoleState state) {
-    return state.faults().stream().anyMatch(fault -> fault.sinceMicros() > unlockedMicros);
+    return hasFaultSince(Math.min(unlockedMicros, finishedMicros), state);
+  }
+
+  /** Ended faults count too, because one that damages data ends at once. */
+  private static boolean hasFaultSince(long micros, ConsoleState state) {
+    return state.timeline().faultsWithin(micros, Long.MAX_VALUE).stream()
+        .anyMatch(fault -> fault.fromMicros() > micros && fault.phase() != FaultPhase.FAILED);
   }
 
   public boolean hasGivenCommands() {
@@ -169,7 +178,7 @@ public final class HealingProcedure {
 
   /** Whether everything is back to normal or the remaining steps were abandoned. */
   public boolean isFinished() {
-    return over;
+    return finishedMicros != Long.MAX_VALUE;
   }
 
   /** Whether a leader serves, every member answers, and no alarm or deviation is left. */
@@ -177,10 +186,11 @@ public final class HealingProcedure {
     return remainingDeviations(state).isEmpty() && Symptoms.of(state).isEmpty();
   }
 
-  /** The cleared alarms that only need an acknowledgement, for problems that are solved now. */
-  public static List<AlarmAction> acknowledgements(ConsoleState state) {
+  /** Acknowledges the cleared alarms, except those raised after it finished. */
+  public List<AlarmAction> acknowledgements(ConsoleState state) {
     return state.alarms().active().stream()
-        .filter(line -> line.state() == AlarmState.RETURNED)
+        .filter(
+            line -> line.state() == AlarmState.RETURNED && line.raisedMicros() <= finishedMicros)
         .map(AlarmLine::key)
         .<AlarmAction>map(AlarmAction.Dismiss::new)
         .toList();
@@ -232,7 +242,7 @@ public final class HealingProcedure {
 
   /** The current step, or the result with the way back. */
   public Headline headline(ConsoleState state, long atMicros) {
-    if (!over) {
+    if (!isFinished()) {
       return new Headline(progress(state), atMicros, false, null);
     }
     if (isNormal(state)) {

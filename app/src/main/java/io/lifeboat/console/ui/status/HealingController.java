@@ -11,6 +11,7 @@ import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.display.Display;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -151,13 +152,13 @@ public final class HealingController {
         report = finished.headline(state, Objects.requireNonNull(report.atMicros()));
       }
     }
-    if (clearsUntilNanos != 0) {
-      acknowledge(state, now);
+    if (finished != null && clearsUntilNanos != 0) {
+      acknowledge(finished.acknowledgements(state), now);
     }
   }
 
-  private void acknowledge(ConsoleState state, long now) {
-    for (AlarmAction each : HealingProcedure.acknowledgements(state)) {
+  private void acknowledge(List<AlarmAction> due, long now) {
+    for (AlarmAction each : due) {
       if (acknowledged.add(each)) {
         alarms.accept(each);
       }

@@ -74,6 +74,39 @@ class HealingProcedureTest {
     assertThat(healing.isSuperseded(state())).isTrue();
   }
 
+  private static HealingProcedure finishedOn(Facts healthy) {
+    HealingProcedure healing =
+        new HealingProcedure(healthy.state(), "", false, (command, now) -> true, 0);
+    assertThat(healing.nextCommands(healthy.state(), 1)).isEmpty();
+    assertThat(healing.isFinished()).isTrue();
+    return healing;
+  }
+
+  @Test
+  void isSupersededByDamageWhoseFaultEndsAtOnce() {
+    Facts later = Facts.healthy(5);
+    HealingProcedure healing = finishedOn(later);
+    later
+        .fault("f1", FaultKind.STATE, 2, FaultPhase.INJECTING, null)
+        .fault("f1", FaultKind.STATE, 2, FaultPhase.FAILED, null);
+    assertThat(healing.isSuperseded(later.state())).isFalse();
+
+    later
+        .fault("f2", FaultKind.STATE, 2, FaultPhase.VERIFIED, null, "a value", "c1")
+        .fault("f2", FaultKind.STATE, 2, FaultPhase.COMPLETED, null);
+    assertThat(healing.isSuperseded(later.state())).isTrue();
+  }
+
+  @Test
+  void acknowledgesOnlyAlarmsRaisedBeforeItFinished() {
+    Facts later = Facts.healthy(5);
+    HealingProcedure healing = finishedOn(later);
+    later.cut(N2, N3).pause(12_000).healed(N2, N3).pause(3_000).levels(1, 1, 1, 10);
+
+    assertThat(healing.acknowledgements(later.state())).isEmpty();
+    assertThat(finishedOn(later).acknowledgements(later.state())).hasSize(1);
+  }
+
   @Test
   void healsInStagesAndReportsResult() {
     HealingProcedure healing = begin(false);
