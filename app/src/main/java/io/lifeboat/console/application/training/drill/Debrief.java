@@ -123,7 +123,7 @@ public record Debrief(
         to,
         course.holds(),
         seen(fold, course, to),
-        truth(fold.actualState(), course, to),
+        truth(fold, course, to),
         course.tasks(),
         effects(fold.actualState(), course),
         course.store().changes().stream().map(change -> describe(change, course)).toList(),
@@ -195,7 +195,8 @@ public record Debrief(
 
   // What really happened
 
-  private static List<Span> truth(ConsoleState truth, DrillProgress course, long to) {
+  private static List<Span> truth(DrillReducer fold, DrillProgress course, long to) {
+    ConsoleState truth = fold.actualState();
     List<Span> spans = new ArrayList<>();
     for (StartedMalfunction each : course.malfunctions()) {
       // A repair with the store's own tools ends no fault, but it completes the recovery.
@@ -207,7 +208,7 @@ public record Debrief(
       spans.add(
           new Span(
               each.atMicros(),
-              malfunctionEndMicros(truth, course, each, latest),
+              malfunctionEndMicros(fold, course, each, latest),
               Lane.BROKEN,
               MalfunctionKind.describe(each.kind().word(), each.nodes()),
               true));
@@ -241,7 +242,7 @@ public record Debrief(
 
   /** A malfunction lasts until its last fault has ended and the damage to its nodes is repaired. */
   private static long malfunctionEndMicros(
-      ConsoleState truth, DrillProgress course, StartedMalfunction broken, long to) {
+      DrillReducer fold, DrillProgress course, StartedMalfunction broken, long to) {
     if (broken.kind() == MalfunctionKind.BAD_WRITE) {
       StoredValues values = course.values();
       boolean isUndone = values.wrongKeys().isEmpty() && values.changedMicros() > broken.atMicros();
@@ -254,14 +255,14 @@ public record Debrief(
       }
     }
     long last = Long.MIN_VALUE;
-    for (FaultSpan fault : truth.timeline().faultsWithin(broken.atMicros(), next)) {
+    for (FaultSpan fault : fold.actualState().timeline().faultsWithin(broken.atMicros(), next)) {
       boolean here =
           fault.fromMicros() >= broken.atMicros()
               && fault.fromMicros() < next
               && (broken.nodes().isEmpty()
                   || fault.targets().isEmpty()
                   || fault.targets().stream().anyMatch(broken.nodes()::contains));
-      if (here) {
+      if (here && !fold.isTraineeFault(fault.id())) {
         Long ended = fault.toMicros();
         last = Math.max(last, ended == null ? to : ended);
       }

@@ -160,6 +160,10 @@ public final class DrillReducer {
     return seen.state();
   }
 
+  boolean isTraineeFault(String id) {
+    return filter.ownFaults().contains(id);
+  }
+
   /** Whether the instructor has stopped the clock. A hold can start before the drill. */
   public boolean isHeld() {
     return holds.isHeld();

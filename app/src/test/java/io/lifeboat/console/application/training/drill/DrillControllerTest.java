@@ -3,7 +3,14 @@ package io.lifeboat.console.application.training.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.nio.file.Files;
@@ -137,6 +144,28 @@ class DrillControllerTest {
     work();
     assertThat(Messages.strict(Language.ENGLISH).format(desk.statusMessage()))
         .isEqualTo("Not saved: there is an error at line 3, column 12.");
+  }
+
+  @Test
+  void traineesKillDoesNotProlongTheMalfunction() {
+    List<NodeId> nodes = List.of(NodeId.of(3));
+    DrillRun run =
+        DrillRun.begun()
+            .script(new LogbookCommand.BeginMalfunction("node-frozen", nodes))
+            .fault(3, FaultPhase.INJECTING)
+            .pause(2_000);
+    String kill = run.give(new NemesisCommand.KillNode(nodes.getFirst(), 0), Actor.OPERATOR);
+    run.tell(
+        new Fact.FaultChanged("f10", FaultKind.KILL, nodes, FaultPhase.INJECTING, null, null),
+        kill);
+    long killedMicros = run.fault(3, FaultPhase.COMPLETED).records().getLast().atMicros();
+
+    DrillReducer fold = run.calm(10).end(DrillEnd.GIVEN_UP).fold();
+
+    assertThat(Debrief.of(fold, fold.course()).truth())
+        .filteredOn(span -> span.lane() == Debrief.Lane.BROKEN)
+        .extracting(Debrief.Span::toMicros)
+        .containsExactly(killedMicros);
   }
 
   @Test
