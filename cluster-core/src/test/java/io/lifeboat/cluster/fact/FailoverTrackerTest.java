@@ -94,11 +94,13 @@ class FailoverTrackerTest {
             "#1 unknown n1/1 at 2000 -> n3/2: 0 2000 - -"),
         Arguments.of(
             "commits during the winning round do not move its start",
-            "1000 poll n2 n3\n"
-                + "1010 commit n1 10\n"
-                + "1110 commit n1 11\n"
-                + "1120 vote n2 n3\n"
-                + "1150 elected n2 2",
+            """
+            1000 poll n2 n3
+            1010 commit n1 10
+            1110 commit n1 11
+            1120 vote n2 n3
+            1150 elected n2 2
+            """,
             "#1 unknown n1/1 at 1000 -> n2/2: 0 150 - -"),
         Arguments.of("the loss of a follower is no failover", "1000 killed n2", ""),
         Arguments.of(
