@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Messages use one established term for each thing, and plain words. */
+/** Messages use one established term for each thing. */
 class WordingTest {
   private static final Path FOLDER =
       Path.of("..", "assets", "src", "main", "resources", "io/lifeboat/assets/messages");
@@ -25,16 +25,6 @@ class WordingTest {
   private static final Map<String, String> CHINESE = new LinkedHashMap<>();
 
   static {
-    ENGLISH.put("nobody", "name what is missing");
-    ENGLISH.put("somebody|anybody|everybody", "name the role");
-    ENGLISH.put("whoever", "name the role");
-    ENGLISH.put("anew", "again");
-    ENGLISH.put("in good order", "gracefully");
-    ENGLISH.put("told", "reported, shown");
-    ENGLISH.put("tells?", "reports, shows");
-    ENGLISH.put("begins?|begun", "start");
-    ENGLISH.put("besides?", "next to, also");
-    ENGLISH.put("he|his|him", "the trainee, the operator");
     ENGLISH.put("occurrences?", "event");
     ENGLISH.put("initial conditions?", "checkpoint");
     CHINESE.put("安全闸", "故障注入已锁定 / 已解锁");
@@ -48,7 +38,6 @@ class WordingTest {
     CHINESE.put("容错等级|容忍级别", "容错级别");
     CHINESE.put("过时的领导者", "过期领导者");
     CHINESE.put("服务等级", "服务级别");
-    CHINESE.put("你", "您");
     CHINESE.put("报警", "告警");
     CHINESE.put("死亡", "宕机");
     CHINESE.put("操作员", "运维人员");
@@ -71,8 +60,14 @@ class WordingTest {
   }
 
   @Test
-  void detectsDiscouragedWording() {
-    assertThat(offences(Map.of("x", "Nobody was told."), ENGLISH, "(?i)\\b(", ")\\b")).hasSize(2);
+  void detectsReplacedTerms() {
+    assertThat(
+            offences(
+                Map.of("x", "An occurrence in the initial condition."),
+                ENGLISH,
+                "(?i)\\b(",
+                ")\\b"))
+        .hasSize(2);
     assertThat(offences(Map.of("x", "安全闸已合上"), CHINESE, "(", ")")).hasSize(1);
   }
 

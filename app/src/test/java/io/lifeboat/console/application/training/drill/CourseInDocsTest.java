@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalTime;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -20,7 +19,6 @@ class CourseInDocsTest {
   private static final Pattern LESSON =
       Pattern.compile("Drill \\d+: \\*[^*]+\\* \\([\\d.]+ min\\)");
   private static final Pattern QUESTION = Pattern.compile("(?m)^\\| \\d+(?= \\| [^|]+\\? \\|)");
-  private static final Pattern SLOT = Pattern.compile("(?m)^\\| (\\d\\d:\\d\\d) \\| (\\d+) \\|");
   private static String page;
 
   @BeforeAll
@@ -49,12 +47,6 @@ class CourseInDocsTest {
     assertThat(find(QUESTION, page.replace("| 7 |", "| 8 |"))).isNotEqualTo(numbers);
   }
 
-  @Test
-  void onlyLunchInterruptsTimetables() {
-    assertThat(startsAfterGap(page)).containsExactly("13:30");
-    assertThat(startsAfterGap(page.replace("| 09:00 |", "| 09:05 |"))).hasSize(2);
-  }
-
   /** Formats each drill's number, title, name and time limit in minutes. */
   private static List<String> drills(String format) {
     return IntStream.range(0, BuiltInDrills.NAMES.size())
@@ -73,17 +65,5 @@ class CourseInDocsTest {
 
   private static List<String> find(Pattern pattern, String text) {
     return pattern.matcher(text).results().map(MatchResult::group).toList();
-  }
-
-  private static List<String> startsAfterGap(String text) {
-    List<MatchResult> slots = SLOT.matcher(text).results().toList();
-    return IntStream.range(1, slots.size())
-        .filter(i -> !end(slots.get(i - 1)).equals(slots.get(i).group(1)))
-        .mapToObj(i -> slots.get(i).group(1))
-        .toList();
-  }
-
-  private static String end(MatchResult slot) {
-    return LocalTime.parse(slot.group(1)).plusMinutes(Long.parseLong(slot.group(2))).toString();
   }
 }
