@@ -1,5 +1,7 @@
 package io.lifeboat.console.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.console.cli.common.Terminal;
@@ -21,6 +23,13 @@ public record CommandRun(List<String> arguments, int code, String output) {
                 new Terminal(printer, printer))
             .execute(Stream.concat(Stream.of("--lang", "en"), Stream.of(arguments)).toList());
     return new CommandRun(List.of(arguments), code, out.toString());
+  }
+
+  /** What a command prints; it must succeed. */
+  static String outputOf(String... arguments) {
+    CommandRun run = of(arguments);
+    assertThat(run.code()).as(run.output()).isZero();
+    return run.output();
   }
 
   CommandRun again() {

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @ExtendWith(OpenFileRules.class)
 @Tag("integration")
+@Tag("smoke")
 class ReleasedFilesTest {
   @TempDir Path directory;
   private final StringWriter out = new StringWriter();

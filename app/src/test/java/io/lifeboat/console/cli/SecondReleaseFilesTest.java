@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @ExtendWith(OpenFileRules.class)
 @Tag("integration")
+@Tag("smoke")
 class SecondReleaseFilesTest {
   private static final ClusterConfig THREE_NODES = ClusterConfig.defaults(1).withSize(3);
 

@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli;
 
+import static io.lifeboat.console.cli.CommandRun.outputOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 @ExtendWith(OpenFileRules.class)
 @Tag("integration")
+@Tag("smoke")
 class ThirdReleaseFilesTest {
   @TempDir static Path directory;
 
@@ -43,8 +45,8 @@ class ThirdReleaseFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"data-atomix", "data-paxos", "data-recovered"})
   void directoryIsIntactAndKeepsItsKeys(String data) {
-    output("scrub", file(data));
-    output("run", file("read-sample.json"), "--data", file(data));
+    outputOf("scrub", file(data));
+    outputOf("run", file("read-sample.json"), "--data", file(data));
   }
 
   /** The sample names its ports, which the cluster of another test can hold for a while. */
@@ -64,21 +66,21 @@ class ThirdReleaseFilesTest {
 
   @Test
   void backupIsIntact() {
-    assertThat(output("backup", "verify", file("data-recovered/backups/20261228-092728-i535")))
+    assertThat(outputOf("backup", "verify", file("data-recovered/backups/20261228-092728-i535")))
         .contains("at index 535");
   }
 
   @Test
   void recordingsAreScored() {
-    assertThat(output("score", file("recordings/2026-12-28_08-32-50_176956.lifeboat")))
+    assertThat(outputOf("score", file("recordings/2026-12-28_08-32-50_176956.lifeboat")))
         .containsPattern("Score +80 +of 80");
-    assertThat(output("score", file("recordings/2026-12-28_08-08-15_411195.lifeboat")))
+    assertThat(outputOf("score", file("recordings/2026-12-28_08-08-15_411195.lifeboat")))
         .containsPattern("Score +60 +of 60");
   }
 
   @Test
   void classIsScoredAndFileWithoutDrillIsReported() {
-    assertThat(output("score", file("class-results")))
+    assertThat(outputOf("score", file("class-results")))
         .contains("=1+1 <b>x</b> 张伟", "One recording contains no drill.")
         .containsPattern("67\\D+70");
   }
@@ -92,11 +94,11 @@ class ThirdReleaseFilesTest {
         Files.copy(recording, folder.resolve(recording.getFileName()));
       }
     }
-    assertThat(output("classes", "--folder", file("classes")))
+    assertThat(outputOf("classes", "--folder", file("classes")))
         .contains(name, "2026-12-28 08:17")
         .doesNotContain("not ended");
 
-    output("classes", name, "--folder", file("classes"), "--save", file("saved"));
+    outputOf("classes", name, "--folder", file("classes"), "--save", file("saved"));
 
     Path saved = directory.resolve("saved").resolve(name);
     assertThat(saved.resolve("scores.csv")).content(StandardCharsets.UTF_8).contains(",67,70,");
@@ -105,7 +107,7 @@ class ThirdReleaseFilesTest {
         .anySatisfy(
             debrief ->
                 assertThat(debrief).content(StandardCharsets.UTF_8).containsPattern("67\\D+70"));
-    assertThat(output("score", saved.toString())).doesNotContain("debriefs");
+    assertThat(outputOf("score", saved.toString())).doesNotContain("debriefs");
   }
 
   @Test
@@ -121,15 +123,9 @@ class ThirdReleaseFilesTest {
         new DrillHistory(directory.resolve("trainee/drill-history.jsonl")).load();
     assertThat(drills.done()).hasSize(7);
     assertThat(drills.unreadable()).isZero();
-    assertThat(output("drill", "check", file("instructor/drills/friday-night-fd0e7c2f.drill.json")))
+    assertThat(
+            outputOf("drill", "check", file("instructor/drills/friday-night-fd0e7c2f.drill.json")))
         .contains("70 points");
-  }
-
-  /** What a command prints; it must succeed. */
-  private static String output(String... arguments) {
-    CommandRun run = CommandRun.of(arguments);
-    assertThat(run.code()).as(run.output()).isZero();
-    return run.output();
   }
 
   private static String file(String name) {

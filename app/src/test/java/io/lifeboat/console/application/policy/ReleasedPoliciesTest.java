@@ -6,13 +6,17 @@ import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.files.UserFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReleasedPoliciesTest {
-  @Test
-  void loadsPolicyHistoryFromReleasedVersion(@TempDir Path directory) throws IOException {
-    Path file = Released.unpack(directory).resolve("user/config/lifeboat/policies.json");
+  @ParameterizedTest
+  @CsvSource({"861ac11, user", "c609389, training/user"})
+  void loadsPolicyHistoryFromReleasedVersion(String version, String home, @TempDir Path directory)
+      throws IOException {
+    Path file =
+        Released.unpack(version, directory).resolve(home + "/config/lifeboat/policies.json");
     UserFile.Loaded<PolicyHistory> loaded = new PolicyHistoryStore(file).load();
 
     assertThat(loaded.problem()).isNull();
