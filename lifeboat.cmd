@@ -43,24 +43,8 @@ if /i "%~x1"==".lifeboat" pause
 exit /b %CODE%
 
 :test
-rem The arguments are taken from the whole line, because cmd splits them at "=" and ",".
-set LINE=%*
-set REST=%LINE:~4%
-set "FIRST=%~2"
 cd /d "%ROOT%"
-if not defined FIRST goto all
-if "%FIRST%"=="--all" goto all
-if not "%FIRST:~0,1%"=="-" goto classes
-call mvnw.cmd -B verify %REST%
-exit /b %ERRORLEVEL%
-
-:all
-if defined FIRST set REST= "-Dtests.all=true"%REST:~6%
-call mvnw.cmd -B verify %REST%
-exit /b %ERRORLEVEL%
-
-:classes
-call mvnw.cmd -B verify -Dtest=%REST:~1%
+"%JAVA_HOME%\bin\java.exe" -XX:TieredStopAtLevel=1 app\src\build\java\TestCommand.java %*
 exit /b %ERRORLEVEL%
 
 :format

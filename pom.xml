@@ -65,21 +65,28 @@
     -->
     <jvm.flags.portable>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.portable>
     <jvm.flags.image>${jvm.flags.portable} ${jvm.flags.pages}</jvm.flags.image>
-    <!-- What starts programs of the build: the toolchain's java, or Maven's own where that is new enough. -->
-    <java.executable>java</java.executable>
+    <!-- What starts programs of the build. The java on the path may be another one than Maven's. -->
+    <java.executable>${java.home}/bin/java</java.executable>
+    <!-- Where a module is built, relative to it. -->
+    <build.folder>target</build.folder>
     <!-- Where the constants for the messages are generated, relative to app. -->
-    <message.keys>target/generated-sources/messages</message.keys>
+    <message.keys>${build.folder}/generated-sources/messages</message.keys>
     <app.main>io.lifeboat.console.Launcher</app.main>
 
-    <!-- Tags that a plain build leaves out. Run them with -Dtests.exclude= (all), or with -Dtests.only=slow -Dtests.exclude= as well. -->
+    <!--
+      The tiers, as tag expressions. Surefire runs the first in the phase "test": the unit tests, which have no tag, and the few
+      integration tests that are also tagged "smoke". Failsafe runs all others in "verify". Both leave out tests.exclude.
+    -->
+    <tests.first>none() | smoke</tests.first>
+    <tests.first.skip>${skipTests}</tests.first.skip>
     <tests.exclude>slow,bench</tests.exclude>
-    <tests.only></tests.only>
-    <!-- Surefire runs the unit tests in the phase "test", and Failsafe those with these tags in "verify". -->
-    <tests.integration>integration,architecture,slow,bench</tests.integration>
-    <tests.unit.exclude>${tests.integration}</tests.unit.exclude>
+    <skipTests>false</skipTests>
+    <!-- JaCoCo puts its agent here. -->
+    <argLine></argLine>
     <!-- How many JVMs share the test classes of a module. Integration tests mostly wait, for elections and for windows. -->
     <tests.forks>2</tests.forks>
     <tests.integration.forks>3</tests.integration.forks>
+    <tests.window.forks>4</tests.window.forks>
     <!-- The longest classes come early, so that no JVM works alone at the end. -->
     <tests.order>reversealphabetical</tests.order>
     <!-- Whether windows paint their frames, which no test looks at. -->
@@ -125,8 +132,13 @@
     <formatter.result>--set-exit-if-changed</formatter.result>
     <formatter.jar>${project.build.directory}/google-java-format.jar</formatter.jar>
     <formatter.sources>${project.build.directory}/sources-to-format.txt</formatter.sources>
-    <!-- What Error Prone is told in every module. Its warnings fail the build, since warnings do (-Werror). -->
-    <errorprone.options>-Xep:AvoidCommonTypeNames:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EnumOrdinal:OFF -Xep:AddressSelection:OFF -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=io.lifeboat</errorprone.options>
+    <!--
+      Error Prone's options in every module. Its warnings fail the build, as all warnings do. These checks are off:
+      FutureReturnValueIgnored: outcomes travel as facts, so the last stage of a chain or a scheduled task has no reader.
+      EnumOrdinal: ordinals index arrays of counters and rows of grids, and order levels and priorities.
+      AddressSelection: a node binds to one address of its host, and its peers must connect to that one.
+    -->
+    <errorprone.options>-Xep:FutureReturnValueIgnored:OFF -Xep:EnumOrdinal:OFF -Xep:AddressSelection:OFF -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=io.lifeboat</errorprone.options>
   </properties>
 
   <dependencyManagement>
@@ -314,11 +326,6 @@
         <version>${ikonli.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.kordamp.ikonli</groupId>
-        <artifactId>ikonli-feather-pack</artifactId>
-        <version>${ikonli.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.fxmisc.richtext</groupId>
         <artifactId>richtextfx</artifactId>
         <version>${richtextfx.version}</version>
@@ -365,6 +372,7 @@
   </dependencyManagement>
 
   <build>
+    <directory>${project.basedir}/${build.folder}</directory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -380,7 +388,8 @@
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.0</version>
+          <!-- Notices that a module below was compiled by an earlier build, as by "lifeboat test NAME". -->
+          <version>3.16.0</version>
           <configuration>
             <fork>true</fork>
             <parameters>true</parameters>
@@ -464,6 +473,21 @@
           <version>2.9.1</version>
         </plugin>
         <plugin>
+          <groupId>org.jacoco</groupId>
+          <artifactId>jacoco-maven-plugin</artifactId>
+          <version>0.8.16</version>
+          <configuration>
+            <includes>
+              <include>io/lifeboat/**</include>
+            </includes>
+            <includeCurrentProject>true</includeCurrentProject>
+            <dataFileIncludes>
+              <include>${build.folder}/jacoco.exec</include>
+            </dataFileIncludes>
+            <outputDirectory>${project.basedir}/target/coverage</outputDirectory>
+          </configuration>
+        </plugin>
+        <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
@@ -475,12 +499,10 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <forkCount>${tests.forks}</forkCount>
             <reuseForks>true</reuseForks>
-            <argLine>${jvm.flags} ${jvm.flags.test} ${jvm.flags.quick} ${jvm.flags.headless}</argLine>
-            <groups>${tests.only}</groups>
-            <excludedGroups>${tests.unit.exclude}</excludedGroups>
-            <systemPropertyVariables>
-              <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
-            </systemPropertyVariables>
+            <argLine>@{argLine} ${jvm.flags} ${jvm.flags.test} ${jvm.flags.quick} ${jvm.flags.headless}</argLine>
+            <groups>${tests.first}</groups>
+            <excludedGroups>${tests.exclude}</excludedGroups>
+            <skipTests>${tests.first.skip}</skipTests>
           </configuration>
         </plugin>
         <plugin>
@@ -490,7 +512,7 @@
             <includes>
               <include>**/*Test.java</include>
             </includes>
-            <groups>${tests.integration}</groups>
+            <groups>!(${tests.first})</groups>
             <excludedGroups>${tests.exclude}</excludedGroups>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <useModulePath>false</useModulePath>
@@ -499,10 +521,7 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <forkCount>${tests.integration.forks}</forkCount>
             <runOrder>${tests.order}</runOrder>
-            <argLine>${jvm.flags} ${jvm.flags.test} ${jvm.flags.quick} ${jvm.flags.headless}</argLine>
-            <systemPropertyVariables>
-              <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
-            </systemPropertyVariables>
+            <argLine>@{argLine} ${jvm.flags} ${jvm.flags.test} ${jvm.flags.quick} ${jvm.flags.headless}</argLine>
           </configuration>
         </plugin>
       </plugins>
@@ -540,6 +559,25 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Maven would install the poms with the property "revision" in place of the version. The launcher's build ends before this phase. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.8.0</version>
+        <executions>
+          <execution>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.basedir}/target</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.6.2</version>
@@ -572,17 +610,6 @@
   </build>
 
   <profiles>
-    <!-- No toolchain is chosen when Maven itself runs on such a JDK, and the java on the path may be another. -->
-    <profile>
-      <id>maven-on-new-jdk</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <java.executable>${java.home}/bin/java</java.executable>
-      </properties>
-    </profile>
-
     <!-- Where Linux gives huge pages only on request, compilers and tests take less processor time with them. Other systems refuse the flag. -->
     <profile>
       <id>huge-pages</id>
@@ -735,6 +762,22 @@
       </build>
     </profile>
 
+    <!-- Classes compiled without the gates live apart, in target/quick, so that a later build with gates looks at every source. -->
+    <profile>
+      <id>gates-off</id>
+      <activation>
+        <property>
+          <name>gates</name>
+          <value>off</value>
+        </property>
+      </activation>
+      <properties>
+        <tests.exclude>slow,bench,architecture</tests.exclude>
+        <enforcer.skip>true</enforcer.skip>
+        <build.folder>target/quick</build.folder>
+      </properties>
+    </profile>
+
     <!-- ./lifeboat format, or ./mvnw -N -Pformat process-sources: rewrites what the gate would refuse. -->
     <profile>
       <id>format</id>
@@ -776,27 +819,20 @@
       </properties>
     </profile>
 
-    <!-- ./lifeboat test: Failsafe runs the unit tests too, so that they use the processor while others wait, in JVMs that are warm. -->
+    <!-- -Dtest=NAME runs that class, whatever its tier. -->
     <profile>
-      <id>tests-together</id>
+      <id>picked-by-name</id>
       <activation>
         <property>
-          <name>tests.together</name>
+          <name>test</name>
         </property>
       </activation>
       <properties>
-        <tests.integration></tests.integration>
+        <tests.first></tests.first>
+        <tests.exclude>bench</tests.exclude>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <skipITs>true</skipITs>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skip>true</skip>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
 
     <!-- What is picked by its tag is measured or takes long: in one JVM, as the console runs. -->
@@ -811,22 +847,8 @@
         <tests.forks>1</tests.forks>
         <jvm.flags.quick></jvm.flags.quick>
         <tests.paint>true</tests.paint>
-        <tests.unit.exclude>${tests.exclude}</tests.unit.exclude>
-        <skipITs>true</skipITs>
-      </properties>
-    </profile>
-
-    <!-- -Dtest=NAME runs that class, whether it is a unit test or not. -->
-    <profile>
-      <id>picked-by-name</id>
-      <activation>
-        <property>
-          <name>test</name>
-        </property>
-      </activation>
-      <properties>
-        <tests.unit.exclude>${tests.exclude}</tests.unit.exclude>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <tests.first>${tests.only}</tests.first>
+        <tests.exclude>slow,bench</tests.exclude>
         <skipITs>true</skipITs>
       </properties>
     </profile>
@@ -839,35 +861,18 @@
       </build>
     </profile>
 
-    <!-- Who shares classes among JVMs loads them in Maven's own JVM first, which may be older than they are. -->
+    <!-- The toolchain then supplies java. To share test classes among JVMs, Maven would have to load them, so there is only one. -->
     <profile>
       <id>maven-in-an-older-jvm</id>
       <activation>
         <jdk>(,25)</jdk>
       </activation>
       <properties>
+        <java.executable>java</java.executable>
         <tests.forks>1</tests.forks>
         <tests.integration.forks>1</tests.integration.forks>
+        <tests.window.forks>1</tests.window.forks>
       </properties>
-    </profile>
-
-    <!-- Classes compiled without the gates live apart, in target/quick, so that a later build with gates looks at every source. -->
-    <profile>
-      <id>gates-off</id>
-      <activation>
-        <property>
-          <name>gates</name>
-          <value>off</value>
-        </property>
-      </activation>
-      <properties>
-        <tests.exclude>slow,bench,architecture</tests.exclude>
-        <enforcer.skip>true</enforcer.skip>
-        <message.keys>target/quick/generated-sources/messages</message.keys>
-      </properties>
-      <build>
-        <directory>${project.basedir}/target/quick</directory>
-      </build>
     </profile>
   </profiles>
 </project>

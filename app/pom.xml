@@ -55,10 +55,6 @@
       <artifactId>ikonli-materialdesign2-pack</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.kordamp.ikonli</groupId>
-      <artifactId>ikonli-feather-pack</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.fxmisc.richtext</groupId>
       <artifactId>richtextfx</artifactId>
     </dependency>
@@ -197,55 +193,33 @@ commit=${commit}
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <forkCount>${tests.window.forks}</forkCount>
+          <excludedGroups>exclusive,${tests.exclude}</excludedGroups>
+        </configuration>
+        <executions>
+          <!-- Tests that need the whole processor run last, and alone. -->
+          <execution>
+            <id>exclusive</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <groups>exclusive</groups>
+              <!-- An empty value would otherwise inherit the exclusion above. -->
+              <excludedGroups combine.self="override">${tests.exclude}</excludedGroups>
+              <forkCount>1</forkCount>
+              <reportNameSuffix>exclusive</reportNameSuffix>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- The tests of this module mostly wait. Maven in an older JVM can use only one fork. -->
-    <profile>
-      <id>tests-together</id>
-      <activation>
-        <jdk>[25,)</jdk>
-        <property>
-          <name>tests.together</name>
-        </property>
-      </activation>
-      <properties>
-        <tests.integration.forks>4</tests.integration.forks>
-      </properties>
-    </profile>
-    <profile>
-      <id>exclusive-tests</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <excludedGroups>exclusive,${tests.exclude}</excludedGroups>
-            </configuration>
-            <executions>
-              <!-- Tests that need the whole processor run last, and alone. -->
-              <execution>
-                <id>exclusive</id>
-                <goals>
-                  <goal>integration-test</goal>
-                </goals>
-                <configuration>
-                  <groups>exclusive</groups>
-                  <!-- An empty value would otherwise inherit the exclusion above. -->
-                  <excludedGroups combine.self="override">${tests.exclude}</excludedGroups>
-                  <forkCount>1</forkCount>
-                  <reportNameSuffix>exclusive</reportNameSuffix>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <profile>
       <id>run</id>
       <build>

@@ -33,6 +33,7 @@ jobs:
       - if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 shellcheck etcd-server etcd-client
       - run: ${{ matrix.command }}
+      - run: ${{ matrix.command }} --rest
 
   slow-tests:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

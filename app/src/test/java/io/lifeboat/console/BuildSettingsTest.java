@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
 
-/** Settings whose loss would show only with another JDK or processor. */
+/** Settings whose loss would show only with another JDK or processor, or in another project. */
 class BuildSettingsTest {
   private static final Path ROOT = Path.of("..");
 
@@ -26,6 +26,15 @@ class BuildSettingsTest {
 
     assertThat(path.evaluate("//profile[id='gates']//failOnWarning", pom)).isEqualTo("true");
     assertThat(path.evaluate("count(//failOnWarning | //arg[.='-Werror'])", pom)).isEqualTo("1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".", "assets", "cluster-core", "app"})
+  void installedPomNamesItsVersion(String module) {
+    assertThat(ROOT.resolve(module).resolve("pom.xml")).content().contains("${revision}");
+    assertThat(ROOT.resolve(module).resolve("target/.flattened-pom.xml"))
+        .content()
+        .doesNotContain("${revision}");
   }
 
   @ParameterizedTest

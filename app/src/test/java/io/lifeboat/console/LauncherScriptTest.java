@@ -277,55 +277,8 @@ class LauncherScriptTest {
   }
 
   @Test
-  void passingTestRunPrintsOnlySummary() throws Exception {
-    script(
-        root.resolve("mvnw"),
-        """
-        echo "[INFO] Tests run: 5, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1 s -- in A"
-        echo "[INFO] Tests run: 5, Failures: 0, Errors: 0, Skipped: 0"
-        echo "[WARNING] Tests run: 7, Failures: 0, Errors: 0, Skipped: 1"
-        echo "maven $*"\
-        """);
-    Files.createDirectories(root.resolve("app/src/test/java"));
-    Files.createDirectories(root.resolve("cluster-core/src/test/java"));
-
-    Ended ended = run(Map.of(), "test", "--all", "-o");
-
-    assertThat(ended.code()).isZero();
-    assertThat(ended.text()).contains("11 tests passed, 0 failed, 1 skipped").hasLineCount(2);
-    assertThat(root.resolve("target/launcher/test.log"))
-        .content()
-        .contains("verify -Dgates=off -Dtests.together -Dtests.exclude=bench -Dtests.all=true -o");
-    assertThat(root.resolve("target/launcher/gates.log"))
-        .content()
-        .contains("verify -DskipTests")
-        .doesNotContain("gates=off");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"-DskipTests, gates.log", "-Dgates=off, test.log"})
-  void testRunFailsIfEitherHalfFails(String half, String log) throws Exception {
-    script(
-        root.resolve("mvnw"), "[ \"$3\" != " + half + " ] || { echo '[ERROR] planted'; exit 7; }");
-    Files.createDirectories(root.resolve("app/src/test/java"));
-    Files.createDirectories(root.resolve("cluster-core/src/test/java"));
-
-    Ended ended = run(Map.of(), "test");
-
-    assertThat(ended.code()).isEqualTo(7);
-    assertThat(ended.text()).contains("[ERROR] planted", "FAILED", log);
-  }
-
-  @Test
-  void testCommandPrintsEstimateAndReturnsMavenExitCode() throws Exception {
-    Files.createDirectories(root.resolve("app/src/test/java"));
-    Files.createDirectories(root.resolve("cluster-core/src/test/java"));
-    Ended ended = run(Map.of(), "test", "-B");
-    assertThat(ended.code()).isEqualTo(7);
-    assertThat(ended.text())
-        .contains("all gates and tests: about", "maven -B verify -DskipTests -B");
-
+  void handsTestArgumentsToTestCommand() throws Exception {
     assertThat(run(Map.of(), "test", "StepOrderTest", "-o").text())
-        .contains("maven -B verify -Dtest=StepOrderTest -o");
+        .endsWith("app/src/build/java/TestCommand.java test StepOrderTest -o\n");
   }
 }

@@ -131,8 +131,9 @@ final class ManualChecker {
     List<String> words = List.of(arguments.split(" +", -1));
     List<String> options = OPTION.matcher(arguments).results().map(MatchResult::group).toList();
     if (LAUNCHER_COMMANDS.contains(words.getFirst())) {
-      String script = read(root.resolve("lifeboat"));
-      return script.contains(words.getFirst()) && options.stream().allMatch(script::contains);
+      String usage = read(root.resolve("app/src/build/java/TestPlan.java"));
+      return read(root.resolve("lifeboat")).contains(words.getFirst())
+          && options.stream().allMatch(usage::contains);
     }
     if (arguments.equals(GalleryApplication.NAME)) {
       return true;

@@ -9,12 +9,14 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.text.Language;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The real window on a real cluster of five Raft nodes. */
 class RealClusterTest extends GuiTest {
 
   @Test
+  @Tag("smoke")
   void showsNewLeaderAfterLeaderIsKilled() throws Exception {
     open(new EmbeddedCluster(ClusterConfig.defaults(7)), 1440, 900);
     await("the cluster coming up on screen", () -> isThere("node-n5"));

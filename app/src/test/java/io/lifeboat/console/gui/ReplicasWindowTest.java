@@ -19,6 +19,7 @@ import javafx.scene.control.ChoiceBox;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The first tab of the Data page, by clicks, on a real cluster under load. */
@@ -72,6 +73,7 @@ class ReplicasWindowTest extends GuiTest {
   }
 
   @Test
+  @Tag("smoke")
   void changedValueIsFoundOutvotedAndRepaired() throws Exception {
     choose("break-victim", 4);
     click("break-change-value");

@@ -110,12 +110,24 @@ class TrafficWindowTest extends GuiTest {
   }
 
   @Test
-  void eachSwitchChangesAFigure() {
+  @Tag("smoke")
+  void overloadShedsBatchRequestsAndServesCriticalOnes() {
+    awaitSheddingInBand();
+    awaitPolicyAlone();
+    assertThat(said).isEmpty();
+  }
+
+  private void awaitSheddingInBand() {
     await(
         "the band",
         () ->
             state().degradation().isDegraded()
                 && textOf("headline").contains("Refused: most batch requests."));
+  }
+
+  @Test
+  void eachSwitchChangesAFigure() {
+    awaitSheddingInBand();
     flipAndUndo("stale-reads", "replicas answer", () -> figure("outcome-stale") > 100);
     flipAndUndo("read-only", "critical writes fail", () -> figure("critical-served") < 80);
     flipAndUndo(

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -67,14 +66,14 @@ class ScannerPropertiesTest {
     }
   }
 
-  @Property(tries = 400, afterFailure = AfterFailureMode.RANDOM_SEED)
+  @Property(tries = 400)
   void detectsSingleBitFlipInAnyRecord(
       @ForAll @IntRange(max = BILLION) int which, @ForAll @IntRange(max = BILLION) int bit)
       throws IOException {
     flipOneBit(original, places.get(which % places.size()), bit);
   }
 
-  @Property(tries = 300, afterFailure = AfterFailureMode.RANDOM_SEED)
+  @Property(tries = 300)
   void detectsHeaderBitFlipInEqualLengthRecords(
       @ForAll @IntRange(max = BILLION) int which, @ForAll @IntRange(max = 63) int bitOfHeader)
       throws IOException {
@@ -100,7 +99,7 @@ class ScannerPropertiesTest {
     assertThat(result.readableIndex()).isEqualTo(place.index() - 1);
   }
 
-  @Property(tries = 200, afterFailure = AfterFailureMode.RANDOM_SEED)
+  @Property(tries = 200)
   void detectsMultipleBitFlipsInAnyRecord(
       @ForAll @IntRange(max = BILLION) int which,
       @ForAll @IntRange(min = 2, max = 40) int bits,
@@ -122,7 +121,7 @@ class ScannerPropertiesTest {
     detectsMultipleBitFlipsInAnyRecord(104_738, 2, -80);
   }
 
-  @Property(tries = 200, afterFailure = AfterFailureMode.RANDOM_SEED)
+  @Property(tries = 200)
   void detectsBitFlipInAnySealedFile(
       @ForAll @IntRange(max = BILLION) int file, @ForAll @IntRange(max = BILLION) int bit)
       throws IOException {
@@ -147,7 +146,7 @@ class ScannerPropertiesTest {
     assertThat(result.findings()).as(name).anyMatch(finding -> finding.file().equals(name));
   }
 
-  @Property(tries = 200, afterFailure = AfterFailureMode.RANDOM_SEED)
+  @Property(tries = 200)
   void detectsAnyTruncationAfterSealing(
       @ForAll @IntRange(max = BILLION) int which, @ForAll @IntRange(max = BILLION) int where)
       throws IOException {
@@ -167,7 +166,7 @@ class ScannerPropertiesTest {
     }
   }
 
-  @Property(tries = 100, afterFailure = AfterFailureMode.RANDOM_SEED)
+  @Property(tries = 100)
   void truncatingLastFileLeavesTornTailOrShorterLog(@ForAll @IntRange(max = BILLION) int where)
       throws IOException {
     TestJournal.copy(original, node);

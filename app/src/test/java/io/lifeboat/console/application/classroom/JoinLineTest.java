@@ -64,7 +64,7 @@ class JoinLineTest {
     assertThat(LINE).hasToString("192.168.1.20:7420");
   }
 
-  @Property(seed = "34", tries = 200)
+  @Property(tries = 200)
   void readsEveryLineItWrites(
       @ForAll @Size(32) byte[] hash,
       @ForAll @IntRange(min = 1, max = 65_535) int port,
@@ -79,7 +79,7 @@ class JoinLineTest {
     assertThat(JoinLine.parse(line.command())).contains(line);
   }
 
-  @Property(seed = "34", tries = 500)
+  @Property(tries = 500)
   void acceptsOnlyWhatItWouldWrite(@ForAll String anything) {
     JoinLine.parse(anything)
         .ifPresent(line -> assertThat(JoinLine.parse(line.text())).contains(line));

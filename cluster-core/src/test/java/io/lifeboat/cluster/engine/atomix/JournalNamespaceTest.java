@@ -60,7 +60,7 @@ class JournalNamespaceTest {
         .hasRootCauseInstanceOf(ReadOnlyBufferException.class);
   }
 
-  @Property(tries = 200, seed = "54")
+  @Property(tries = 200)
   void stringsKeepTheirEncoding(
       @ForAll @CharRange(to = 127) String ascii, @ForAll @CharRange(to = '中') String other) {
     assertOnlyReads(JournalNamespace.NAMESPACE, command(ascii));

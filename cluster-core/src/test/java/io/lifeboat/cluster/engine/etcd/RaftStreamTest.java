@@ -42,7 +42,7 @@ class RaftStreamTest {
     return bytes.toByteArray();
   }
 
-  @Property(seed = "36", tries = 100)
+  @Property(tries = 100)
   void shortenedAppendStandsAloneAfterFraming(
       @ForAll @Size(max = 30) List<@IntRange(max = 9) Integer> entryCounts) throws IOException {
     RaftStream stream = new RaftStream(new ByteArrayInputStream(stream(entryCounts)), true);
@@ -59,7 +59,7 @@ class RaftStreamTest {
     }
   }
 
-  @Property(seed = "36", tries = 500)
+  @Property(tries = 500)
   void arbitraryBytesAreParsedOrRefused(@ForAll @Size(max = 40) byte[] bytes) {
     assertThat(catchThrowable(() -> RaftMessage.parse(bytes)))
         .matches(error -> error == null || error instanceof IOException);
