@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Finds or installs Java, for the script "lifeboat" in the sources and for that in the portable archive.
+# Finds Java, for the script "lifeboat" in the sources and for that in the portable archive.
 
 readonly JAVA_NEEDED=25
 readonly EXIT_MISSING=69
@@ -37,6 +37,8 @@ show() { # MESSAGE: in a dialog that outlives this script. The Finder of macOS o
 }
 
 has() { command -v "$1" >/dev/null 2>&1; }
+
+at_terminal() { [ -t 0 ] && [ -t 2 ]; }
 
 agrees() { # QUESTION
   printf 'lifeboat: %s [y/N] ' "$1" >&2
@@ -81,17 +83,23 @@ is_usable() { # HOME PROGRAM: sets "version"
   [ -n "$1" ] && [ "${version:-0}" -ge "$JAVA_NEEDED" ]
 }
 
-find_java() { # java | javac, FOLDER of the launcher: sets JAVA_HOME to a Java with this program, or offers to install one
-  found=$(bundled_java "$1" "$2/jdk")
+find_java() { # java | javac, FOLDER of the launcher: sets JAVA_HOME to a Java with this program, or offers to download one
+  found=$(java_in_folder "$1" "$2/jdk")
   [ -n "$found" ] || found=${JAVA_HOME:-}
   is_usable "$found" "$1" || found=$(java_on_path)
   is_usable "$found" "$1" || found=$(newest_java "$1")
-  is_usable "$found" "$1" || install_java "$1" "$2/jdk"
+  if ! is_usable "$found" "$1"; then
+    scripts=$2/launcher
+    [ -d "$scripts" ] || scripts=$2/lib # in the portable archive
+    # shellcheck source=launcher/temurin.sh
+    . "$scripts/temurin.sh"
+    need_temurin "$1" "$2/jdk"
+  fi
   JAVA_HOME=$found
   export JAVA_HOME
 }
 
-bundled_java() { # PROGRAM FOLDER: prints its home. A stick may hold one JDK for each system, so each is tried.
+java_in_folder() { # PROGRAM FOLDER: prints its home. A stick may hold one JDK for each system, so each is tried.
   for home in "$2" "$2"/Contents/Home "$2"/* "$2"/*/Contents/Home; do
     if is_usable "$home" "$1" && "$home/bin/java" --full-version </dev/null >/dev/null 2>&1; then
       printf '%s' "$home"
@@ -103,6 +111,7 @@ bundled_java() { # PROGRAM FOLDER: prints its home. A stick may hold one JDK for
 newest_java() { # PROGRAM [HOME...]: prints the home of the newest Java among these and the installed ones, however old
   program=$1
   shift
+  sdkman=${SDKMAN_DIR:-${HOME:-}/.sdkman}
   newest=
   newest_version=0
   for home in "$@" /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /usr/local/lib/jvm/* /opt/* /opt/java/* \
@@ -120,49 +129,6 @@ newest_java() { # PROGRAM [HOME...]: prints the home of the newest Java among th
   printf '%s' "$newest"
 }
 
-# --- installing a JDK -----------------------------------------------------------------------------------------------
-
-sdkman=${SDKMAN_DIR:-${HOME:-}/.sdkman}
-# shellcheck disable=SC2016 # bash expands it: "sdk" is a function of that shell
-readonly WITH_SDK='. "$0/bin/sdkman-init.sh" && sdk "$@"'
-
-query() { # COMMAND...: asks a package manager, which may wait for a network that is not there
-  ! has timeout || set -- timeout 15 "$@"
-  LC_ALL=C PAGER=cat "$@" </dev/null 2>/dev/null
-}
-
-jdk_install_command() { # prints the command of the first package manager that has the JDK
-  sudo=$(sudo_prefix)
-  for package in "openjdk-$JAVA_NEEDED-jdk" "temurin-$JAVA_NEEDED-jdk"; do
-    if has apt-get && query apt-cache policy "$package" | grep -q 'Candidate: [0-9]'; then
-      # Old package lists name files that are no longer on the server.
-      echo "${sudo}apt-get update; ${sudo}apt-get install -y $package"
-      return
-    fi
-  done
-  if has dnf && query dnf -q list "java-$JAVA_NEEDED-openjdk-devel" >/dev/null; then
-    echo "${sudo}dnf install -y java-$JAVA_NEEDED-openjdk-devel"
-    return
-  fi
-  # Arch gives the newest JDK no number in its name.
-  for package in "jdk$JAVA_NEEDED-openjdk" jdk-openjdk; do
-    if has pacman && offered=$(query pacman -Si "$package" | sed -n 's/^Version *: \([0-9]*\).*/\1/p' | head -n 1) &&
-      [ "${offered:-0}" -ge "$JAVA_NEEDED" ]; then
-      echo "${sudo}pacman -S --needed --noconfirm $package"
-      return
-    fi
-  done
-  if has brew && query brew info --formula "openjdk@$JAVA_NEEDED" >/dev/null; then
-    echo "brew install openjdk@$JAVA_NEEDED"
-  elif [ -r "$sdkman/bin/sdkman-init.sh" ]; then
-    query bash -c "$WITH_SDK" "$sdkman" list java |
-      sed -n "s/.*| *\($JAVA_NEEDED\(\.[0-9.]*\)\{0,1\}-tem\) *\$/sdk install java \1/p" | head -n 1
-  fi
-}
-
-# shellcheck disable=SC2317 # called by the command above
-sdk() { bash -c "$WITH_SDK" "$sdkman" "$@"; }
-
 java_problem() { # PROGRAM BUNDLED-FOLDER: prints what is needed, and what is there
   needed="Java $JAVA_NEEDED or newer"
   [ "$1" = java ] || needed="JDK $JAVA_NEEDED or newer"
@@ -176,21 +142,4 @@ java_problem() { # PROGRAM BUNDLED-FOLDER: prints what is needed, and what is th
   fi
   [ ! -d "$2" ] || there="$there (and $2 holds none that runs on this machine)"
   printf 'needs %s, but found %s' "$needed" "$there"
-}
-
-install_java() { # PROGRAM BUNDLED-FOLDER: sets "found", or stops
-  problem=$(java_problem "$1" "$2")
-  by_hand="download JDK $JAVA_NEEDED from https://adoptium.net and install it, or unpack it into $2"
-  command=$(jdk_install_command)
-  [ -n "$command" ] || stop "$EXIT_MISSING" "$problem; $by_hand"
-  if [ ! -t 0 ] || [ ! -t 2 ]; then
-    stop "$EXIT_MISSING" "$problem; install it with: $command"
-  fi
-  say "$problem"
-  agrees "install it now with \"$command\"?" || stop "$EXIT_MISSING" "nothing was installed; run that command, or $by_hand"
-  # Standard output belongs to the command that was asked for.
-  eval "$command" >&2 || stop "$EXIT_MISSING" "the installation failed; $by_hand"
-  found=$(newest_java "$1")
-  is_usable "$found" "$1" || stop "$EXIT_MISSING" "cannot find the JDK that was installed; set JAVA_HOME to its folder"
-  say "installed Java $version in $found"
 }
