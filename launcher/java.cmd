@@ -1,14 +1,18 @@
 @echo off
-rem Finds or installs Java, for lifeboat.cmd in the sources and for that in the portable archive. The arguments are the
+rem Finds or downloads Java, for lifeboat.cmd in the sources and for that in the portable archive. The arguments are the
 rem program that it must have (java or javac) and the user's first argument. Sets JAVA_HOME and JAVAFX_FLAGS, or says
 rem what to do and ends with 69.
 set "PROGRAM=%~1"
-set "PACKAGE=--exact --id EclipseAdoptium.Temurin.25.JDK --source winget --architecture x64"
+set "TEMURIN=%~dp0temurin.cmd"
+rem The cache is the same folder as in UserDirectories.
+set "JDKS=%USERPROFILE%\AppData\Local\Lifeboat\Cache\jdk"
+if defined LOCALAPPDATA set "JDKS=%LOCALAPPDATA%\Lifeboat\Cache\jdk"
+set "JDK_NAME=temurin-25-windows-x64"
 for %%d in ("%~dp0..\jdk") do set "BUNDLED=%%~fd"
 call :search
 rem The archive's commands without a window also run with a Java for ARM. A build cannot find JavaFX for it.
 if not defined FOUND if "%PROGRAM%"=="java" if not "%~2"=="" set "FOUND=%ARM%"
-if not defined FOUND call :install
+if not defined FOUND call :download
 if not defined FOUND exit /b 69
 set "JAVA_HOME=%FOUND%"
 rem The modules of a JDK that includes JavaFX take the place of our jars.
@@ -31,41 +35,23 @@ for %%v in ("Eclipse Adoptium" Java Microsoft Zulu BellSoft "Amazon Corretto") d
 call :below "%LOCALAPPDATA%\Programs\Eclipse Adoptium"
 call :below "%USERPROFILE%\.jdks"
 for /d %%d in ("%USERPROFILE%\scoop\apps\*") do call :try "%%~d\current"
+if defined FOUND exit /b 0
+call :try "%JDKS%\%JDK_NAME%"
+if defined FOUND for %%d in ("%FOUND%") do set "FOUND=%%~sd"
 exit /b 0
 
-:install
+:download
 set "NEEDED=Java 25 or newer"
 if "%PROGRAM%"=="javac" set "NEEDED=JDK 25 or newer"
 if defined ARM set "NEEDED=%NEEDED% for x64 (JavaFX has no build for Windows on ARM)"
 if defined ARM set THERE=only one for ARM in "%ARM%"
-set PROBLEM=lifeboat: needs %NEEDED%, but found %THERE%
-set BY_HAND=download JDK 25 for x64 from https://adoptium.net and install it, or unpack it into "%BUNDLED%"
-call winget show %PACKAGE% < nul > nul 2>&1
-if not "%ERRORLEVEL%"=="0" goto unavailable
-rem Without --force, winget would take an installed JDK for ARM as the one that is asked for.
-if defined ARM set "PACKAGE=%PACKAGE% --force"
-rem "timeout" fails if the input is no terminal.
-"%SystemRoot%\System32\timeout.exe" /t 0 > nul 2>&1
-if errorlevel 1 goto unattended
-echo %PROBLEM% 1>&2
-set "ANSWER=n"
-set /p "ANSWER=lifeboat: install it now with 'winget install %PACKAGE%'? [y/N] " 1>&2
-if /i not "%ANSWER%"=="y" if /i not "%ANSWER%"=="yes" goto declined
-call winget install %PACKAGE% 1>&2
+set PROBLEM=needs %NEEDED%, but found %THERE%
+rem The search has rejected what the cache holds. Windows refuses to rename a JDK that is in use.
+if exist "%JDKS%\%JDK_NAME%" ren "%JDKS%\%JDK_NAME%" "old-%RANDOM%" > nul 2>&1
+call "%TEMURIN%"
+if errorlevel 1 exit /b 0
 call :search
-if not defined FOUND echo lifeboat: the installation failed; %BY_HAND% 1>&2
-exit /b 0
-
-:unavailable
-echo %PROBLEM%; %BY_HAND% 1>&2
-exit /b 0
-
-:unattended
-echo %PROBLEM%; install it with: winget install %PACKAGE% 1>&2
-exit /b 0
-
-:declined
-echo lifeboat: nothing was installed; run that command, or %BY_HAND% 1>&2
+if not defined FOUND echo lifeboat: cannot use the JDK in "%JDKS%\%JDK_NAME%"; delete that folder and start again 1>&2
 exit /b 0
 
 :beside
