@@ -35,10 +35,11 @@ has_library() { # FILE NAME
   return 1
 }
 
-install_command() { # PACKAGES...: how this machine installs them, by hand
+install_command() { # PACKAGES...: how this machine installs them
   sudo=$(sudo_prefix)
   if has apt-get; then
-    printf '%sapt-get install -y --no-install-recommends %s' "$sudo" "$*"
+    # The package lists may be empty, or name files that are no longer on the server.
+    printf '%sapt-get update; %sapt-get install -y --no-install-recommends %s' "$sudo" "$sudo" "$*"
   elif has dnf; then
     printf '%sdnf install -y pango gtk3 libXtst' "$sudo"
   elif has zypper; then
@@ -60,33 +61,38 @@ missing_packages() { # headless | window: prints the Debian packages whose libra
   fi
 }
 
-may_install() { # PACKAGES: root is asked at a terminal; without one, as in a container's build, it installs
-  [ "$(id -u)" = 0 ] && has apt-get || return 1
-  [ -t 0 ] || return 0
-  agrees "JavaFX needs the system packages $1- install them now?"
+offer_libraries() { # COMMAND that installs them
+  [ "$(id -u)" = 0 ] || has sudo || return 0
+  agrees "JavaFX needs native libraries; install them now with \"$1\"?" || return 0
+  # Standard output belongs to the command that was asked for.
+  sh -c "$1" >&2 || true
 }
 
-need_libraries() { # headless | window, [LOG]: only with a file for its log may it install them
+install_unattended() { # LOG PACKAGES...
+  apt_log=$1
+  shift
+  say "installing what JavaFX needs: $*"
+  mkdir -p "$(dirname "$apt_log")"
+  export DEBIAN_FRONTEND=noninteractive
+  {
+    apt-get install -y --no-install-recommends "$@" ||
+      { apt-get update && apt-get install -y --no-install-recommends "$@"; }
+  } </dev/null >"$apt_log" 2>&1 || true
+}
+
+# shellcheck disable=SC2086 # the packages are words
+need_libraries() { # headless | window, [LOG]: asks at a terminal. With a LOG, root needs none, as in a container's build.
   [ "$(uname -s)" = Linux ] || return 0
   packages=$(missing_packages "$1")
   [ -n "$packages" ] || return 0
-  if [ -n "${2:-}" ] && may_install "$packages"; then
-    say "installing what JavaFX needs: $packages"
-    mkdir -p "$(dirname "$2")"
-    export DEBIAN_FRONTEND=noninteractive
-    # shellcheck disable=SC2086 # the packages are words
-    {
-      apt-get install -y --no-install-recommends $packages ||
-        { apt-get update && apt-get install -y --no-install-recommends $packages; }
-    } </dev/null >"$2" 2>&1 || true
-    packages=$(missing_packages "$1")
-    [ -n "$packages" ] || return 0
+  problem="JavaFX needs native libraries that are not here"
+  command=$(install_command $packages) || stop "$EXIT_MISSING" "$problem; install what Debian calls: $packages"
+  if at_terminal; then
+    offer_libraries "$command"
+  elif [ ! -t 0 ] && [ -n "${2:-}" ] && [ "$(id -u)" = 0 ] && has apt-get; then
+    install_unattended "$2" $packages
   fi
-  # shellcheck disable=SC2086 # the packages are words
-  if command=$(install_command $packages); then
-    stop "$EXIT_MISSING" "JavaFX needs native libraries that are not here; install them with: $command"
-  fi
-  stop "$EXIT_MISSING" "JavaFX needs native libraries that are not here; install what Debian calls: $packages"
+  [ -z "$(missing_packages "$1")" ] || stop "$EXIT_MISSING" "$problem; install them with: $command"
 }
 
 need_display() {
