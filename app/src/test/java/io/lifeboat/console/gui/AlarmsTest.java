@@ -142,7 +142,7 @@ class AlarmsTest extends GuiTest {
     cluster.submit(new KillNode(NodeId.of(3), 0));
     cluster.calm(3);
     await("two alarms", () -> state().alarms().unacknowledgedCount() >= 2);
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("acknowledge all");
     press(KeyCode.ENTER);

@@ -56,7 +56,7 @@ class CalmWindowTest extends GuiTest {
 
   @Test
   void caretStopsBlinkingAfterFocusLoss() throws Exception {
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     type("logs");
     await("a blinking caret", () -> isBlinking("palette-field"));
 

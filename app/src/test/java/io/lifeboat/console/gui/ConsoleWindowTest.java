@@ -121,7 +121,7 @@ class ConsoleWindowTest extends GuiTest {
     await("why not", () -> textOf("message").contains("works only in presentation mode"));
     assertThat(cluster.asked()).isEmpty();
 
-    press(KeyCode.CONTROL, KeyCode.P);
+    press(KeyCode.SHORTCUT, KeyCode.P);
     await("the presentation mode", () -> console().display().presentingProperty().get());
     press(KeyCode.K);
 
@@ -132,13 +132,13 @@ class ConsoleWindowTest extends GuiTest {
   @Test
   void enterInUntouchedPaletteInjectsNoFault() {
     press(KeyCode.DIGIT2);
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     press(KeyCode.ENTER);
     await("why not", () -> textOf("message").contains("works only in presentation mode"));
     assertThat(cluster.asked()).isEmpty();
 
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette again", () -> isThere("palette-field"));
     type("kill n2");
     press(KeyCode.ENTER);
@@ -163,7 +163,7 @@ class ConsoleWindowTest extends GuiTest {
 
   @Test
   void paletteResolvesCurrentLeader() {
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("kill leader");
     press(KeyCode.ENTER);
@@ -173,7 +173,7 @@ class ConsoleWindowTest extends GuiTest {
 
   @Test
   void panelNameInPaletteShowsPanelInMainWindow() throws Exception {
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("hosts");
     press(KeyCode.ENTER);
@@ -200,7 +200,7 @@ class ConsoleWindowTest extends GuiTest {
 
   @Test
   void paletteIgnoresInputMethodDigits() throws Exception {
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     compose("ting", "");
     press(KeyCode.ENTER);
@@ -273,7 +273,7 @@ class ConsoleWindowTest extends GuiTest {
   @Test
   void paletteRunsCommandFromPartialName() {
     press(KeyCode.DIGIT2);
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("read-only");
     press(KeyCode.ENTER);
@@ -370,7 +370,7 @@ class ConsoleWindowTest extends GuiTest {
     await("silent damage counts", () -> textOf("headline").contains("Not detected yet"));
     assertThat(state().ledger().damage()).hasSize(1);
 
-    press(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.H);
+    press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.H);
     await("the report", () -> textOf("headline").startsWith("Back to normal: one fault reverted"));
     assertThat(textOf("headline")).contains("n3 repaired");
     assertThat(cluster.asked())
@@ -397,7 +397,7 @@ class ConsoleWindowTest extends GuiTest {
     awaitFrames(); // the narrow band gets its smaller font with the next pulse
     double before =
         ((javafx.scene.text.Text) find("status-leader").lookup(".text")).getFont().getSize();
-    press(KeyCode.CONTROL, KeyCode.EQUALS);
+    press(KeyCode.SHORTCUT, KeyCode.EQUALS);
     await(
         "larger text",
         () ->

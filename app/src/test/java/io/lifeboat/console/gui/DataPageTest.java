@@ -106,7 +106,7 @@ class DataPageTest extends GuiTest {
     click("look-1912");
     await("read", () -> textOf("record-facts").contains("Damaged."));
 
-    press(KeyCode.CONTROL, KeyCode.B);
+    press(KeyCode.SHORTCUT, KeyCode.B);
     await("the side panel", () -> isThere("show-faults"));
     size(width, 640);
 
@@ -139,7 +139,7 @@ class DataPageTest extends GuiTest {
 
   @Test
   void fileNamesAreWholeOnNarrowCards() throws Exception {
-    press(KeyCode.CONTROL, KeyCode.B);
+    press(KeyCode.SHORTCUT, KeyCode.B);
     await("the side panel", () -> isThere("show-faults"));
     // Five cards just fit into one row.
     for (int width = 1460; width >= 1400; width -= 5) {

@@ -66,7 +66,7 @@ class DataPictures extends GuiTest {
     await(
         "a new leader",
         () -> state().service().leader() != null && state().service().term() > term);
-    press(KeyCode.CONTROL, KeyCode.P);
+    press(KeyCode.SHORTCUT, KeyCode.P);
     for (String tab : List.of("log", "files")) {
       onFx(
           () -> {

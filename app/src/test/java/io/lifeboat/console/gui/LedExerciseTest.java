@@ -172,7 +172,7 @@ class LedExerciseTest extends GuiTest {
     press("instructor-hold");
     until("the trainee is held", () -> trainee().getScene().lookup("#held").isVisible());
     look(trainee());
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     awaitFrames();
     assertThat(isThere("palette")).as("no key gets through").isFalse();
     shot("trainee-held");

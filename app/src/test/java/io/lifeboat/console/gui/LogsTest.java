@@ -268,7 +268,7 @@ class LogsTest extends GuiTest {
   void paletteOpensLogsPanel() throws Exception {
     openOnLogs(1440, 900);
     click("show-cluster");
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("log");
     press(KeyCode.ENTER);

@@ -168,7 +168,7 @@ class ManualPictures extends GuiTest {
     click("show-cluster");
     click("quick-kill-leader");
     letRun(3);
-    press(KeyCode.CONTROL, KeyCode.P);
+    press(KeyCode.SHORTCUT, KeyCode.P);
     take("chooser");
     click("present-free");
     await("the stage", () -> isThere("stage-figures"));

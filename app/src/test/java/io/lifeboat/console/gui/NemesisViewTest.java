@@ -268,7 +268,7 @@ class NemesisViewTest extends GuiTest {
 
   private void number(String id, String text) {
     click(id);
-    press(KeyCode.CONTROL, KeyCode.A);
+    press(KeyCode.SHORTCUT, KeyCode.A);
     type(text);
     await("typed " + text, () -> ((TextField) find(id)).getText().equals(text));
   }

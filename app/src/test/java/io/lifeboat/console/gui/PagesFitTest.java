@@ -172,9 +172,9 @@ class PagesFitTest extends WholeWindowTest {
     switch (how) {
       case "?" -> type(how);
       case "F1" -> press(KeyCode.F1);
-      case "Ctrl+K" -> press(KeyCode.CONTROL, KeyCode.K);
+      case "Ctrl+K" -> press(KeyCode.SHORTCUT, KeyCode.K);
       default -> {
-        press(KeyCode.CONTROL, KeyCode.K);
+        press(KeyCode.SHORTCUT, KeyCode.K);
         type(how);
         press(KeyCode.ENTER);
       }

@@ -51,7 +51,7 @@ class PaletteButtonsTest extends WholeWindowTest {
     closeWindow();
     openWithAllPages(new ScriptedCluster(5, true), 1280, 640);
     language(language);
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
 
     assertThat(onFx(() -> labels.stream().filter(label -> !isFirstFor(label)).toList())).isEmpty();
   }
@@ -61,7 +61,7 @@ class PaletteButtonsTest extends WholeWindowTest {
     cluster.tell(new Fact.FaultsBlocked(""));
     await("the lock", () -> state().areFaultsLocked());
     awaitFrames();
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     type("kill n3");
     assertThat(onFx(this::firstEntry).line())
         .isEqualTo("Fault injection is locked. Unlock faults first.");
@@ -74,7 +74,7 @@ class PaletteButtonsTest extends WholeWindowTest {
 
   @Test
   void showsWholeDescriptionOfSelectedEntry() throws Exception {
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     type("replace n");
     press(KeyCode.DOWN);
     awaitFrames();
@@ -110,7 +110,7 @@ class PaletteButtonsTest extends WholeWindowTest {
   @Test
   void pressesButtonOfStripFromAnotherPage() throws Exception {
     click("show-drills");
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     type("overload");
     shot("palette-overload");
     assertThat(onFx(() -> search("overload")))
@@ -124,7 +124,7 @@ class PaletteButtonsTest extends WholeWindowTest {
 
   @Test
   void opensPageAndTabThatWereNeverShown() throws Exception {
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     type("versions");
     assertThat(onFx(() -> isThere("quick-overload"))).as("a search opens nothing").isTrue();
     press(KeyCode.ENTER);
@@ -133,7 +133,7 @@ class PaletteButtonsTest extends WholeWindowTest {
     assertThat(cluster.asked()).isEmpty();
 
     // This button waits for a selection on its page.
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     type("report");
     shot("palette-report");
     assertThat(onFx(this::firstEntry).line())
@@ -144,7 +144,7 @@ class PaletteButtonsTest extends WholeWindowTest {
 
   @Test
   void listsButtonAndItsCommandOnce() throws Exception {
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
 
     assertThat(onFx(() -> search("heal all"))).containsOnlyOnce("Heal all");
     assertThat(onFx(() -> search("data"))).containsOnlyOnce("Data");

@@ -23,7 +23,7 @@ class PolicyEditorTest extends GuiTest {
   void openTheEditor() throws Exception {
     open(cluster, 1000, 700);
     awaitLeader(NodeId.of(1));
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     type("policy editor");
     press(KeyCode.ENTER);
     await("the editor", () -> isThere("policy-code") && find("policy-code").isFocused());
@@ -47,7 +47,7 @@ class PolicyEditorTest extends GuiTest {
     assertThat(textOf("policy-fault-1")).contains("nothere");
     assertThat(textOf("policy-name")).isEqualTo("conservative.lua, modified");
     assertThat(find("policy-activate").isDisabled()).as("a text with a fault").isTrue();
-    press(KeyCode.CONTROL, KeyCode.END);
+    press(KeyCode.SHORTCUT, KeyCode.END);
     click("policy-fault-1");
     CodeArea code = (CodeArea) find("policy-code");
     await("the caret is there", () -> code.isFocused() && code.getCurrentParagraph() == 0);
@@ -58,7 +58,7 @@ class PolicyEditorTest extends GuiTest {
     assertThat(code.queryAccessibleAttribute(AccessibleAttribute.TEXT)).isEqualTo(text());
     language(Language.CHINESE);
     await("Chinese", () -> textOf("policy-state").contains("处错误"));
-    press(KeyCode.CONTROL, KeyCode.Z);
+    press(KeyCode.SHORTCUT, KeyCode.Z);
     await("undone", () -> !text().contains("\n-- Conservative"));
     press(KeyCode.ESCAPE);
     await("left", () -> !code.isFocused());
@@ -149,7 +149,7 @@ class PolicyEditorTest extends GuiTest {
     await("Python", () -> text().startsWith("# Conservative"));
     await("starting, or there", () -> !textOf("policy-state").startsWith("Checking"));
     await("judged", () -> textOf("policy-state").startsWith("✓"));
-    press(KeyCode.CONTROL, KeyCode.HOME);
+    press(KeyCode.SHORTCUT, KeyCode.HOME);
     onFx(
         () -> {
           find("policy-code").requestFocus();

@@ -37,7 +37,7 @@ class PresentationTest extends GuiTest {
     cluster = new ScriptedCluster(5, true);
     open(cluster, width, height);
     awaitLeader(N1);
-    press(KeyCode.CONTROL, KeyCode.P);
+    press(KeyCode.SHORTCUT, KeyCode.P);
     await("the caption", () -> isThere("caption"));
   }
 
@@ -46,12 +46,12 @@ class PresentationTest extends GuiTest {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1440, 900);
     awaitLeader(N1);
-    press(KeyCode.CONTROL, KeyCode.EQUALS);
+    press(KeyCode.SHORTCUT, KeyCode.EQUALS);
     double scale = console().look().textScale();
     await("the ring at rest", () -> isThere("node-n1"));
     double main = onFx(() -> console().window().layout().dockDivider());
 
-    press(KeyCode.CONTROL, KeyCode.P);
+    press(KeyCode.SHORTCUT, KeyCode.P);
     await("the caption", () -> isThere("caption"));
     assertThat(isThere("side")).isFalse();
     assertThat(isThere("deck-dock")).isFalse();
@@ -85,7 +85,7 @@ class PresentationTest extends GuiTest {
     open(new ScriptedCluster(nodes, true), 1280, 640);
     awaitLeader(N1);
     language(Language.CHINESE);
-    press(KeyCode.CONTROL, KeyCode.P);
+    press(KeyCode.SHORTCUT, KeyCode.P);
     await("the stage", () -> isThere("stage-logs") && stage().isFullScreen());
     press(KeyCode.F11);
     await("a window", () -> !stage().isFullScreen());
@@ -130,7 +130,7 @@ class PresentationTest extends GuiTest {
     assertThat(isThere("laser")).isFalse();
     press(KeyCode.ESCAPE);
 
-    press(KeyCode.CONTROL, KeyCode.P);
+    press(KeyCode.SHORTCUT, KeyCode.P);
     press(KeyCode.L);
     await("the pointer", () -> isThere("laser"));
     hoverAt("overview", 0.25, 0.5);
@@ -139,7 +139,7 @@ class PresentationTest extends GuiTest {
     await(
         "the dot under the mouse",
         () -> Math.abs(((Circle) find("laser").lookup(".laser")).getCenterX() - x - width / 4) < 3);
-    press(KeyCode.CONTROL, KeyCode.P);
+    press(KeyCode.SHORTCUT, KeyCode.P);
     await("no pointer any more", () -> !isThere("laser"));
   }
 
@@ -179,7 +179,7 @@ class PresentationTest extends GuiTest {
     cluster.submit(new DamageFiles(damaged, FileDamage.FLIP_BITS, 0, 1, false));
     await("the damage", () -> state().isDamaged(state().node(damaged).orElseThrow()));
 
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     type("heal all and lock");
     press(KeyCode.ENTER);
 
@@ -194,7 +194,7 @@ class PresentationTest extends GuiTest {
     press(KeyCode.DIGIT3);
     press(KeyCode.K);
     await("n3 killed", () -> cluster.asked().contains(new KillNode(NodeId.of(3), 0)));
-    press(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.H);
+    press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.H);
     await("all healed", () -> state().faults().isEmpty() && !state().areFaultsLocked());
     press(KeyCode.DIGIT4);
     press(KeyCode.K);
@@ -291,7 +291,7 @@ class PresentationTest extends GuiTest {
       press(key);
     }
 
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
 
     await("why not", () -> textOf("message").contains("controls the cluster"));
     assertThat(onFx(() -> isThere("palette-field"))).isFalse();
@@ -303,7 +303,7 @@ class PresentationTest extends GuiTest {
   void paletteCannotPutPageOnStage() throws Exception {
     present(1440, 900);
 
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("security");
     press(KeyCode.ENTER);

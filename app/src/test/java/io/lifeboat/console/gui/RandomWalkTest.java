@@ -103,14 +103,14 @@ class RandomWalkTest extends WholeWindowTest {
               "END",
               "PAGE_DOWN",
               "F1",
-              "CONTROL K",
-              "CONTROL B",
-              "CONTROL J",
-              "CONTROL O",
-              "CONTROL P",
-              "CONTROL EQUALS",
-              "CONTROL MINUS",
-              "CONTROL DIGIT0")
+              "SHORTCUT K",
+              "SHORTCUT B",
+              "SHORTCUT J",
+              "SHORTCUT O",
+              "SHORTCUT P",
+              "SHORTCUT EQUALS",
+              "SHORTCUT MINUS",
+              "SHORTCUT DIGIT0")
           .map(chord -> Stream.of(chord.split(" ")).map(KeyCode::valueOf).toList())
           .toList();
 

@@ -42,7 +42,7 @@ class RealClusterTest extends GuiTest {
     language(Language.CHINESE);
     shot("real-failover-zh-light");
 
-    press(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.H);
+    press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.H);
     await(
         "the killed node runs again",
         () -> state().node(first).orElseThrow().status() == NodeStatus.RUNNING);

@@ -355,7 +355,7 @@ class RecordingWindowTest extends GuiTest {
     type("?");
     await("the help", () -> isThere("help"));
     press(KeyCode.ESCAPE);
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("next bookmark");
     press(KeyCode.ENTER);
@@ -378,7 +378,7 @@ class RecordingWindowTest extends GuiTest {
   @Test
   void listNamesDrillAndTrainee() throws Exception {
     DrillRecordings.write(folder.resolve("ann.lifeboat"), DrillRecordings.perfect("Anna Müller"));
-    press(KeyCode.CONTROL, KeyCode.O);
+    press(KeyCode.SHORTCUT, KeyCode.O);
     await("the list", () -> isThere("recordings-table"));
     await("both rows", () -> table().getItems().size() == 2);
     assertThat(onFx(() -> String.valueOf(table().getColumns().getFirst().getCellData(1))))
@@ -398,7 +398,7 @@ class RecordingWindowTest extends GuiTest {
   void listShowsStartingRunOnceItHasFacts() throws Exception {
     String header = Files.readAllLines(file).getFirst() + "\n";
     Path starting = Files.writeString(folder.resolve("starting.lifeboat"), header);
-    press(KeyCode.CONTROL, KeyCode.O);
+    press(KeyCode.SHORTCUT, KeyCode.O);
     await("the list", () -> isThere("recordings-table"));
     await("both rows", () -> table().getItems().size() == 2);
     assertThat(onFx(() -> String.valueOf(table().getColumns().getFirst().getCellData(0))))
@@ -413,7 +413,7 @@ class RecordingWindowTest extends GuiTest {
 
   @Test
   void listOpensRenamesExportsAndDeletesRecordings() throws Exception {
-    press(KeyCode.CONTROL, KeyCode.O);
+    press(KeyCode.SHORTCUT, KeyCode.O);
     await("the list", () -> isThere("recordings-table"));
     await("the row", () -> table().getItems().size() == 1);
     assertThat(table().getItems().getFirst().leaderChanges()).isEqualTo(1);

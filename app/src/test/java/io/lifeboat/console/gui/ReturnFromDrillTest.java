@@ -243,7 +243,7 @@ class ReturnFromDrillTest extends GuiTest {
     openConsole(FIVE);
     WeakReference<Node> firstBand = new WeakReference<>(onFx(() -> find("status-band")));
     click("node-n3");
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     type("any server may lead");
     press(KeyCode.ENTER);
     await("the demonstration", () -> clusters.size() == 2 && !isThere("heal-all"));

@@ -165,7 +165,7 @@ class StatusBandTest extends GuiTest {
         new SwitchCommand.ActivatePolicy(
             PolicySource.of("closed", PolicyLanguage.LUA, script), "Ada"));
     await("the alarm", () -> isThere("alarm-banner") && textOf("status-state").equals("No writes"));
-    press(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.H);
+    press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.H);
     await("the report", () -> largeSentence().equals("Not healed: the policy refuses all writes."));
     shots("policy");
     click("headline-offer");

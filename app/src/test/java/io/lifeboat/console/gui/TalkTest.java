@@ -86,7 +86,7 @@ class TalkTest extends GuiTest {
     await("the fault", () -> stores.getFirst().latest().faults().size() == 1);
     click("show-data");
     click(List.of("show-lab", "show-backups", "show-files").get(random.nextInt(3)));
-    press(KeyCode.CONTROL, KeyCode.P);
+    press(KeyCode.SHORTCUT, KeyCode.P);
     await("the chooser", () -> isThere("stage-chooser"));
   }
 

@@ -68,8 +68,8 @@ class TallyTest extends GuiTest {
   void talliesCoverNoNodeOnSmallRing() throws Exception {
     open(cluster, 1000, 700);
     awaitLeader(NodeId.of(1));
-    press(KeyCode.CONTROL, KeyCode.EQUALS);
-    press(KeyCode.CONTROL, KeyCode.EQUALS);
+    press(KeyCode.SHORTCUT, KeyCode.EQUALS);
+    press(KeyCode.SHORTCUT, KeyCode.EQUALS);
     asked(2, 3, 4, 5);
 
     await("in figures", () -> isThere("tally-n5") && textOf("tally-n5").equals("2/3"));
@@ -92,7 +92,7 @@ class TallyTest extends GuiTest {
     open(cluster, 1000, 700);
     awaitLeader(NodeId.of(1));
     for (int i = 0; i < 3; i++) {
-      press(KeyCode.CONTROL, KeyCode.EQUALS);
+      press(KeyCode.SHORTCUT, KeyCode.EQUALS);
     }
     asked(2, 3, 4, 5);
 

@@ -58,7 +58,7 @@ class TimelineTest extends GuiTest {
   @Test
   void showsOnlySelectedPanelAndPaletteOpensOthers() {
     assertThat(isThere("trends")).isFalse();
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("trends");
     press(KeyCode.ENTER);

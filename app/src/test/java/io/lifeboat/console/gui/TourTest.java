@@ -133,7 +133,7 @@ class TourTest extends GuiTest {
     assertThat(isThere("tour-callout")).isFalse();
     assertThat(onFx(() -> console().window().hasSeenTour())).isTrue();
 
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("first steps");
     press(KeyCode.ENTER);

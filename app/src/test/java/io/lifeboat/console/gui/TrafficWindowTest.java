@@ -209,7 +209,7 @@ class TrafficWindowTest extends GuiTest {
                 && figure("critical-served-before") <= 80
                 && textOf("critical-latency-before").matches("Before: \\d\\.\\d s"));
     shot("traffic-medium");
-    press(KeyCode.CONTROL, KeyCode.P);
+    press(KeyCode.SHORTCUT, KeyCode.P);
     await("the stage", () -> isThere("stage-logs"));
     press(KeyCode.TAB);
     press(KeyCode.TAB);

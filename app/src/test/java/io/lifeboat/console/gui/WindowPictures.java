@@ -81,7 +81,7 @@ class WindowPictures extends GuiTest {
     nine.tell(new Fact.RoleChanged(NodeId.of(8), Role.PASSIVE, 2));
     nine.tell(new Fact.ReplicaDigest(NodeId.of(9), 1_500, "00aa00aa00aa00aa"));
     nine.tell(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON));
-    press(KeyCode.CONTROL, KeyCode.P);
+    press(KeyCode.SHORTCUT, KeyCode.P);
     press(KeyCode.SPACE);
     press(KeyCode.DIGIT1);
     shot("marks-en-light-1440x900");
@@ -98,7 +98,7 @@ class WindowPictures extends GuiTest {
     shot("load-en-light");
     press(KeyCode.N);
     shot("explanation-en-light");
-    press(KeyCode.CONTROL, KeyCode.K);
+    press(KeyCode.SHORTCUT, KeyCode.K);
     type("iso");
     shot("palette-en-light");
     press(KeyCode.ESCAPE);
