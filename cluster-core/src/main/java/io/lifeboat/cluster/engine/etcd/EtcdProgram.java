@@ -29,18 +29,35 @@ record EtcdProgram(Path path, String version) {
   private static final int MAX_OUTPUT_BYTES = 4_096;
   private static final long ANSWER_SECONDS = 20;
 
+  /**
+   * The folders of Homebrew and MacPorts. A program that is started from the Finder or a desktop's
+   * menu lacks the PATH that the user's shell sets up.
+   */
+  private static final List<String> USUAL_FOLDERS =
+      List.of(
+          "/opt/homebrew/bin",
+          "/usr/local/bin",
+          "/opt/local/bin",
+          "/home/linuxbrew/.linuxbrew/bin");
+
   /** Asking for the version takes a process, and the console asks often whether etcd is there. */
   private static final Map<Path, EtcdProgram> FOUND = new ConcurrentHashMap<>();
 
-  /** The one that the user has named, or else the first on the PATH. */
+  /** The one that the user has named, or else the first on the PATH or in a usual folder. */
   static EtcdProgram find() throws IOException {
     return find(
         System.getProperty(EngineKind.ETCD_PATH),
-        Objects.requireNonNullElse(System.getenv("PATH"), ""));
+        searchFolders(Objects.requireNonNullElse(System.getenv("PATH"), "")));
   }
 
-  static EtcdProgram find(@Nullable String named, String searchPath) throws IOException {
-    Path path = named == null ? search(searchPath) : Path.of(named).toAbsolutePath();
+  static List<String> searchFolders(String searchPath) {
+    return Stream.concat(
+            Stream.of(searchPath.split(File.pathSeparator, -1)), USUAL_FOLDERS.stream())
+        .toList();
+  }
+
+  static EtcdProgram find(@Nullable String named, List<String> folders) throws IOException {
+    Path path = named == null ? search(folders) : Path.of(named).toAbsolutePath();
     if (Files.isDirectory(path)) {
       path = path.resolve(fileName());
     }
@@ -57,8 +74,8 @@ record EtcdProgram(Path path, String version) {
   }
 
   /** Relative entries are skipped, so that no program in the working directory is started. */
-  private static Path search(String searchPath) throws IOException {
-    return Stream.of(searchPath.split(File.pathSeparator, -1))
+  private static Path search(List<String> folders) throws IOException {
+    return folders.stream()
         .map(folder -> new File(folder.replace("\"", ""), fileName()))
         .filter(file -> file.isAbsolute() && file.isFile() && file.canExecute())
         .findFirst()

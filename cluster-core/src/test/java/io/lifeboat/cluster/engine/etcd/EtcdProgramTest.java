@@ -3,12 +3,15 @@ package io.lifeboat.cluster.engine.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +22,7 @@ class EtcdProgramTest {
 
   @Test
   void missingProgramSaysHowToInstallIt() {
-    assertThatThrownBy(() -> EtcdProgram.find(null, folder.toString()))
+    assertThatThrownBy(() -> EtcdProgram.find(null, List.of(folder.toString())))
         .hasMessageContaining("apt install etcd-server");
   }
 
@@ -29,8 +32,26 @@ class EtcdProgramTest {
     Path program = Files.writeString(folder.resolve("etcd"), "#!/bin/sh\necho " + output + "\n");
     program.toFile().setExecutable(true);
 
-    assertThatThrownBy(() -> EtcdProgram.find(program.toString(), ""))
+    assertThatThrownBy(() -> EtcdProgram.find(program.toString(), List.of()))
         .hasMessageContaining("3.4 or later");
+  }
+
+  @Test
+  void homebrewIsSearchedAfterPath() {
+    assertThat(EtcdProgram.searchFolders("/usr/bin" + File.pathSeparator + "/bin"))
+        .startsWith("/usr/bin", "/bin", "/opt/homebrew/bin", "/usr/local/bin");
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the program is a shell script")
+  void linkedProgramIsFoundInLaterFolder() throws IOException {
+    Path program =
+        Files.writeString(folder.resolve("cellar"), "#!/bin/sh\necho etcd Version: 3.6.1\n");
+    program.toFile().setExecutable(true);
+    Path link = Files.createSymbolicLink(folder.resolve("etcd"), program);
+
+    assertThat(EtcdProgram.find(null, List.of(folder + "/missing", folder.toString())))
+        .isEqualTo(new EtcdProgram(link, "3.6.1"));
   }
 
   @Test
