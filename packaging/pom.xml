@@ -181,6 +181,7 @@
                 <addModule>java.naming</addModule>
                 <addModule>java.scripting</addModule>
                 <addModule>java.sql</addModule>
+                <addModule>jdk.charsets</addModule>
                 <addModule>jdk.jfr</addModule>
                 <addModule>jdk.localedata</addModule>
                 <addModule>jdk.management</addModule>
@@ -193,7 +194,6 @@
                 <jLinkOption>--no-man-pages</jLinkOption>
                 <jLinkOption>--no-header-files</jLinkOption>
                 <jLinkOption>--compress=zip-6</jLinkOption>
-                <jLinkOption>--include-locales=en,zh</jLinkOption>
               </jLinkOptions>
             </configuration>
           </execution>

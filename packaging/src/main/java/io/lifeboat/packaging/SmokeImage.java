@@ -24,6 +24,7 @@ final class SmokeImage {
     Map<String, String> environment = Headless.environment(home, "");
 
     say(run(image, environment, "--version"));
+    requireRegionalData(image, environment);
     String examined = run(image, environment, "doctor", "--json");
     require(examined, "\"packaged\" : true");
     require(examined, "\"start_cache\" : true");
@@ -53,6 +54,16 @@ final class SmokeImage {
     List<String> command = new ArrayList<>(List.of(image.launcher().toString()));
     command.addAll(List.of(arguments));
     return Started.run(command, environment, LIMIT).soundOutput(String.join(" ", command));
+  }
+
+  private static void requireRegionalData(ImageLayout image, Map<String, String> environment) {
+    List<String> command =
+        List.of(
+            image.java().toString(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            RegionalDataCheck.class.getName());
+    say(Started.run(command, environment, LIMIT).soundOutput("the check of regional data"));
   }
 
   private static void require(String output, String part) {
