@@ -17,6 +17,7 @@ import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -110,6 +111,8 @@ public final class EtcdTerminal implements AutoCloseable {
     for (String name : List.of("DATA", "CONFIG", "STATE", "CACHE")) {
       shell.environment().put("XDG_" + name + "_HOME", home.toString());
     }
+    Path account = linkAsMacHome(home);
+    shell.environment().put("HOME", account.toString());
     Process process = shell.start();
     try {
       // A command that lacks an argument would wait for it on standard input.
@@ -120,7 +123,23 @@ public final class EtcdTerminal implements AutoCloseable {
       return new Result(process.exitValue(), contentOf(output.toFile(), StandardCharsets.UTF_8));
     } finally {
       process.destroyForcibly();
+      Files.delete(account);
+      Files.delete(account.getParent());
     }
+  }
+
+  /**
+   * On macOS, the data folder depends only on {@code $HOME}. The result is a short link, because a
+   * socket's path is limited to about 100 bytes, and temporary folders there take 75 of them.
+   */
+  private static Path linkAsMacHome(Path home) throws IOException {
+    Path data = home.resolve("Library/Application Support/Lifeboat");
+    if (!Files.isSymbolicLink(data)) {
+      Files.createDirectories(data.getParent());
+      Files.createSymbolicLink(data, home.resolve("lifeboat"));
+    }
+    return Files.createSymbolicLink(
+        Files.createTempDirectory(Path.of("/tmp"), "home").resolve("link"), home);
   }
 
   @Override
