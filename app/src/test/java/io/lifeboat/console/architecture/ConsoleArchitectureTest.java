@@ -11,6 +11,7 @@ import io.lifeboat.console.architecture.canary.application.KnowsTheEngine;
 import io.lifeboat.console.architecture.canary.application.LogicWithAColour;
 import io.lifeboat.console.architecture.canary.application.state.KnowsItsReducer;
 import io.lifeboat.console.architecture.canary.cli.CommandWithAWindow;
+import io.lifeboat.console.architecture.canary.ui.log.ReadsShortcutKey;
 import io.lifeboat.console.architecture.canary.ui.node.LooksIntoARoom;
 import io.lifeboat.console.architecture.canary.ui.node.QuotesEtcd;
 import io.lifeboat.console.architecture.canary.ui.node.UsesEtcd;
@@ -44,6 +45,14 @@ final class ConsoleArchitectureTest {
         ConsoleRules.noJavaFxOutsideTheWindow(CONSOLE),
         ConsoleRules.noJavaFxOutsideTheWindow(Canaries.ROOT),
         Set.of(LogicWithAColour.class, CommandWithAWindow.class));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> onlyKeystrokesReadsShortcutKey() {
+    return guarded(
+        ConsoleRules.shortcutKeyIsReadInOneClass(CONSOLE),
+        ConsoleRules.shortcutKeyIsReadInOneClass(Canaries.ROOT),
+        Set.of(ReadsShortcutKey.class));
   }
 
   @TestFactory

@@ -10,6 +10,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
+import javafx.scene.input.KeyEvent;
 
 /**
  * Who may know whom in the console, below any root, so that the canaries can live below another.
@@ -103,6 +104,17 @@ final class ConsoleRules {
         .should()
         .dependOnClassesThat(ofEtcd)
         .because("each layer connects an engine in one class");
+  }
+
+  static ArchRule shortcutKeyIsReadInOneClass(String root) {
+    return noClasses()
+        .that()
+        .doNotHaveFullyQualifiedName(root + ".ui.control.Keystrokes")
+        .should()
+        .callMethod(KeyEvent.class, "isShortcutDown")
+        .orShould()
+        .callMethod(KeyEvent.class, "isControlDown")
+        .because("Windows reports AltGr as Ctrl+Alt");
   }
 
   /** One slice a package, not one for all of ui: a slice too high cannot fail. */

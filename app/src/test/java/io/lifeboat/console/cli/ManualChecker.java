@@ -49,6 +49,7 @@ final class ManualChecker {
   /** Keys, and classes of libraries that no source imports. */
   private static final Set<String> FOREIGN_NAMES =
       Set.of(
+          "Backspace",
           "Ctrl",
           "Delete",
           "End",

@@ -35,6 +35,7 @@ import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
@@ -45,6 +46,8 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The real window on a scripted cluster: what is clicked and typed, what is asked and seen. */
 class ConsoleWindowTest extends GuiTest {
@@ -403,6 +406,37 @@ class ConsoleWindowTest extends GuiTest {
         () ->
             ((javafx.scene.text.Text) find("status-leader").lookup(".text")).getFont().getSize()
                 > before);
+  }
+
+  /** The keys are those of the French and the German layout. */
+  @ParameterizedTest
+  @CsvSource({"EQUALS, }", "DIGIT0, @", "PLUS, ~"})
+  void typingWithAltGrKeepsTextSize(KeyCode key, String character) throws Exception {
+    press(KeyCode.SHORTCUT, KeyCode.EQUALS);
+    double before = textSize();
+
+    typeWithAltGr(key, character);
+
+    assertThat(textSize()).isEqualTo(before);
+  }
+
+  private double textSize() throws Exception {
+    awaitFrames();
+    return onFx(() -> ((Labeled) find("heal-all")).getFont().getSize());
+  }
+
+  @Test
+  void questionMarkTypedWithAltGrOpensHelpSheet() {
+    typeWithAltGr(KeyCode.W, "?");
+    await("the keys", () -> isThere("help"));
+  }
+
+  @Test
+  void keysOfMacAndPcToggleFullScreen() {
+    press(KeyCode.CONTROL, KeyCode.COMMAND, KeyCode.F);
+    await("the full screen", () -> stage().isFullScreen());
+    press(KeyCode.F11);
+    await("a window", () -> !stage().isFullScreen());
   }
 
   @Test

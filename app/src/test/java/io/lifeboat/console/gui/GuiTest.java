@@ -37,6 +37,7 @@ import javafx.scene.control.Cell;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.StackPane;
@@ -460,7 +461,23 @@ abstract class GuiTest {
     WaitForAsyncUtils.waitForFxEvents();
   }
 
+  /** Sends the events that Windows sends for a character typed with AltGr. */
+  void typeWithAltGr(KeyCode key, String character) {
+    robot.interact(
+        () -> {
+          Scene scene = stage.getScene();
+          Node target = Objects.requireNonNullElse(scene.getFocusOwner(), scene.getRoot());
+          for (var type :
+              List.of(KeyEvent.KEY_PRESSED, KeyEvent.KEY_TYPED, KeyEvent.KEY_RELEASED)) {
+            target.fireEvent(new KeyEvent(type, character, "", key, false, true, true, false));
+          }
+        });
+  }
+
   void press(KeyCode... keys) {
+    if (List.of(keys).contains(KeyCode.CONTROL) && !List.of(keys).contains(KeyCode.COMMAND)) {
+      throw new IllegalArgumentException("CONTROL fails on macOS. Press SHORTCUT instead.");
+    }
     KeyboardRobot keyboard = robot.robotContext().getKeyboardRobot();
     keyboard.pressNoWait(keys);
     for (KeyCode key : List.of(keys).reversed()) {

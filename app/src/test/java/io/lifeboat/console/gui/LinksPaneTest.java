@@ -169,6 +169,8 @@ class LinksPaneTest extends GuiTest {
     press(KeyCode.END);
     press(KeyCode.ENTER);
     await("released", () -> cluster.asked().contains(new ActOnMessage(8, MessageAction.RELEASE)));
+    press(KeyCode.BACK_SPACE);
+    await("dropped", () -> cluster.asked().contains(new ActOnMessage(8, MessageAction.DROP)));
   }
 
   @Test

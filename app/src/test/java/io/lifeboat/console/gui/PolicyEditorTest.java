@@ -65,6 +65,15 @@ class PolicyEditorTest extends GuiTest {
   }
 
   @Test
+  void polishLetterTypedWithAltGrDoesNotSave() throws Exception {
+    typeWithAltGr(KeyCode.S, "ś");
+    assertThat(onFx(() -> files.asked)).isZero();
+
+    press(KeyCode.SHORTCUT, KeyCode.S);
+    await("the file dialog", () -> files.asked == 1);
+  }
+
+  @Test
   void opensAndDryRunsExample() throws Exception {
     click("policy-examples");
     click("example-cost-first-lua");

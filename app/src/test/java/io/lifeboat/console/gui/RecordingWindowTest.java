@@ -270,6 +270,14 @@ class RecordingWindowTest extends GuiTest {
   }
 
   @Test
+  void bracketsTypedWithAltGrChangeSpeed() {
+    typeWithAltGr(KeyCode.DIGIT9, "]");
+    await("twice as fast", () -> opened.player().status().speed().factor() == 2);
+    typeWithAltGr(KeyCode.DIGIT8, "[");
+    await("the usual speed", () -> opened.player().status().speed().factor() == 1);
+  }
+
+  @Test
   void playsAndPausesByKeyAndButton() {
     type("]");
     await("twice as fast", () -> opened.player().status().speed().factor() == 2);

@@ -87,7 +87,7 @@ public final class Messages {
     try {
       MessageFormat format = formats.get(key);
       if (format == null) {
-        format = new MessageFormat(ShortcutKey.adaptToPlatform(pattern(key)), locale());
+        format = new MessageFormat(KeyNames.ofThisSystem().adapt(pattern(key)), locale());
         formats.put(key, format);
       }
       Object[] inThisLanguage = arguments.stream().map(this::formatArgument).toArray();

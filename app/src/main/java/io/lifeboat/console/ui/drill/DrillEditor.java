@@ -13,6 +13,7 @@ import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.Gutter;
+import io.lifeboat.console.ui.control.Keystrokes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
@@ -184,13 +185,10 @@ public final class DrillEditor extends BorderPane {
   }
 
   private void onKeyPressed(KeyEvent e) {
-    if (e.isShortcutDown() && e.getCode() == KeyCode.S) {
+    if (Keystrokes.isShortcut(e, KeyCode.S)) {
       save();
       e.consume();
-    } else if (e.getCode() == KeyCode.TAB
-        && !e.isShiftDown()
-        && !e.isShortcutDown()
-        && !e.isAltDown()) {
+    } else if (e.getCode() == KeyCode.TAB && !e.isShiftDown() && Keystrokes.isPlain(e)) {
       area.replaceSelection("  ");
       e.consume();
     }

@@ -8,6 +8,7 @@ import io.lifeboat.console.application.training.form.DrillDraft;
 import io.lifeboat.console.application.training.form.DrillSaver;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Keystrokes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.function.Consumer;
@@ -61,7 +62,7 @@ final class DrillForm extends BorderPane {
     addEventFilter(
         KeyEvent.KEY_PRESSED,
         e -> {
-          if (e.isShortcutDown() && e.getCode() == KeyCode.S) {
+          if (Keystrokes.isShortcut(e, KeyCode.S)) {
             submit(saver::save);
             e.consume();
           }

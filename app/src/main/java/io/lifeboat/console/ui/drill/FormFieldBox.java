@@ -4,6 +4,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillParser;
 import io.lifeboat.console.application.training.form.FormField;
 import io.lifeboat.console.application.training.form.NumberEntry;
+import io.lifeboat.console.ui.control.Keystrokes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.css.PseudoClass;
@@ -69,7 +70,7 @@ final class FormFieldBox extends VBox {
         KeyEvent.KEY_PRESSED,
         e -> {
           // A text area would insert the tab, and so trap the keyboard.
-          if (e.getCode() == KeyCode.TAB && !e.isShiftDown() && !e.isShortcutDown()) {
+          if (e.getCode() == KeyCode.TAB && !e.isShiftDown() && Keystrokes.isPlain(e)) {
             area.requestFocusTraversal(TraversalDirection.NEXT);
             e.consume();
           }

@@ -8,6 +8,7 @@ import io.lifeboat.console.application.state.failover.Reading;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Buttons;
+import io.lifeboat.console.ui.control.Keystrokes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.i18n.FailoverMsg;
@@ -133,7 +134,7 @@ public final class FailoverView extends BorderPane {
     view.addEventFilter(
         KeyEvent.KEY_PRESSED,
         e -> {
-          if (e.isShortcutDown() && e.getCode() == KeyCode.C) {
+          if (Keystrokes.isShortcut(e, KeyCode.C)) {
             copyToClipboard();
             e.consume();
           }

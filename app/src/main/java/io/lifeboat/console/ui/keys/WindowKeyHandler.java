@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.keys;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.ui.control.Keystrokes;
 import io.lifeboat.console.ui.display.Display;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -14,7 +15,6 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import org.fxmisc.richtext.GenericStyledArea;
 
@@ -66,8 +66,7 @@ public final class WindowKeyHandler {
       return;
     }
     for (ShellCommand command : ShellCommand.values()) {
-      KeyCombination combination = command.combination();
-      if (combination != null && combination.match(e)) {
+      if (command.matches(e)) {
         run.accept(command);
         e.consume();
         return;
@@ -75,7 +74,7 @@ public final class WindowKeyHandler {
     }
     if (e.getCode() == KeyCode.ENTER && !isTyping(scene) && enter.test(scene.getFocusOwner())) {
       e.consume();
-    } else if (e.isShortcutDown() && handleTextSizeKey(e)) {
+    } else if (Keystrokes.isShortcut(e) && handleTextSizeKey(e)) {
       e.consume();
     } else if (!isTyping(scene) && stageKeys.test(e)) {
       e.consume();
@@ -90,9 +89,9 @@ public final class WindowKeyHandler {
   }
 
   private boolean handleTextSizeKey(KeyEvent e) {
-    switch (e.getCode()) {
-      case PLUS, EQUALS, ADD -> run.accept(ShellCommand.LARGER);
-      case MINUS, SUBTRACT -> run.accept(ShellCommand.SMALLER);
+    switch (Keystrokes.normalisedCode(e)) {
+      case PLUS -> run.accept(ShellCommand.LARGER);
+      case MINUS -> run.accept(ShellCommand.SMALLER);
       case DIGIT0, NUMPAD0 -> run.accept(ShellCommand.NORMAL_SIZE);
       default -> {
         return false;
@@ -104,8 +103,7 @@ public final class WindowKeyHandler {
   private void onKeyTyped(KeyEvent e) {
     if (isPaletteOpen.getAsBoolean()
         || isTyping((Scene) e.getSource())
-        || e.isShortcutDown()
-        || e.isAltDown()) {
+        || !Keystrokes.isSingleKey(e)) {
       return;
     }
     String character = e.getCharacter();

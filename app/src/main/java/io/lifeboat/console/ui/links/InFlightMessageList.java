@@ -88,7 +88,8 @@ final class InFlightMessageList extends ListView<InFlightMessageList.Row> {
 
   private void onKeyPressed(KeyEvent e) {
     switch (e.getCode()) {
-      case DELETE -> applyToSelected(MessageAction.DROP);
+      // The key that a Mac labels "delete" is Backspace.
+      case DELETE, BACK_SPACE -> applyToSelected(MessageAction.DROP);
       case ENTER -> applyToSelected(MessageAction.RELEASE);
       default -> {
         return;

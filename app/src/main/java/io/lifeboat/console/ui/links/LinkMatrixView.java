@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Keystrokes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -160,7 +161,7 @@ final class LinkMatrixView extends GridPane {
       case DOWN -> moveCursor(1, 0, e);
       case SPACE, ENTER -> toggle(e);
       case A -> {
-        if (e.isShortcutDown()) {
+        if (Keystrokes.isShortcut(e)) {
           select(cells.keySet());
           e.consume();
         }

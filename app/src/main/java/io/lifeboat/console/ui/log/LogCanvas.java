@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.log;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.ui.control.Keystrokes;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.LogMsg;
 import io.lifeboat.console.ui.log.LogViewModel.Row;
@@ -313,11 +314,11 @@ final class LogCanvas extends Region {
   // Keys
 
   private void onKeyPressed(KeyEvent e) {
-    if (e.isShortcutDown() || e.isAltDown()) {
+    if (!Keystrokes.isPlain(e)) {
       return;
     }
     double page = Math.max(1, window.width() / window.cell() * 0.8);
-    switch (e.getCode()) {
+    switch (Keystrokes.normalisedCode(e)) {
       case LEFT -> step(e.isShiftDown() ? -10 : -1);
       case RIGHT -> step(e.isShiftDown() ? 10 : 1);
       case UP -> stepRow(-1);
@@ -326,8 +327,8 @@ final class LogCanvas extends Region {
       case PAGE_DOWN -> scrollAndStopFollowing(window.movedBy(page, picture.bounds()));
       case HOME -> scrollAndStopFollowing(window.movedBy(-window.left(), picture.bounds()));
       case END -> follow.set(true);
-      case PLUS, EQUALS, ADD -> zoom(ZOOM);
-      case MINUS, SUBTRACT -> zoom(1 / ZOOM);
+      case PLUS -> zoom(ZOOM);
+      case MINUS -> zoom(1 / ZOOM);
       default -> {
         return;
       }

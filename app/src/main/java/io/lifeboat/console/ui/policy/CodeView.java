@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.console.application.policy.Draft;
 import io.lifeboat.console.application.policy.DraftFault;
 import io.lifeboat.console.ui.control.Gutter;
+import io.lifeboat.console.ui.control.Keystrokes;
 import io.lifeboat.console.ui.control.Tooltips;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,12 +133,12 @@ final class CodeView extends BorderPane {
 
   /** Tab inserts spaces, Enter keeps the indentation, and Ctrl+S saves. */
   private void onKeyPressed(KeyEvent e) {
-    if (e.isShortcutDown() && e.getCode() == KeyCode.S) {
+    if (Keystrokes.isShortcut(e, KeyCode.S)) {
       onSave.run();
       e.consume();
       return;
     }
-    if (e.isShortcutDown() || e.isAltDown() || e.isShiftDown()) {
+    if (!Keystrokes.isPlain(e) || e.isShiftDown()) {
       return;
     }
     if (e.getCode() == KeyCode.TAB) {

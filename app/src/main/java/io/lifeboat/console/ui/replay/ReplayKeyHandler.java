@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.replay;
 
+import io.lifeboat.console.ui.control.Keystrokes;
 import java.util.function.BooleanSupplier;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyEvent;
@@ -23,12 +24,12 @@ public final class ReplayKeyHandler {
     scene.addEventFilter(KeyEvent.KEY_TYPED, this::onKeyTyped);
   }
 
-  private boolean shouldIgnore(KeyEvent e) {
-    return !bar.isVisible() || typing.getAsBoolean() || e.isShortcutDown() || e.isAltDown();
+  private boolean isInactive() {
+    return !bar.isVisible() || typing.getAsBoolean();
   }
 
   private void onKeyPressed(KeyEvent e) {
-    if (shouldIgnore(e)) {
+    if (isInactive() || !Keystrokes.isPlain(e)) {
       return;
     }
     switch (e.getCode()) {
@@ -52,7 +53,7 @@ public final class ReplayKeyHandler {
   }
 
   private void onKeyTyped(KeyEvent e) {
-    if (shouldIgnore(e)) {
+    if (isInactive() || !Keystrokes.isSingleKey(e)) {
       return;
     }
     switch (e.getCharacter()) {

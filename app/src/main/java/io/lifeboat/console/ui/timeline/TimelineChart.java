@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.timeline.NodeLanes;
 import io.lifeboat.console.application.state.timeline.TimelineView;
 import io.lifeboat.console.ui.control.Canvases;
 import io.lifeboat.console.ui.control.HoverCard;
+import io.lifeboat.console.ui.control.Keystrokes;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -375,15 +376,15 @@ public final class TimelineChart extends Region {
   }
 
   private void onKeyPressed(KeyEvent e) {
-    if (e.isShortcutDown() || e.isAltDown()) {
+    if (!Keystrokes.isPlain(e)) {
       return;
     }
     double step = window.spanMicros() * (e.isShiftDown() ? 0.5 : 0.1);
-    switch (e.getCode()) {
+    switch (Keystrokes.normalisedCode(e)) {
       case LEFT -> showRange(window.pan(-step, state.nowMicros()));
       case RIGHT -> showRange(window.pan(step, state.nowMicros()));
-      case PLUS, ADD, EQUALS -> zoom(1 / ZOOM_STEP);
-      case MINUS, SUBTRACT -> zoom(ZOOM_STEP);
+      case PLUS -> zoom(1 / ZOOM_STEP);
+      case MINUS -> zoom(ZOOM_STEP);
       case HOME -> zoomToFit();
       case END -> setFollowing(true);
       case UP -> moveSelection(-1);
