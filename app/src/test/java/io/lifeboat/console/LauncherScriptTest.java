@@ -228,7 +228,7 @@ class LauncherScriptTest {
         new ProcessBuilder(
                 "sh",
                 "-c",
-                "shellcheck -x lifeboat packaging/portable/lifeboat packaging/portable/*.command"
+                "shellcheck -ax lifeboat packaging/portable/lifeboat packaging/portable/*.command"
                     + " packaging/*.sh")
             .directory(Path.of("..").toFile())
             .redirectErrorStream(true)
