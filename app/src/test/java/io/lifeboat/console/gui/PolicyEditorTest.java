@@ -3,6 +3,7 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.policy.NeedsPython;
 import io.lifeboat.console.application.text.Language;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,6 +154,7 @@ class PolicyEditorTest extends GuiTest {
 
   @Test
   @Tag("slow")
+  @NeedsPython
   void checksPythonPolicyOnceInterpreterStarts() throws Exception {
     click("policy-language-python");
     await("Python", () -> text().startsWith("# Conservative"));

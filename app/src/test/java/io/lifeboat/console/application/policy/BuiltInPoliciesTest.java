@@ -78,6 +78,7 @@ class BuiltInPoliciesTest {
 
   @ParameterizedTest
   @FieldSource("NAMES")
+  @NeedsPython
   void passesValidationInBothLanguages(String name) {
     for (PolicyLanguage language : PolicyLanguage.values()) {
       assertThat(ENGINES.check(BuiltInPolicies.source(name, language))).isEmpty();
@@ -86,6 +87,7 @@ class BuiltInPoliciesTest {
 
   @ParameterizedTest
   @FieldSource("NAMES")
+  @NeedsPython
   void behavesIdenticallyInLuaAndPython(String name) throws PolicyFaultException {
     Set<PolicyTable> seen = new HashSet<>();
     try (Policy lua = load(name, PolicyLanguage.LUA);

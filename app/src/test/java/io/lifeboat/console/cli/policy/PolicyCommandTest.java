@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.console.application.policy.NeedsPython;
 import io.lifeboat.console.cli.ConsoleCommandTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +54,7 @@ class PolicyCommandTest extends ConsoleCommandTest {
   }
 
   @Test
+  @NeedsPython
   void checksPythonPolicies() throws IOException {
     String file = file("night.py", "import os", "def decide(r, h):", "    return 'FULL'");
     assertThat(execute("policy", "check", file, "--lang", "en")).isEqualTo(1);

@@ -84,6 +84,7 @@ class MachineStallTest {
   }
 
   @Test
+  @NeedsPython
   void endlessPythonIsStoppedWithoutGate() throws PolicyFaultException {
     try (PythonHost host = new PythonRuntime().newHost(Sources.GOOD_PYTHON, "endless")) {
       host.start(Sources.GOOD_PYTHON);
@@ -99,6 +100,7 @@ class MachineStallTest {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
+  @NeedsPython
   void processSuspensionCausesNoPolicyFault(@TempDir Path folder)
       throws IOException, InterruptedException {
     Path status = folder.resolve("status");

@@ -102,6 +102,7 @@ class PolicyFaultWordsTest {
   }
 
   @Test
+  @NeedsPython
   void reportsPythonSyntaxErrors() {
     assertThat(python("def decide(r, h):", "    return = 'FULL'"))
         .containsExactly("night:2 SYNTAX invalid syntax | return = 'FULL'");
@@ -112,6 +113,7 @@ class PolicyFaultWordsTest {
   }
 
   @Test
+  @NeedsPython
   void reportsForbiddenPythonConstructs() {
     assertThat(
             python(
@@ -127,6 +129,7 @@ class PolicyFaultWordsTest {
   }
 
   @Test
+  @NeedsPython
   void reportsPythonRuntimeErrors() {
     assertThat(python("def decide(r, h):", "    x = 0", "    return h.samples / x"))
         .containsExactly(
@@ -136,6 +139,7 @@ class PolicyFaultWordsTest {
   }
 
   @Test
+  @NeedsPython
   void reportsMissingOrInvalidPythonVerdict() {
     assertThat(python("", "def decide(r, h):", "    return 'full'"))
         .containsExactly(

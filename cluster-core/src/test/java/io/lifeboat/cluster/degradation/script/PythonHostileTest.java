@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * closed Python behind it denies or stops when the gate is left out.
  */
 @Timeout(300)
+@NeedsPython
 class PythonHostileTest {
   private static final String SECRET = "a-secret-of-the-house";
   private static final Set<PolicyFault.Kind> BY_THE_GATE =

@@ -49,7 +49,9 @@ class ScriptEnginesTest {
   private final ScriptEngines engines = new ScriptEngines();
 
   static List<PolicySource> good() {
-    return List.of(Sources.GOOD_LUA, Sources.GOOD_PYTHON);
+    return Sources.canRunPython()
+        ? List.of(Sources.GOOD_LUA, Sources.GOOD_PYTHON)
+        : List.of(Sources.GOOD_LUA);
   }
 
   @ParameterizedTest
@@ -94,6 +96,7 @@ class ScriptEnginesTest {
   }
 
   @Test
+  @NeedsPython
   void exposesEveryFieldInBothLanguages() throws PolicyFaultException {
     String sum =
         "h.quorumMargin + h.commitLag + h.applyLag + h.queueDepth + h.p99Millis + h.errorRate"
@@ -121,6 +124,7 @@ class ScriptEnginesTest {
   }
 
   @Test
+  @NeedsPython
   void shedsWhenTreatmentDoesNotFitRequestKind() throws PolicyFaultException {
     for (PolicySource source :
         List.of(
@@ -195,6 +199,7 @@ class ScriptEnginesTest {
   }
 
   @Test
+  @NeedsPython
   void pythonIsWarmedUpOnce() {
     PythonRuntime runtime = new PythonRuntime();
     assertThat(runtime.warmUp().join()).isTrue();
@@ -226,6 +231,7 @@ class ScriptEnginesTest {
   }
 
   @Test
+  @NeedsPython
   void quarantinesUnstoppableScriptsAndDisablesPythonAfterTwo() throws PolicyFaultException {
     PythonRuntime runtime = new PythonRuntime();
     PythonEngine engine = new PythonEngine(runtime);
@@ -260,6 +266,7 @@ class ScriptEnginesTest {
 
   /** The builtin looks at no interruption; the gate lets none such in. */
   @Test
+  @NeedsPython
   void abandonsHostStuckInUninterruptibleBuiltin() throws PolicyFaultException {
     PythonHost host = new PythonRuntime().newHost(Sources.GOOD_PYTHON, "sum");
     host.start(Sources.GOOD_PYTHON);
@@ -300,6 +307,7 @@ class ScriptEnginesTest {
   }
 
   @Test
+  @NeedsPython
   void interruptedCallerLeavesHostUsable() throws PolicyFaultException, InterruptedException {
     PythonHost host = new PythonRuntime().newHost(Sources.GOOD_PYTHON, "loop");
     host.start(Sources.GOOD_PYTHON);

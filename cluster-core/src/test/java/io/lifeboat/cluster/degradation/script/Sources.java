@@ -16,6 +16,11 @@ final class Sources {
     return PolicySource.of("p", PolicyLanguage.LUA, text);
   }
 
+  static boolean canRunPython() {
+    return PythonRuntime.isSupportedPlatform(
+        System.getProperty("os.name"), System.getProperty("os.arch"));
+  }
+
   static PolicySource python(String text) {
     return PolicySource.of("p", PolicyLanguage.PYTHON, text);
   }
