@@ -85,13 +85,14 @@ set "ADDRESS=%MIRROR%"
 if /i "%MIRROR:~-4%"==".zip" goto fetch
 rem The redirect names one release, so a newer one cannot come between checksum and archive.
 set "REASON=cannot get the address of Temurin 25 for windows/x64 from %SERVER%"
+if defined LIFEBOAT_JDK_MIRROR set "REASON=%REASON%, and LIFEBOAT_JDK_MIRROR names no .zip file"
 %CURL% --silent --show-error --output nul --write-out "%%{redirect_url}\n" "%MIRROR%/v3/binary/latest/25/ga/windows/x64/jdk/hotspot/normal/eclipse" > download.address
 set "ADDRESS="
 for /f %%a in (download.address) do set /p ADDRESS=< download.address
 if not defined ADDRESS exit /b 1
 
 :fetch
-set "REASON=cannot download the JDK's checksum from %SERVER%"
+set "REASON=cannot download the JDK's checksum, the .sha256.txt file next to the archive, from %SERVER%"
 call :get download.published "--silent --show-error" .sha256.txt
 if errorlevel 1 exit /b 1
 set REASON=the download from %SERVER% failed (check the network, and that "%JDKS%" has 500 MB free)

@@ -175,14 +175,18 @@ locate_archive() { # sets "address". It names one release, so a newer one cannot
   case $address in
     https://* | "${mirror%%:*}"://*) ;;
     /*) address=$(printf '%s\n' "$mirror" | cut -d / -f 1-3)$address ;;
-    *) give_up "cannot get the address of Temurin $JAVA_NEEDED for $jdk_platform from $server" ;;
+    *)
+      hint=${LIFEBOAT_JDK_MIRROR:+" (on a plain web server, LIFEBOAT_JDK_MIRROR must name the .tar.gz file)"}
+      give_up "cannot get the address of Temurin $JAVA_NEEDED for $jdk_platform from $server$hint"
+      ;;
   esac
 }
 
 sha256() { if has sha256sum; then sha256sum; else shasum -a 256; fi | cut -c 1-64; } # of standard input
 
 fetch_archive() {
-  fetch_quietly "$address.sha256.txt" >"$staging/checksum" || give_up "cannot download the JDK's checksum from $server"
+  fetch_quietly "$address.sha256.txt" >"$staging/checksum" ||
+    give_up "cannot download the JDK's checksum ${address##*/}.sha256.txt from $server"
   published=$(LC_ALL=C sed -nE '1{y/ABCDEF/abcdef/;s/^([0-9a-f]{64})([[:space:]].*)?$/\1/p;}' "$staging/checksum")
   [ -n "$published" ] || give_up "the response from $server is not a checksum (the network may require a login)"
   fetch_with_progress "$address" >"$staging/archive" ||

@@ -302,6 +302,8 @@ class LauncherDownloadTest {
     "curl, eclipse, 404, cannot get the address",
     "wget, eclipse, 200, cannot get the address",
     "curl, .txt, 404, cannot download the JDK's checksum",
+    "wget, .txt, 404, .tar.gz.sha256.txt from",
+    "wget, eclipse, 404, must name the .tar.gz file",
     "curl, .txt, 200, is not a checksum",
     "wget, .tar.gz, 503, check the network"
   })

@@ -50,8 +50,8 @@ class JavaExampleTest {
   }
 
   @Test
-  void exampleFailsWithoutFlags() throws Exception {
-    assertThat(run()).contains(" 1 tests failed");
+  void failureWithoutFlagsNamesThem() throws Exception {
+    assertThat(run()).contains(" 1 tests failed", between("<argLine>", "</argLine>"));
   }
 
   private static String run(String... flags) throws Exception {

@@ -127,8 +127,9 @@ public final class EmbeddedCluster implements AuditedCluster {
       // hang later.
       startResult.completeExceptionally(
           new IllegalStateException(
-              "the engine cannot load; was the Java virtual machine started without the flags that"
-                  + " ./lifeboat gives it?",
+              "the engine cannot load; check that Java has the flags"
+                  + " --add-opens=java.base/java.util=ALL-UNNAMED"
+                  + " --add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED",
               e));
     } catch (IOException | RuntimeException e) {
       startResult.completeExceptionally(e);
