@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lifeboat.cluster.command.CommandSupport;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.hunt.PlanGenerator;
 import io.lifeboat.cluster.model.EngineKind;
@@ -51,6 +53,7 @@ class EveryScenarioPlayedTest {
                 "unfinished-removals-guarded",
                 "unknown-candidate-guarded",
                 "copied-damage-guarded")));
+    assertOutcomesAddUp();
     assertSentencesAreTrue();
   }
 
@@ -59,7 +62,38 @@ class EveryScenarioPlayedTest {
   void everyScenarioHolds() throws IOException {
     assertAllHold(
         run(BuiltInScenarios.NAMES.stream().filter(name -> !name.startsWith("etcd-")).toList()));
+    assertOutcomesAddUp();
     assertSentencesAreTrue();
+  }
+
+  @Test
+  void outageOfOnlyNodeIsInAccountChecksAndReport() throws IOException {
+    Path scenario =
+        Files.writeString(
+            folder.resolve("outage.json"),
+            """
+            {"name": "outage", "nodes": 1, "tolerance": "none", "durationMs": 5000,
+             "workload": {"operationsPerSecond": 400},
+             "steps": [{"atMs": 1000, "do": "kill", "target": "n1", "durationMs": 3000}],
+             "checks": [{"name": "served-at-least", "percent": 1},
+                        {"name": "alarm-not-raised", "alarms": ["replica-differs"]}]}
+            """);
+
+    CommandRun run = run(scenario.toString());
+
+    assertAllHold(List.of(run));
+    assertOutcomesAddUp();
+    String unsent = "and [1-9][\\d,]{2,} not sent";
+    assertThat(run.output()).containsPattern("% of the requests were served.*\\R.*" + unsent);
+    Path recording = recordings().getFirst();
+    assertThat(CommandRun.outputOf("report", recording.toString(), "--format", "html"))
+        .containsPattern(unsent);
+
+    List<FactRecord> planted = new ArrayList<>(HistoryReader.read(recording).facts());
+    planted.removeIf(
+        record ->
+            record.fact() instanceof Fact.GatewayFigures figures && figures.classes().isEmpty());
+    assertThat(AccountCheck.mismatchIn(planted)).as("without the unsent requests").isPresent();
   }
 
   @Test
@@ -155,6 +189,7 @@ class EveryScenarioPlayedTest {
                   "etcd-stale-read"),
               "--engine",
               "etcd"));
+      assertOutcomesAddUp();
       assertSentencesAreTrue();
     }
   }
@@ -167,19 +202,31 @@ class EveryScenarioPlayedTest {
         .isEmpty();
   }
 
-  private void assertSentencesAreTrue() throws IOException {
-    List<String> untrue = new ArrayList<>();
+  private void assertOutcomesAddUp() throws IOException {
+    List<String> mismatches = new ArrayList<>();
+    for (Path recording : recordings()) {
+      AccountCheck.mismatchIn(HistoryReader.read(recording).facts())
+          .ifPresent(mismatch -> mismatches.add(recording.getFileName() + ": " + mismatch));
+    }
+    assertThat(mismatches).isEmpty();
+  }
+
+  private List<Path> recordings() throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       List<Path> recordings = files.filter(file -> file.toString().endsWith(".lifeboat")).toList();
       assertThat(recordings).isNotEmpty();
-      for (Path recording : recordings) {
-        assertThat(
-                ChecksumCheck.untrueIn(HistoryReader.read(recording).facts(), ReplicaChecksum::of))
-            .as("the checksums of %s", recording.getFileName())
-            .isEmpty();
-        SentenceCheck.untrueIn(recording)
-            .forEach(claim -> untrue.add(recording.getFileName() + ": " + claim));
-      }
+      return recordings;
+    }
+  }
+
+  private void assertSentencesAreTrue() throws IOException {
+    List<String> untrue = new ArrayList<>();
+    for (Path recording : recordings()) {
+      assertThat(ChecksumCheck.untrueIn(HistoryReader.read(recording).facts(), ReplicaChecksum::of))
+          .as("the checksums of %s", recording.getFileName())
+          .isEmpty();
+      SentenceCheck.untrueIn(recording)
+          .forEach(claim -> untrue.add(recording.getFileName() + ": " + claim));
     }
     assertThat(untrue).isEmpty();
   }

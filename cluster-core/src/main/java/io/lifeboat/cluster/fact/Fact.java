@@ -18,6 +18,7 @@ import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.DigestGroup;
+import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
@@ -1040,6 +1041,7 @@ public sealed interface Fact {
    * @param inFlightLimit the highest number of such requests (the bulkhead); 0 without limits
    * @param retries how many retries were sent in the period
    * @param retryBudget how many retries are left until new requests arrive
+   * @param requests the news for the clients' account; null in older recordings
    */
   @JsonTypeName("gateway-figures")
   record GatewayFigures(
@@ -1050,11 +1052,35 @@ public sealed interface Fact {
       int inFlight,
       int inFlightLimit,
       long retries,
-      int retryBudget)
+      int retryBudget,
+      @Nullable List<DueRequests> requests)
       implements Level {
     public GatewayFigures {
       classes = List.copyOf(classes);
       priorities = List.copyOf(priorities);
+      requests = requests == null ? null : List.copyOf(requests);
+    }
+
+    /** Figures without the times at which requests were due. */
+    public GatewayFigures(
+        long periodMs,
+        List<ClassFigures> classes,
+        List<PriorityFigures> priorities,
+        BreakerView breaker,
+        int inFlight,
+        int inFlightLimit,
+        long retries,
+        int retryBudget) {
+      this(
+          periodMs,
+          classes,
+          priorities,
+          breaker,
+          inFlight,
+          inFlightLimit,
+          retries,
+          retryBudget,
+          null);
     }
 
     /** Whether the priority queue and the circuit breaker were in use. */

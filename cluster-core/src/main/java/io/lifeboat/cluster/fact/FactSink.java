@@ -23,6 +23,11 @@ public interface FactSink {
   /** Microseconds since the run started, on the clock of {@link FactRecord#atMicros}. */
   long nowMicros();
 
+  /** How long the process has paused in all, as reported by {@link Fact.MachinePaused}. */
+  default long pausedMicros() {
+    return 0;
+  }
+
   /** When the process last continued after a pause of seconds, such as a sleep; 0 if never. */
   default long wokeMicros() {
     return 0;

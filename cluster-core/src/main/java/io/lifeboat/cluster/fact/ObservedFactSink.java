@@ -39,6 +39,11 @@ public final class ObservedFactSink implements FactSink {
   }
 
   @Override
+  public long pausedMicros() {
+    return delegate.pausedMicros();
+  }
+
+  @Override
   public long wokeMicros() {
     return delegate.wokeMicros();
   }

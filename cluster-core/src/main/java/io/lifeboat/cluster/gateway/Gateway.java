@@ -9,7 +9,9 @@ import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.gateway.DueRequestCounter.OpenRequest;
 import io.lifeboat.cluster.model.ClassFigures;
+import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PriorityFigures;
 import io.lifeboat.cluster.model.RequestClass;
@@ -61,6 +63,7 @@ public final class Gateway {
   private final Breaker breaker;
   private final WaitingRequests holding;
   private final RequestClassCounters counts = new RequestClassCounters();
+  private final DueRequestCounter dueRequests;
   private final RecentRequests recent = new RecentRequests();
   private volatile GatewayRules rules =
       GatewayRules.strict(DecisionTable.of(BuiltInPolicy.fullServiceTable()));
@@ -143,6 +146,7 @@ public final class Gateway {
             breaker,
             clocks.nanos());
     this.facts = facts;
+    this.dueRequests = new DueRequestCounter(facts);
     this.timeoutMs = timeoutMs;
     this.unavailableAfterMicros = unavailableAfterMs * 1_000;
   }
@@ -240,17 +244,26 @@ public final class Gateway {
 
   /** Submits an operation of this class. The future never completes exceptionally. */
   public CompletableFuture<OperationResult> submit(RequestClass request, Operation operation) {
+    return submit(request, operation, 0);
+  }
+
+  /** Submits an operation that was due this long ago. */
+  public CompletableFuture<OperationResult> submit(
+      RequestClass request, Operation operation, long lateMicros) {
     long startMicros = facts.nowMicros();
     GatewayRules now = rules;
     Decision decision = now.admissionDecision(request);
     long servedTerm;
+    OpenRequest open;
     synchronized (this) {
       servedTerm = acknowledgedTerm;
       counts.recordArrival(request);
+      open = dueRequests.recordArrival(request, lateMicros);
       OperationResult.Fail refusal = refusal(decision, operation);
       if (refusal != null) {
         refused++;
         counts.recordResult(request, refusal, 0);
+        dueRequests.recordResult(open, refusal);
         return CompletableFuture.completedFuture(refusal);
       }
       if (now.table().treatment(request) == Treatment.QUEUED) {
@@ -269,7 +282,12 @@ public final class Gateway {
             ? holding.hold(request, operation)
             : serve(request, operation);
     return answer.whenComplete(
-        (result, error) -> onCompleted(request, operation, startMicros, servedTerm, result));
+        (result, error) -> onCompleted(open, operation, startMicros, servedTerm, result));
+  }
+
+  /** Counts a request that was due this long ago, and that its client has skipped. */
+  public synchronized void recordNotSent(RequestPriority priority, long lateMicros) {
+    dueRequests.recordNotSent(priority, lateMicros);
   }
 
   private static OperationResult.@Nullable Fail refusal(Decision decision, Operation operation) {
@@ -351,14 +369,15 @@ public final class Gateway {
   }
 
   private synchronized void onCompleted(
-      RequestClass request,
+      OpenRequest open,
       Operation operation,
       long startMicros,
       long servedTerm,
       OperationResult result) {
     inFlight--;
     long now = facts.nowMicros();
-    counts.recordResult(request, result, now - startMicros);
+    counts.recordResult(open.request(), result, now - startMicros);
+    dueRequests.recordResult(open, result);
     switch (result) {
       case OperationResult.Ok ok -> onAcknowledged(operation, startMicros, ok);
       case OperationResult.Stale _ -> recordResponse(startMicros);
@@ -551,7 +570,8 @@ public final class Gateway {
   private void reportClasses(long periodMs) {
     List<ClassFigures> classes = counts.drain();
     List<PriorityFigures> priorities = counts.drainPriorities(this::waitingCount);
-    boolean quiet = classes.isEmpty() && inFlight == 0;
+    List<DueRequests> requests = dueRequests.drain();
+    boolean quiet = classes.isEmpty() && requests.isEmpty() && inFlight == 0;
     if (quiet && quietReported) {
       return;
     }
@@ -569,7 +589,8 @@ public final class Gateway {
             prioritizes ? dispatcher.inFlight() : inFlight,
             prioritizes ? RequestDispatcher.IN_FLIGHT : 0,
             retried,
-            budget.remaining()));
+            budget.remaining(),
+            requests));
   }
 
   /** Operations without an answer that started under one leader, or while there was none. */

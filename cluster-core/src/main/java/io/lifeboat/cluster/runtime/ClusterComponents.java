@@ -165,6 +165,7 @@ final class ClusterComponents {
             writes,
             operations,
             threads.workload,
+            () -> facts.nowMicros() - facts.pausedMicros(),
             config.workload(),
             config.seed(),
             ownKeys);

@@ -40,6 +40,7 @@ final class FactPump implements FactSink, AutoCloseable {
   private final Thread thread;
   private volatile boolean closing;
   private final PauseDetector pauses = new PauseDetector(POLL_MS * 1_000, this::onPause);
+  private final AtomicLong pausedMicros = new AtomicLong();
   private volatile long wokeMicros;
   private long sequence;
 
@@ -64,12 +65,19 @@ final class FactPump implements FactSink, AutoCloseable {
 
   /** The pause is reported before all later facts, so that listeners can take it into account. */
   private void onPause(long fromMicros, long untilMicros) {
+    pausedMicros.addAndGet(untilMicros - fromMicros);
     long pausedMs = (untilMicros - fromMicros) / 1_000;
     if (pausedMs >= Fact.MachinePaused.SLEEP_MS) {
       wokeMicros = untilMicros;
     }
     Fact fact = new Fact.MachinePaused(pausedMs);
     enqueue(new QueuedFact(fromMicros, FactRecord.CONDUCTOR, null, fact));
+  }
+
+  @Override
+  public long pausedMicros() {
+    nowMicros(); // notices a pause that has just ended
+    return pausedMicros.get();
   }
 
   @Override

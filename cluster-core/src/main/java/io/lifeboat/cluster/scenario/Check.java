@@ -19,7 +19,22 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** A condition at the end of a scenario. */
-public sealed interface Check {
+public sealed interface Check
+    permits Check.Safety,
+        Check.Linearizable,
+        Check.ExpectedBroken,
+        Check.DigestsAgree,
+        Check.AcknowledgedWritesReadable,
+        Check.Recovers,
+        Check.UnavailableAtMost,
+        Check.LeaderlessReads,
+        Check.LeaderlessWrites,
+        Check.LeaderChanges,
+        Check.AlarmRaised,
+        Check.Repaired,
+        AlarmNotRaised,
+        LatencyAtMost,
+        ServedAtLeast {
   /**
    * If the total scheduling delay of threads reaches this value, requests can time out without any
    * fault.

@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The checks that a scenario file can use. A new check needs a line here and a record in {@link
- * Check}.
+ * The checks that a scenario file can use. A new check needs a line here and a record that
+ * implements {@link Check}.
  */
 final class Checks {
   private static final String PERCENT = "atLeastPercent";
@@ -62,8 +62,32 @@ final class Checks {
     kinds.put(
         Check.LeaderChanges.NAME,
         new Kind(List.of("atLeast", "atMost", "quietLastMs"), Checks::readLeaderChanges));
-    kinds.put(Check.AlarmRaised.NAME, new Kind(List.of("alarms", "cleared"), Checks::readAlarms));
+    kinds.put(
+        Check.AlarmRaised.NAME,
+        new Kind(
+            List.of("alarms", "cleared"),
+            fields -> new Check.AlarmRaised(readAlarms(fields), fields.yesOrNo("cleared", false))));
+    kinds.put(
+        AlarmNotRaised.NAME,
+        new Kind(List.of("alarms"), fields -> new AlarmNotRaised(readAlarms(fields))));
+    kinds.put(
+        ServedAtLeast.NAME,
+        new Kind(
+            List.of("percent", "priority", "fromMs", "toMs"),
+            fields ->
+                new ServedAtLeast(
+                    fields.number("percent", 0, 100), RequestSelection.read(fields))));
+    kinds.put(
+        LatencyAtMost.NAME,
+        new Kind(List.of("ms", "percentile", "priority", "fromMs", "toMs"), Checks::readLatency));
     return kinds;
+  }
+
+  private static Check readLatency(Fields fields) throws BadScenarioException {
+    return new LatencyAtMost(
+        fields.wholeNumber("ms", 1, ScenarioParser.MAX_DURATION_MS),
+        fields.has("percentile") ? fields.number("percentile", 1, 100) : 99,
+        RequestSelection.read(fields));
   }
 
   private static Check readLeaderChanges(Fields fields) throws BadScenarioException {
@@ -75,7 +99,7 @@ final class Checks {
   }
 
   /** The console knows the names, and checks them before a run. */
-  private static Check readAlarms(Fields fields) throws BadScenarioException {
+  private static List<String> readAlarms(Fields fields) throws BadScenarioException {
     Phrase expected = FileError.LIST_FROM_TO.of(1, MAX_ALARMS, FileError.ALARM_NAMES.of());
     List<String> names = new ArrayList<>();
     for (Located each : fields.list("alarms", expected, 1, MAX_ALARMS)) {
@@ -84,7 +108,7 @@ final class Checks {
       }
       names.add(name.text().strip().toLowerCase(Locale.ROOT).replaceAll("[ _]", "-"));
     }
-    return new Check.AlarmRaised(names, fields.yesOrNo("cleared", false));
+    return names;
   }
 
   static long recoveryLimit(Fields fields) throws BadScenarioException {

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.account.AccountSummary;
+import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.ClientSummary;
 import io.lifeboat.cluster.checker.OperationCounter;
@@ -78,6 +80,7 @@ final class RunReporter {
   private ScenarioReport report(@Nullable ClientSummary clients) {
     List<StepReport> stepReports = sequence.steps().stream().map(StepRun::report).toList();
     OperationCounter.Totals totals = state.operations();
+    ServiceAccount account = state.account();
     RunEvidence evidence =
         new RunEvidence(
             state.safety(),
@@ -94,7 +97,7 @@ final class RunReporter {
             sequence.recoveries(),
             sequence.haveFaultsEnded(),
             state.repairs(),
-            symptoms);
+            symptoms == null ? null : symptoms.with(account));
     List<CheckResult> checks = new ArrayList<>();
     scenario.effectiveChecks().forEach(check -> checks.add(check.evaluate(evidence)));
     checks.add(checkStepsExecuted(stepReports));
@@ -116,7 +119,9 @@ final class RunReporter {
         startupMs,
         stepReports,
         state.reaction(),
-        clients,
+        clients == null
+            ? null
+            : new ClientSummary(clients.reads(), clients.priorities(), AccountSummary.of(account)),
         scenario.algorithm().word(),
         audit == null || audit.unreadable() > 0
             ? null

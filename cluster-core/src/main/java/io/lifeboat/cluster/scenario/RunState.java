@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.checker.AvailabilityTracker;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.DigestAgreement;
@@ -48,6 +49,7 @@ final class RunState implements FactListener {
   private final FaultCauses faults = new FaultCauses();
   private SafetyChecker safety = SafetyChecker.start();
   private FailoverTracker failovers = FailoverTracker.start();
+  private ServiceAccount account = ServiceAccount.EMPTY;
   private long lastAtMicros;
   private long lastSequence;
   private long elections;
@@ -92,6 +94,7 @@ final class RunState implements FactListener {
     lastAtMicros = record.atMicros();
     lastSequence = record.sequence();
     safety = safety.next(record);
+    account = account.next(record);
     digests.accept(record);
     availability.accept(record);
     operations.accept(record);
@@ -251,6 +254,10 @@ final class RunState implements FactListener {
 
   synchronized long missingFactCount() {
     return missing;
+  }
+
+  synchronized ServiceAccount account() {
+    return account;
   }
 
   synchronized SafetyChecker safety() {

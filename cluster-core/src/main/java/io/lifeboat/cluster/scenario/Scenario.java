@@ -224,6 +224,10 @@ public record Scenario(
 
   /** The alarms that its checks name. */
   public List<String> checkedAlarms() {
-    return checksOf(Check.AlarmRaised.class).flatMap(raised -> raised.alarms().stream()).toList();
+    return Stream.concat(
+            checksOf(Check.AlarmRaised.class).map(Check.AlarmRaised::alarms),
+            checksOf(AlarmNotRaised.class).map(AlarmNotRaised::alarms))
+        .flatMap(List::stream)
+        .toList();
   }
 }

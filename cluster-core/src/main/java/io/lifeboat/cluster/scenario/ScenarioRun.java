@@ -105,7 +105,9 @@ final class ScenarioRun {
           new Symptoms(
               state.elections() - earlierElections,
               Math.max(0, endMicros - Math.max(beganMicros, state.lastElectionMicros())) / 1_000,
-              alarms.since(beganMicros));
+              alarms.since(beganMicros),
+              state.account(),
+              beganMicros);
       reporter.onStepsEnded(
           durationMs, delays.totalMs(), state.unavailableMs(beganMicros, endMicros), symptoms);
     }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.account.ServiceAccount;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,5 +9,23 @@ import org.jspecify.annotations.Nullable;
  * @param elections how many were won
  * @param quietMs the time from the last of them, or from the start, to the end
  * @param alarms null if they were not watched
+ * @param service the account of the whole run
+ * @param clockStartMicros on the clock of the facts
  */
-public record Symptoms(long elections, long quietMs, AlarmWatch.@Nullable Seen alarms) {}
+public record Symptoms(
+    long elections,
+    long quietMs,
+    AlarmWatch.@Nullable Seen alarms,
+    ServiceAccount service,
+    long clockStartMicros) {
+
+  /** Symptoms without the clients' account. */
+  public Symptoms(long elections, long quietMs, AlarmWatch.@Nullable Seen alarms) {
+    this(elections, quietMs, alarms, ServiceAccount.EMPTY, 0);
+  }
+
+  /** Requests that were due while the clock ran may end after it has stopped. */
+  Symptoms with(ServiceAccount settled) {
+    return new Symptoms(elections, quietMs, alarms, settled, clockStartMicros);
+  }
+}

@@ -15,12 +15,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The built-in client. It starts operations at a steady rate, whether earlier ones have been
- * answered or not, up to {@value #IN_FLIGHT_LIMIT} open ones. A seed determines keys and kinds, but
- * not the time at which an operation reaches the cluster.
+ * answered or not, up to {@value #IN_FLIGHT_LIMIT} open ones. It reports those that it skips, and
+ * how late it sends the others, so that an outage cannot hide by slowing the load down. A seed
+ * determines keys and kinds, but not the time at which an operation reaches the cluster.
  *
  * <p>A light load can be {@linkplain #setBatched sent in batches}. The number of operations is the
  * same, but the engine replicates several with one message.
@@ -30,6 +32,7 @@ public final class WorkloadGenerator {
   private static final int IN_FLIGHT_LIMIT = 512;
   private static final long FINE_TICK_MS = 5;
   private static final long COARSE_TICK_MS = 20;
+  private static final long BATCH_MS = 250;
   private static final int COARSE_UP_TO_RATE = 100;
 
   /**
@@ -49,6 +52,7 @@ public final class WorkloadGenerator {
   private final WriteLedger ledger;
   private final OperationRecorder recorder;
   private final ScheduledExecutorService thread;
+  private final LongSupplier runningMicros;
   private final Random random;
   private final String keyPrefix;
   private final AtomicInteger inFlight = new AtomicInteger();
@@ -59,13 +63,14 @@ public final class WorkloadGenerator {
   private boolean running;
   private boolean batched;
   private @Nullable ScheduledFuture<?> ticking;
-  private long startedNanos;
+  private long startedMicros;
   private long issued;
   private long written;
   private long extraIssued;
   private long hotIssued;
 
   /**
+   * @param runningMicros a clock that stands still while the machine pauses
    * @param keyPrefix distinguishes the keys from those of earlier runs with the same data
    */
   public WorkloadGenerator(
@@ -73,6 +78,7 @@ public final class WorkloadGenerator {
       WriteLedger ledger,
       OperationRecorder recorder,
       ScheduledExecutorService thread,
+      LongSupplier runningMicros,
       WorkloadSettings settings,
       long seed,
       String keyPrefix) {
@@ -80,6 +86,7 @@ public final class WorkloadGenerator {
     this.ledger = ledger;
     this.recorder = recorder;
     this.thread = thread;
+    this.runningMicros = runningMicros;
     this.settings = settings;
     this.random = new Random(seed);
     this.keyPrefix = keyPrefix;
@@ -91,12 +98,14 @@ public final class WorkloadGenerator {
 
   /** Changes the settings. */
   public synchronized void apply(WorkloadSettings next) {
+    tick();
     settings = next;
     restart();
   }
 
   /** Changes the load that faults add. */
   public synchronized void setExtraLoad(ExtraLoad next) {
+    tick();
     int before = rate();
     strain = next;
     if (rate() != before) {
@@ -133,8 +142,8 @@ public final class WorkloadGenerator {
 
   private void restart() {
     stop();
-    if (rate() > 0 && !held) {
-      startedNanos = System.nanoTime();
+    if (rate() > 0) {
+      startedMicros = runningMicros.getAsLong();
       issued = 0;
       running = true;
       schedule();
@@ -144,13 +153,19 @@ public final class WorkloadGenerator {
   private void schedule() {
     cancelTick();
     if (running && !isBatched()) {
-      long tick = rate() <= COARSE_UP_TO_RATE || isOverload() ? COARSE_TICK_MS : FINE_TICK_MS;
-      ticking = thread.scheduleWithFixedDelay(this::tick, 0, tick, TimeUnit.MILLISECONDS);
+      ticking = thread.scheduleWithFixedDelay(this::tick, 0, tickMs(), TimeUnit.MILLISECONDS);
     }
   }
 
+  private long tickMs() {
+    if (isBatched()) {
+      return BATCH_MS;
+    }
+    return rate() <= COARSE_UP_TO_RATE || isOverload() ? COARSE_TICK_MS : FINE_TICK_MS;
+  }
+
   private boolean isBatched() {
-    return batched && rate() <= COARSE_UP_TO_RATE;
+    return held || (batched && rate() <= COARSE_UP_TO_RATE);
   }
 
   /**
@@ -158,6 +173,7 @@ public final class WorkloadGenerator {
    * #sendBatch}. When this ends, the operations that are due are sent at once.
    */
   public synchronized void setBatched(boolean on) {
+    sendBatch();
     boolean before = isBatched();
     batched = on;
     if (isBatched() != before) {
@@ -187,14 +203,15 @@ public final class WorkloadGenerator {
     }
   }
 
-  /** Pauses the load until it is released, whatever the settings are. */
+  /** Makes the clients wait, whatever the settings are. What becomes due meanwhile is not sent. */
   public synchronized void pause() {
     held = true;
-    stop();
+    schedule();
   }
 
   /** Continues after {@link #pause}. */
   public synchronized void resume() {
+    tick();
     held = false;
     restart();
   }
@@ -208,22 +225,25 @@ public final class WorkloadGenerator {
     if (!running) {
       return;
     }
-    double seconds = (System.nanoTime() - startedNanos) / 1e9;
-    long due = (long) (seconds * rate());
-    // Operations that were missed during a pause of this process are not sent afterwards.
-    issued = Math.max(issued, due - rate() / (rate() <= COARSE_UP_TO_RATE ? 2 : 4) - 1);
+    long elapsedMicros = runningMicros.getAsLong() - startedMicros;
+    long due = elapsedMicros * rate() / 1_000_000;
+    // Sending all that a blocked client has missed would be a burst that no fault asked for.
+    long lastMissed = due - rate() / (rate() <= COARSE_UP_TO_RATE ? 2 : 4) - 1;
     while (issued < due) {
       issued++;
-      issue();
+      // An operation is due with the tick or batch that follows its place in the schedule.
+      long dueMicros = issued * 1_000_000 / rate() + tickMs() * 1_000;
+      issue(Math.max(0, elapsedMicros - dueMicros), issued <= lastMissed);
     }
   }
 
-  private void issue() {
+  private void issue(long lateMicros, boolean missed) {
     boolean extra = strain.extraPerSecond() > 0 && random.nextInt(rate()) < strain.extraPerSecond();
     RequestMix mix = isOverload() ? OVERLOAD_MIX : settings.classes();
     boolean allNormal = mix.criticalPercent() + mix.batchPercent() == 0;
     RequestPriority priority = randomPriority(extra && allNormal ? BURST_PRIORITIES : mix);
-    if (inFlight.get() >= inFlightLimit(priority)) {
+    if (missed || held || inFlight.get() >= inFlightLimit(priority)) {
+      gateway.recordNotSent(priority, lateMicros);
       return;
     }
     if (extra || isOverload()) {
@@ -239,7 +259,10 @@ public final class WorkloadGenerator {
     inFlight.incrementAndGet();
     if (write) {
       String value = nextValue();
-      submit(new RequestClass(RequestKind.WRITE, priority), new Operation.Put(key, value))
+      submit(
+              new RequestClass(RequestKind.WRITE, priority),
+              new Operation.Put(key, value),
+              lateMicros)
           .whenComplete(
               (result, error) -> {
                 ledger.recordWrite(key, value, result);
@@ -251,7 +274,7 @@ public final class WorkloadGenerator {
           kind == RequestKind.SCAN ? new Operation.Scan(keyPrefix) : new Operation.Get(key);
       OptionalLong restores = ledger.settledRestores();
       long floor = ledger.acknowledgedRevision(key);
-      submit(new RequestClass(kind, priority), read)
+      submit(new RequestClass(kind, priority), read, lateMicros)
           .whenComplete(
               (result, error) -> {
                 if (read instanceof Operation.Get) {
@@ -275,8 +298,9 @@ public final class WorkloadGenerator {
     return IN_FLIGHT_LIMIT + (reserved ? Gateway.CRITICAL_RESERVE : 0);
   }
 
-  private CompletableFuture<OperationResult> submit(RequestClass request, Operation operation) {
-    return recorder.track(CLIENT, operation, () -> gateway.submit(request, operation));
+  private CompletableFuture<OperationResult> submit(
+      RequestClass request, Operation operation, long lateMicros) {
+    return recorder.track(CLIENT, operation, () -> gateway.submit(request, operation, lateMicros));
   }
 
   private RequestPriority randomPriority(RequestMix mix) {

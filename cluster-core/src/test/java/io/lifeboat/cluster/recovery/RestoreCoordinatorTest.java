@@ -102,7 +102,14 @@ class RestoreCoordinatorTest {
   @SuppressWarnings("NullAway") // a load that is off uses neither gateway nor thread
   private WorkloadGenerator idleLoad() {
     return new WorkloadGenerator(
-        null, ledger, recorder, null, WorkloadSettings.DEFAULT.withEnabled(false), 1, "run/");
+        null,
+        ledger,
+        recorder,
+        null,
+        () -> 0,
+        WorkloadSettings.DEFAULT.withEnabled(false),
+        1,
+        "run/");
   }
 
   private OperationResult.Ok apply(String operation, byte[] argument) {

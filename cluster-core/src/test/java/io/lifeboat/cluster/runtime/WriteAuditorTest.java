@@ -43,6 +43,7 @@ class WriteAuditorTest {
           writes,
           new OperationRecorder(() -> System.nanoTime() / 1_000, "k", true),
           timer,
+          () -> System.nanoTime() / 1_000,
           WRITES,
           1,
           "k");

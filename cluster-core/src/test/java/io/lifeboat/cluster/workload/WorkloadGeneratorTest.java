@@ -60,6 +60,7 @@ class WorkloadGeneratorTest {
           new WriteLedger(),
           new OperationRecorder(nowhere::nowMicros, "k", true),
           timer,
+          nowhere::nowMicros,
           WorkloadSettings.DEFAULT,
           1,
           "k");

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.fact.Fact;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +24,20 @@ public record ClientView(
     long totalRefused,
     long totalFailed,
     long totalNotKnown,
-    Fact.@Nullable WritesCounted writes) {
+    Fact.@Nullable WritesCounted writes,
+    ServiceAccount account) {
   public static final ClientView NONE =
-      new ClientView(0, 0, 0, 0, 0, Double.NaN, Double.NaN, 0, 0, 0, 0, null);
+      new ClientView(0, 0, 0, 0, 0, Double.NaN, Double.NaN, 0, 0, 0, 0, null, ServiceAccount.EMPTY);
 
   public ClientView with(Fact.WritesCounted counted) {
+    return with(counted, account);
+  }
+
+  public ClientView with(ServiceAccount next) {
+    return with(writes, next);
+  }
+
+  private ClientView with(Fact.@Nullable WritesCounted counted, ServiceAccount next) {
     return new ClientView(
         acknowledgedPerSecond,
         writesPerSecond,
@@ -40,6 +50,7 @@ public record ClientView(
         totalRefused,
         totalFailed,
         totalNotKnown,
-        counted);
+        counted,
+        next);
   }
 }

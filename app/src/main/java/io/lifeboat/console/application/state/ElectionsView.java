@@ -1,8 +1,8 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

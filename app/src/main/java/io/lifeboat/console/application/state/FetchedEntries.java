@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.collect.BinarySearch;
 import io.lifeboat.cluster.model.LogEntry;
-import io.lifeboat.console.application.state.timeline.BinarySearch;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.collect.BinarySearch;
 import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TermRun;
-import io.lifeboat.console.application.state.timeline.BinarySearch;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

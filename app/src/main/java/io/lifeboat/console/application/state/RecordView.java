@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.model.Failover;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.List;
 
 /**

@@ -1,10 +1,12 @@
 package io.lifeboat.console.cli.run;
 
+import io.lifeboat.cluster.account.AccountSummary;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.ScenarioReport;
+import io.lifeboat.console.application.state.narration.AccountFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.KeysByName;
@@ -35,6 +37,10 @@ final class RunTable {
     String obstacle = report.obstacle();
     if (obstacle != null) {
       out.println(obstacle);
+    }
+    AccountSummary account = report.clients() == null ? null : report.clients().requests();
+    if (account != null) {
+      AccountFormatter.sentences(account).stream().map(messages::format).forEach(out::println);
     }
     printOperations(report.operations());
     out.println(

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.recording.replay;
 
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -8,7 +9,6 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.console.application.recording.replay.Landmark.Kind;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.alarm.AlarmMsg;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.recording.replay;
 
-import io.lifeboat.console.application.state.timeline.BinarySearch;
+import io.lifeboat.cluster.collect.BinarySearch;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;

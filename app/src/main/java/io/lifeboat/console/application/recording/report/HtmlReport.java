@@ -91,7 +91,9 @@ public final class HtmlReport {
   }
 
   private List<Section> sections() {
-    Section service = new Section(ReportMsg.SERVICE, null, words.service(report.service()), null);
+    Section service =
+        new Section(
+            ReportMsg.SERVICE, null, words.service(report.service(), report.requests()), null);
     List<Section> sections =
         new ArrayList<>(List.of(failovers(), service, alarms(), repairs(), commands(), safety()));
     if (!report.notes().isEmpty()) {

@@ -59,6 +59,9 @@ final class JsonReport {
     }
     tree.put("summary", words.summary(report));
     tree.put("service", report.service());
+    if (report.requests() != null) {
+      tree.put("requests", report.requests());
+    }
     tree.put("servedShare", nullIfNaN(report.service().servedShare()));
     tree.put("availability", nullIfNaN(report.service().availability()));
     tree.put("failovers", report.failovers().stream().map(JsonReport::failover).toList());

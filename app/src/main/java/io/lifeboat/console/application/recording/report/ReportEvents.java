@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.recording.report;
 
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.console.application.state.ClusterEvent;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.recording.report;
 
+import io.lifeboat.cluster.account.AccountSummary;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.LogbookCommand;
@@ -13,6 +14,7 @@ import io.lifeboat.console.application.recording.report.RunReport.SubmittedComma
 import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.SafetyView.PropertyResult;
 import io.lifeboat.console.application.state.SafetyView.Verdict;
+import io.lifeboat.console.application.state.narration.AccountFormatter;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.state.narration.Wording;
@@ -30,7 +32,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +92,7 @@ final class ReportFormatter {
   /** A short summary of the run. */
   List<String> summary(RunReport report) {
     List<String> said = new ArrayList<>();
+    describeRequests(report.service(), report.requests()).findFirst().ifPresent(said::add);
     long faults =
         report.last().timeline().endedFaults().droppedCount()
             + report.last().timeline().endedFaults().size()
@@ -118,7 +120,6 @@ final class ReportFormatter {
           .max()
           .ifPresent(longest -> said.add(get(ReportMsg.SUMMARY_LONGEST, toDuration(longest))));
     }
-    describeServedShare(report.service()).ifPresent(said::add);
     said.add(describeAvailability(report.service()));
     long answered =
         report.alarms().stream().filter(alarm -> alarm.acknowledgedMicros() != null).count();
@@ -134,13 +135,18 @@ final class ReportFormatter {
   }
 
   /** This comes first, because a service that refuses most requests still answers all the time. */
-  private Optional<String> describeServedShare(ServiceStatistics service) {
+  /** An older recording has no account, and knows only the requests that were sent. */
+  private Stream<String> describeRequests(
+      ServiceStatistics service, @Nullable AccountSummary account) {
+    if (account != null) {
+      return AccountFormatter.sentences(account).stream().map(messages::format);
+    }
     if (service.requests() == 0) {
-      return Optional.empty();
+      return Stream.empty();
     }
     // Rounded down, so that only a run without a single miss has 100 %.
     double percent = Math.floor(service.servedShare() * 10_000) / 100;
-    return Optional.of(
+    return Stream.of(
         get(ReportMsg.SERVICE_SHARE, percent, service.acknowledged(), service.requests()));
   }
 
@@ -167,7 +173,7 @@ final class ReportFormatter {
         : ReportMsg.SUMMARY_SAFETY_NOT_KNOWN;
   }
 
-  List<String> service(ServiceStatistics service) {
+  List<String> service(ServiceStatistics service, @Nullable AccountSummary account) {
     double availability = service.availability();
     Stream<String> details =
         Stream.of(
@@ -187,7 +193,7 @@ final class ReportFormatter {
                 service.refused(),
                 service.failed(),
                 service.notKnown()));
-    return Stream.concat(describeServedShare(service).stream(), details).toList();
+    return Stream.concat(describeRequests(service, account), details).toList();
   }
 
   private static String duration(double ms) {

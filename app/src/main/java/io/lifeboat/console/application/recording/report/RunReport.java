@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.recording.report;
 
+import io.lifeboat.cluster.account.AccountSummary;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
@@ -67,6 +68,11 @@ public record RunReport(
     deeds = List.copyOf(deeds);
     repairs = List.copyOf(repairs);
     notes = List.copyOf(notes);
+  }
+
+  /** What clients got; null without requests, and for older recordings. */
+  public @Nullable AccountSummary requests() {
+    return AccountSummary.of(last.client().account());
   }
 
   /** The nodes that ran at some time. A node that was added but never started is not among them. */

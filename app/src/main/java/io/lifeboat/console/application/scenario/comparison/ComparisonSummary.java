@@ -66,6 +66,20 @@ public final class ComparisonSummary {
       List.of(
           new Criterion(ComparisonMsg.DIFFERS_LOST, 1, 1, ComparisonMetric.LOST),
           new Criterion(ComparisonMsg.DIFFERS_WRONG, 1, 1, ComparisonMetric.WRONG),
+          new Criterion(
+              ComparisonMsg.DIFFERS_CRITICAL_NOT_SERVED,
+              10,
+              1.5,
+              ComparisonMetric.CRITICAL_NOT_SERVED),
+          new Criterion(
+              ComparisonMsg.DIFFERS_NOT_SERVED,
+              10,
+              1.5,
+              List.of(
+                  ComparisonMetric.REFUSED,
+                  ComparisonMetric.FAILED,
+                  ComparisonMetric.NOT_KNOWN,
+                  ComparisonMetric.NOT_SENT)),
           new Criterion(ComparisonMsg.DIFFERS_UNAVAILABLE, 500, 1.5, ComparisonMetric.UNAVAILABLE),
           new Criterion(
               ComparisonMsg.DIFFERS_IN_VAIN,

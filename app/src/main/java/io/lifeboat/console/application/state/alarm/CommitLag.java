@@ -1,12 +1,12 @@
 package io.lifeboat.console.application.state.alarm;
 
+import io.lifeboat.cluster.collect.BinarySearch;
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.NodeSet;
-import io.lifeboat.console.application.state.timeline.BinarySearch;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.lifeboat.console.application.state.narration;
 
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.console.application.state.narration.NarrationHistory.ReportedEvent;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.Arrays;

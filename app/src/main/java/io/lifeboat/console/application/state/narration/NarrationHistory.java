@@ -1,12 +1,12 @@
 package io.lifeboat.console.application.state.narration;
 
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.console.application.state.ClusterEvent;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.lifeboat.console.application.state.narration;
 
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.narration.NarrationHistory.NarrationState;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import io.lifeboat.console.application.text.FactsMsg;
 import java.util.ArrayList;
 import java.util.List;

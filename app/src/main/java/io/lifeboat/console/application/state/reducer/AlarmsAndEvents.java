@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.reducer;
 
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -11,7 +12,6 @@ import io.lifeboat.console.application.state.narration.NarrationContext;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
 import io.lifeboat.console.application.state.narration.NarrationHistory.NarrationState;
 import io.lifeboat.console.application.state.narration.Narrator;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.List;
 
 /** The part of a {@link ConsoleReducer} step that updates the alarms and the event log. */

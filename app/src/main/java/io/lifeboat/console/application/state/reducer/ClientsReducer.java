@@ -104,6 +104,7 @@ final class ClientsReducer {
         before.totalRefused() + f.refused(),
         before.totalFailed() + f.failed(),
         before.totalNotKnown() + f.notKnown(),
-        before.writes());
+        before.writes(),
+        before.account());
   }
 }

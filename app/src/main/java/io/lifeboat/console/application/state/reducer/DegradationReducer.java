@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.reducer;
 
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.ClassTreatment;
@@ -22,7 +23,6 @@ import io.lifeboat.console.application.state.DegradationView.SwitchView;
 import io.lifeboat.console.application.state.DegradationView.TraceEntry;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import io.lifeboat.console.application.text.DegradationMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.reducer;
 
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -8,7 +9,6 @@ import io.lifeboat.console.application.state.ElectionsView;
 import io.lifeboat.console.application.state.ElectionsView.SplitVote;
 import io.lifeboat.console.application.state.LeaderContactView;
 import io.lifeboat.console.application.state.VoteRoundView;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -238,6 +238,7 @@ record FactRouter(StateBuilder draft) {
   }
 
   private void onGatewayFigures(Fact.GatewayFigures f) {
+    draft.client = draft.client.with(draft.client.account().next(f, draft.at));
     draft.degradation = DegradationReducer.onGatewayFigures(draft.degradation, f, draft.at);
     draft.setTrends(draft.buffers.plusFigures(f, draft.at));
   }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.reducer;
 
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
@@ -12,7 +13,6 @@ import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.FaultsView;
 import io.lifeboat.console.application.state.InjectedDamage;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

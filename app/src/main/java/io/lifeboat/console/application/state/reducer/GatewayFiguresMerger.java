@@ -2,7 +2,9 @@ package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.ClassFigures;
+import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.PriorityFigures;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,6 +13,8 @@ import java.util.stream.Stream;
  * period.
  */
 final class GatewayFiguresMerger {
+  private static final int MAX_REPORTS = 4_096;
+
   private GatewayFiguresMerger() {}
 
   static Fact.GatewayFigures merge(Fact.GatewayFigures earlier, Fact.GatewayFigures later) {
@@ -38,6 +42,8 @@ final class GatewayFiguresMerger {
                         .map(was -> sum(was, now))
                         .orElse(now))
             .toList();
+    List<DueRequests> before = earlier.requests();
+    List<DueRequests> after = later.requests();
     return new Fact.GatewayFigures(
         earlier.periodMs() + later.periodMs(),
         classes,
@@ -46,7 +52,32 @@ final class GatewayFiguresMerger {
         later.inFlight(),
         later.inFlightLimit(),
         earlier.retries() + later.retries(),
-        later.retryBudget());
+        later.retryBudget(),
+        before == null || after == null ? null : sum(before, after));
+  }
+
+  /** Beyond the limit, requests go to the last slot of their priority, so that none is lost. */
+  private static List<DueRequests> sum(List<DueRequests> earlier, List<DueRequests> later) {
+    List<DueRequests> all = new ArrayList<>(earlier);
+    for (DueRequests news : later) {
+      int place =
+          all.size() < MAX_REPORTS
+              ? -1
+              : all.stream().map(DueRequests::priority).toList().lastIndexOf(news.priority());
+      if (place < 0) {
+        all.add(news);
+      } else {
+        DueRequests last = all.get(place);
+        all.set(
+            place,
+            new DueRequests(
+                last.slotMs(),
+                last.priority(),
+                last.counts().plus(news.counts()),
+                last.latencies().plus(news.latencies())));
+      }
+    }
+    return all;
   }
 
   private static boolean isSameClass(ClassFigures one, ClassFigures other) {

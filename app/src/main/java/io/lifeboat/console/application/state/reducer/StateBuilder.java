@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.checker.SafetyChecker;
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.FailoverTracker;
 import io.lifeboat.cluster.model.Failover;
@@ -28,7 +29,6 @@ import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
 import io.lifeboat.console.application.state.reducer.ClientsReducer.Buffers;
 import io.lifeboat.console.application.state.reducer.LeaderResolver.ElectionWinner;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import io.lifeboat.console.application.state.timeline.TimelineView;
 import java.util.List;

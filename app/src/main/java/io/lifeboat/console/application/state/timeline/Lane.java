@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.state.timeline;
 
+import io.lifeboat.cluster.collect.BinarySearch;
+import io.lifeboat.cluster.collect.Chronicle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.timeline;
 
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.recording.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
@@ -20,7 +21,6 @@ import io.lifeboat.console.application.recording.report.RunReport;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
-import io.lifeboat.console.application.state.timeline.Chronicle;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.io.IOException;

@@ -254,7 +254,7 @@ class RunReportTest {
     RunReport.ServiceStatistics service =
         new RunReport.ServiceStatistics(9_397, 603, 0, 603, 1, 82_547, 195_007, 0, 0);
 
-    assertThat(new ReportFormatter(ENGLISH).service(service).getFirst())
+    assertThat(new ReportFormatter(ENGLISH).service(service, null).getFirst())
         .isEqualTo("29.74 % of the requests were served: 82,547 of 277,554.");
   }
 
@@ -263,7 +263,7 @@ class RunReportTest {
     RunReport.ServiceStatistics service =
         new RunReport.ServiceStatistics(9_000, 737.6, 0, 737.6, 1, 900, 0, 0, 0);
 
-    assertThat(new ReportFormatter(ENGLISH).service(service))
+    assertThat(new ReportFormatter(ENGLISH).service(service, null))
         .contains("Outages: one, which lasted 738 ms.")
         .anySatisfy(line -> assertThat(line).contains("outages lasted 0:00:00.738."));
   }
@@ -274,6 +274,6 @@ class RunReportTest {
     RunReport.ServiceStatistics service =
         new RunReport.ServiceStatistics(9_000, outages * 500, 0, 600, outages, 900, 0, 0, 0);
 
-    assertThat(new ReportFormatter(ENGLISH).service(service)).contains(expected);
+    assertThat(new ReportFormatter(ENGLISH).service(service, null)).contains(expected);
   }
 }

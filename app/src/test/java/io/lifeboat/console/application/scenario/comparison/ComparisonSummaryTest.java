@@ -1,7 +1,11 @@
 package io.lifeboat.console.application.scenario.comparison;
 
+import static io.lifeboat.console.application.scenario.comparison.ComparisonMetric.FAILED;
 import static io.lifeboat.console.application.scenario.comparison.ComparisonMetric.LOST;
+import static io.lifeboat.console.application.scenario.comparison.ComparisonMetric.NOT_KNOWN;
+import static io.lifeboat.console.application.scenario.comparison.ComparisonMetric.NOT_SENT;
 import static io.lifeboat.console.application.scenario.comparison.ComparisonMetric.P99;
+import static io.lifeboat.console.application.scenario.comparison.ComparisonMetric.REFUSED;
 import static io.lifeboat.console.application.scenario.comparison.ComparisonMetric.UNAVAILABLE;
 import static io.lifeboat.console.application.text.ComparisonMsg.VERDICT_BROKEN;
 import static io.lifeboat.console.application.text.ComparisonMsg.VERDICT_HOLDS;
@@ -44,6 +48,21 @@ class ComparisonSummaryTest {
         .isEqualTo(
             "“low” lost one acknowledged write, and “medium” lost 0. “none” was unavailable for 9.0"
                 + " s, and “medium” for 1.5 s. The scenario’s checks were broken only on “none”.");
+  }
+
+  @Test
+  void unsentRequestsCountAsNotServed() {
+    assertThat(
+            summary(
+                column(
+                    "none",
+                    VERDICT_HOLDS,
+                    Map.of(REFUSED, 0, FAILED, 10, NOT_KNOWN, 8, NOT_SENT, 800)),
+                column(
+                    "medium",
+                    VERDICT_HOLDS,
+                    Map.of(REFUSED, 3, FAILED, 0, NOT_KNOWN, 0, NOT_SENT, 0))))
+        .startsWith("818 requests were not served on “none”, and 3 on “medium”.");
   }
 
   @Test

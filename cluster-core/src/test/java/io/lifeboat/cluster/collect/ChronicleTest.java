@@ -1,4 +1,4 @@
-package io.lifeboat.console.application.state.timeline;
+package io.lifeboat.cluster.collect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.lifeboat.console.application.state.timeline;
+package io.lifeboat.cluster.collect;
 
 import java.util.AbstractList;
 import java.util.ArrayList;

@@ -1,0 +1,43 @@
+package io.lifeboat.console.application.state.narration;
+
+import io.lifeboat.cluster.account.AccountSummary;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.console.application.text.AccountMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Says what the clients got in a whole run. */
+public final class AccountFormatter {
+  private AccountFormatter() {}
+
+  /** The share that was served comes first. */
+  public static List<Text> sentences(AccountSummary account) {
+    RequestCounts all = account.all().counts();
+    RequestCounts critical = account.critical().counts();
+    List<Text> said = new ArrayList<>(List.of(share(AccountMsg.SERVED, all)));
+    if (all.notServed() > 0) {
+      said.add(
+          Text.of(
+              AccountMsg.NOT_SERVED, all.refused(), all.failed(), all.notKnown(), all.notSent()));
+      if (critical.ended() > 0) {
+        said.add(share(AccountMsg.CRITICAL_SERVED, critical));
+      }
+    }
+    if (all.fromReplica() > 0) {
+      said.add(Text.of(AccountMsg.FROM_REPLICA, all.fromReplica()));
+    }
+    if (all.open() > 0) {
+      said.add(Text.of(AccountMsg.STILL_OPEN, all.open()));
+    }
+    Long p99Ms = account.all().p99Ms();
+    if (p99Ms != null) {
+      said.add(Text.of(AccountMsg.LATENCY, p99Ms));
+    }
+    return said;
+  }
+
+  private static Text share(AccountMsg words, RequestCounts counts) {
+    return Text.of(words, counts.answeredPercent(), counts.answered(), counts.ended());
+  }
+}

@@ -1,0 +1,92 @@
+package io.lifeboat.console.cli;
+
+import io.lifeboat.cluster.account.ServiceAccount;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.RequestCounts;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Compares the outcomes in the clients' account with the load's rate times the time in which it
+ * ran. Rate and time come from the settings, the faults and the client history, not from the
+ * account.
+ */
+final class AccountCheck {
+  private final Map<CommandId, Command> commands = new HashMap<>();
+  private final Map<String, Command> faults = new HashMap<>();
+  private ServiceAccount account = ServiceAccount.EMPTY;
+  private int usualRate;
+  private int highestRate;
+  private long countedUntilMicros;
+  private double expected;
+
+  private AccountCheck(long loadStartMicros) {
+    countedUntilMicros = loadStartMicros;
+  }
+
+  /** Describes a difference of more than 1 % and one batch. */
+  static Optional<String> mismatchIn(List<FactRecord> facts) {
+    AccountCheck check = new AccountCheck(firstOperationMicros(facts));
+    facts.forEach(check::accept);
+    RequestCounts counts = check.account.total().counts();
+    double allowed = Math.max(check.expected / 100, check.highestRate / 4.0);
+    return Math.abs(counts.ended() - check.expected) <= allowed && counts.ended() == counts.due()
+        ? Optional.empty()
+        : Optional.of(Math.round(check.expected) + " were due, but the account has " + counts);
+  }
+
+  private static long firstOperationMicros(List<FactRecord> facts) {
+    return facts.stream()
+        .map(FactRecord::fact)
+        .filter(Fact.OperationHistory.class::isInstance)
+        .flatMap(fact -> ((Fact.OperationHistory) fact).operations().stream())
+        .mapToLong(operation -> operation.calledMicros())
+        .min()
+        .orElse(0);
+  }
+
+  private void accept(FactRecord record) {
+    account = account.next(record);
+    highestRate = Math.max(highestRate, rate());
+    expected += rate() * Math.max(0, record.atMicros() - countedUntilMicros) / 1e6;
+    countedUntilMicros = Math.max(countedUntilMicros, record.atMicros());
+    switch (record.fact()) {
+      case Fact.MachinePaused pause ->
+          countedUntilMicros =
+              Math.max(countedUntilMicros, record.atMicros() + pause.pausedMs() * 1_000);
+      case Fact.WorkloadChanged(var load) ->
+          usualRate = load.enabled() ? load.operationsPerSecond() : 0;
+      case Fact.CommandRequested request -> {
+        commands.put(request.id(), request.command());
+        if (request.command() instanceof OperatorCommand.ClientRead
+            || request.command() instanceof OperatorCommand.ClientWrite) {
+          expected++;
+        }
+      }
+      case Fact.FaultChanged fault when fault.phase().isActive() ->
+          faults.putIfAbsent(fault.id(), commands.get(record.cause()));
+      case Fact.FaultChanged fault -> faults.remove(fault.id());
+      default -> {}
+    }
+  }
+
+  private int rate() {
+    int base = usualRate;
+    int extra = 0;
+    for (Command fault : faults.values()) {
+      if (fault instanceof NemesisCommand.Overload overload) {
+        base = overload.requestsPerSecond();
+      } else if (fault instanceof NemesisCommand.LoadBurst burst) {
+        extra += burst.operationsPerSecond();
+      }
+    }
+    return base + Math.min(extra, NemesisCommand.LoadBurst.MAX_RATE);
+  }
+}

@@ -1,0 +1,57 @@
+package io.lifeboat.cluster.account;
+
+import io.lifeboat.cluster.model.DueRequests;
+import io.lifeboat.cluster.model.Latencies;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.RequestPriority;
+import java.util.EnumMap;
+import java.util.Map;
+
+/** The outcomes and latencies of some requests, by priority. */
+public record Requests(Map<RequestPriority, Figures> priorities) {
+  public static final Requests NONE = new Requests(Map.of());
+
+  /** Those of one priority. Older recordings have no latencies. */
+  public record Figures(RequestCounts counts, Latencies latencies) {
+    Figures plus(Figures other) {
+      return new Figures(counts.plus(other.counts), latencies.plus(other.latencies));
+    }
+  }
+
+  public Requests {
+    priorities = Map.copyOf(priorities);
+  }
+
+  static Requests of(DueRequests report) {
+    return new Requests(
+        Map.of(report.priority(), new Figures(report.counts(), report.latencies())));
+  }
+
+  public Requests only(RequestPriority priority) {
+    Figures figures = priorities.get(priority);
+    return figures == null ? NONE : new Requests(Map.of(priority, figures));
+  }
+
+  public RequestCounts counts() {
+    RequestCounts sum = RequestCounts.NONE;
+    for (Figures each : priorities.values()) {
+      sum = sum.plus(each.counts);
+    }
+    return sum;
+  }
+
+  public Latencies latencies() {
+    return priorities.values().stream()
+        .map(Figures::latencies)
+        .reduce(Latencies.NONE, Latencies::plus);
+  }
+
+  public Requests plus(Requests other) {
+    if (priorities.isEmpty() || other.priorities.isEmpty()) {
+      return priorities.isEmpty() ? other : this;
+    }
+    Map<RequestPriority, Figures> sum = new EnumMap<>(priorities);
+    other.priorities.forEach((priority, figures) -> sum.merge(priority, figures, Figures::plus));
+    return new Requests(sum);
+  }
+}

@@ -1,0 +1,98 @@
+package io.lifeboat.cluster.account;
+
+import io.lifeboat.cluster.collect.BinarySearch;
+import io.lifeboat.cluster.collect.Chronicle;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.ClassFigures;
+import io.lifeboat.cluster.model.DueRequests;
+import io.lifeboat.cluster.model.Latencies;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.RequestKind;
+import java.util.List;
+
+/**
+ * The one account of what clients got, as an immutable fold of facts. A request belongs to the time
+ * at which it was due, however late it ended.
+ *
+ * @param total all requests of the run
+ * @param slots the last slots of time that had requests, oldest first
+ * @param knowsDueTimes false for older recordings. They lack latencies and unsent requests, and a
+ *     request belongs to the time at which it ended
+ */
+public record ServiceAccount(Requests total, Chronicle<Slot> slots, boolean knowsDueTimes) {
+  /** 68 minutes, which covers the longest scenario. */
+  private static final int MAX_SLOTS = 16_384;
+
+  public static final long SLOT_MICROS = DueRequests.SLOT_MS * 1_000;
+  public static final ServiceAccount EMPTY =
+      new ServiceAccount(Requests.NONE, Chronicle.ofCapacity(MAX_SLOTS), true);
+
+  /** The requests that were due in {@link #SLOT_MICROS} from this time on. */
+  public record Slot(long fromMicros, Requests requests) {}
+
+  public ServiceAccount next(FactRecord record) {
+    return record.fact() instanceof Fact.GatewayFigures figures
+        ? next(figures, record.atMicros())
+        : this;
+  }
+
+  public ServiceAccount next(Fact.GatewayFigures figures, long atMicros) {
+    List<DueRequests> reports = figures.requests();
+    Requests added = Requests.NONE;
+    Chronicle<Slot> next = slots;
+    for (DueRequests report : reports == null ? byEndTime(figures, atMicros) : reports) {
+      Requests requests = Requests.of(report);
+      added = added.plus(requests);
+      next = add(next, new Slot(report.slotMs() * 1_000, requests));
+    }
+    return new ServiceAccount(total.plus(added), next, knowsDueTimes && reports != null);
+  }
+
+  /** If a slot is first reported after a later one, its requests go to that one. */
+  private static Chronicle<Slot> add(Chronicle<Slot> slots, Slot news) {
+    int place = firstFrom(slots, news.fromMicros);
+    if (place == slots.size()) {
+      return slots.plus(news);
+    }
+    Slot known = slots.get(place);
+    return slots.with(place, new Slot(known.fromMicros, known.requests.plus(news.requests)));
+  }
+
+  private static int firstFrom(List<Slot> slots, long micros) {
+    return BinarySearch.first(0, slots.size(), place -> slots.get(place).fromMicros >= micros);
+  }
+
+  private static List<DueRequests> byEndTime(Fact.GatewayFigures figures, long atMicros) {
+    long slotMs = DueRequests.slotMsOf(atMicros - SLOT_MICROS / 2);
+    return figures.classes().stream()
+        .filter(each -> each.kind() != RequestKind.ADMIN && each.ended() > 0)
+        .map(each -> new DueRequests(slotMs, each.priority(), counts(each), Latencies.NONE))
+        .toList();
+  }
+
+  private static RequestCounts counts(ClassFigures ended) {
+    long local = ended.kind() == RequestKind.LOCAL_READ ? ended.stale() : 0;
+    return new RequestCounts(
+        ended.ended(),
+        ended.full() + local,
+        ended.stale() - local,
+        ended.refused(),
+        ended.failed(),
+        ended.notKnown(),
+        0);
+  }
+
+  /** The slots whose middle is in this time, so that adjacent times share none. */
+  public List<Slot> slotsBetween(long fromMicros, long toMicros) {
+    int first = firstFrom(slots, fromMicros - SLOT_MICROS / 2);
+    return slots.subList(first, Math.max(first, firstFrom(slots, toMicros - SLOT_MICROS / 2)));
+  }
+
+  /** The requests that were due in this time. */
+  public Requests between(long fromMicros, long toMicros) {
+    return slotsBetween(fromMicros, toMicros).stream()
+        .map(Slot::requests)
+        .reduce(Requests.NONE, Requests::plus);
+  }
+}

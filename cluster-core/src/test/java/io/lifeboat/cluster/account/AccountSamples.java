@@ -1,0 +1,28 @@
+package io.lifeboat.cluster.account;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.BreakerState;
+import io.lifeboat.cluster.model.BreakerView;
+import io.lifeboat.cluster.model.DueRequests;
+import java.util.List;
+
+/** Facts for the clients' account. */
+public final class AccountSamples {
+  static final BreakerView BREAKER =
+      new BreakerView(BreakerState.CLOSED, 0, null, null, 10_000, 20, null);
+
+  private AccountSamples() {}
+
+  /** The account after one fact for each report. */
+  public static ServiceAccount accountOf(List<DueRequests> reports) {
+    ServiceAccount account = ServiceAccount.EMPTY;
+    for (DueRequests report : reports) {
+      account =
+          account.next(
+              new Fact.GatewayFigures(
+                  250, List.of(), List.of(), BREAKER, 0, 0, 0, 0, List.of(report)),
+              0);
+    }
+    return account;
+  }
+}

@@ -1,0 +1,85 @@
+package io.lifeboat.cluster.account;
+
+import static io.lifeboat.cluster.account.AccountSamples.accountOf;
+import static io.lifeboat.cluster.model.RequestPriority.CRITICAL;
+import static io.lifeboat.cluster.model.RequestPriority.NORMAL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.ClassFigures;
+import io.lifeboat.cluster.model.DueRequests;
+import io.lifeboat.cluster.model.Latencies;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.RequestKind;
+import java.util.List;
+import java.util.stream.LongStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.LongRange;
+import org.junit.jupiter.api.Test;
+
+class ServiceAccountTest {
+  private static DueRequests served(long slot) {
+    return new DueRequests(
+        slot * DueRequests.SLOT_MS, NORMAL, new RequestCounts(1, 1, 0, 0, 0, 0, 0), Latencies.NONE);
+  }
+
+  @Test
+  void timeoutBelongsToTimeAtWhichRequestWasDue() {
+    DueRequests due =
+        new DueRequests(1_000, CRITICAL, new RequestCounts(5, 0, 0, 0, 0, 0, 0), Latencies.NONE);
+    DueRequests ended =
+        new DueRequests(1_000, CRITICAL, new RequestCounts(0, 0, 0, 0, 0, 5, 0), Latencies.NONE);
+    assertThat(accountOf(List.of(due)).total().counts().open()).isEqualTo(5);
+
+    ServiceAccount account = accountOf(List.of(due, served(24), ended));
+
+    assertThat(account.between(0, 2_000_000).counts())
+        .isEqualTo(new RequestCounts(5, 0, 0, 0, 0, 5, 0));
+    assertThat(account.total().only(NORMAL).counts().answeredPercent()).isEqualTo(100);
+    assertThat(account.total().counts().answeredPercent()).isEqualTo(16.66);
+  }
+
+  @Property(tries = 200)
+  void adjacentTimesAddUpToTotal(
+      @ForAll List<@LongRange(max = 40) Long> slots,
+      @ForAll @LongRange(max = 10_000_000) long cutMicros) {
+    ServiceAccount account = accountOf(slots.stream().map(ServiceAccountTest::served).toList());
+
+    assertThat(account.between(0, cutMicros).plus(account.between(cutMicros, Long.MAX_VALUE)))
+        .isEqualTo(account.total());
+    assertThat(account.total().counts().served()).isEqualTo(slots.size());
+  }
+
+  @Test
+  void totalOutlastsBoundedSlots() {
+    ServiceAccount account =
+        accountOf(LongStream.range(0, 20_000).mapToObj(ServiceAccountTest::served).toList());
+
+    assertThat(account.slots()).hasSize(16_384);
+    assertThat(account.total().counts().served()).isEqualTo(20_000);
+  }
+
+  @Test
+  void olderRecordingShowsWhatItHas() {
+    List<ClassFigures> classes =
+        List.of(
+            new ClassFigures(RequestKind.LINEARIZABLE_READ, NORMAL, 1, 2, 9, 3, 4, 5),
+            new ClassFigures(RequestKind.LOCAL_READ, NORMAL, 0, 10, 0, 0, 0, 0),
+            new ClassFigures(RequestKind.ADMIN, NORMAL, 7, 0, 0, 0, 0, 0));
+
+    ServiceAccount account =
+        ServiceAccount.EMPTY.next(
+            new Fact.GatewayFigures(250, classes, List.of(), AccountSamples.BREAKER, 0, 0, 0, 0),
+            1_000_000);
+
+    assertThat(account.between(750_000, 1_000_000).counts())
+        .isEqualTo(new RequestCounts(25, 11, 2, 3, 4, 5, 0));
+    assertThat(AccountSummary.of(account)).isNull();
+  }
+
+  @Property
+  void bucketIsCloseUpperBound(@ForAll @LongRange(max = 100_000_000) long micros) {
+    assertThat(Latencies.bucketMs(micros) * 1_000).isBetween(micros, micros + micros / 10 + 1_000);
+  }
+}
