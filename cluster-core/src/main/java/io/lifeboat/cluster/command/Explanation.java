@@ -483,6 +483,9 @@ public enum Explanation implements Template {
   RESTORED_NOT_COMPARED("restored, but no replica came to the mark in time to compare"),
   RESTORED_DIFFERENT("after it {0} is not the state of the backup, {1}"),
   RESTORED("{0#} keys restored; at index {1#} the digest is that of the backup, {2}"),
+  RESTORED_UNDOING("keys restored: {0#}; acknowledged writes undone: {1#}"),
+  RESTORED_UNCOUNTED(
+      "keys restored: {0#}; it is not known how many acknowledged writes were undone"),
 
   // Clients' requests
   READ_VALUE("{0} (index {1#})"),

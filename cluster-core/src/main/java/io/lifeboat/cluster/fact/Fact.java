@@ -62,8 +62,10 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.Phrase;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -873,8 +875,34 @@ public sealed interface Fact {
   @JsonTypeName("backup-checked")
   record BackupChecked(String name, @Nullable String damage) implements Fact {}
 
+  /**
+   * A backup has replaced the state.
+   *
+   * @param undoneWrites how many acknowledged writes that undid; null if it is not known
+   */
   @JsonTypeName("backup-restored")
-  record BackupRestored(BackupInfo backup, long index) implements Fact {}
+  record BackupRestored(
+      BackupInfo backup,
+      long index,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long undoneWrites)
+      implements Fact {
+    public BackupRestored(BackupInfo backup, long index) {
+      this(backup, index, null);
+    }
+  }
+
+  /**
+   * How many acknowledged writes a restore would undo. Each later write adds one to every count.
+   *
+   * @param acknowledged the total of {@link WritesCounted} at this moment
+   * @param missingWrites by the name of the backup; it has no entry if its count is not known
+   */
+  @JsonTypeName("backups-counted")
+  record BackupsCounted(long acknowledged, Map<String, Long> missingWrites) implements Level {
+    public BackupsCounted {
+      missingWrites = Collections.unmodifiableMap(new TreeMap<>(missingWrites));
+    }
+  }
 
   // Commands and faults
 

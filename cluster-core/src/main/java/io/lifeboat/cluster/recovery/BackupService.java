@@ -16,6 +16,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.cluster.workload.WriteLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -54,6 +55,7 @@ public final class BackupService {
   private final Predicate<SwitchName> isOn;
   private final Path folder;
   private final RestoreCoordinator restoration;
+  private final WriteLedger writes;
   private final AtomicBoolean busy = new AtomicBoolean();
   private final AtomicBoolean cleaning = new AtomicBoolean();
   private volatile long lastIndex;
@@ -74,6 +76,7 @@ public final class BackupService {
     this.isOn = isOn;
     this.folder = context.data.root().resolve(FOLDER);
     this.restoration = new RestoreCoordinator(sessions, clients);
+    this.writes = clients.writes();
   }
 
   /** A task for the backup thread. */
@@ -221,6 +224,7 @@ public final class BackupService {
 
   private void announce(Fact.BackupWritten written, @Nullable CommandId cause) {
     lastIndex = Math.max(lastIndex, written.backup().index());
+    writes.onBackupWritten(written.backup());
     context.publish(written, cause);
   }
 

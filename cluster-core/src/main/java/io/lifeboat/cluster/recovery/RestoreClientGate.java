@@ -2,6 +2,7 @@ package io.lifeboat.cluster.recovery;
 
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.keyvalue.KeyValueEntry;
+import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
@@ -10,6 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Pauses the load while a backup replaces the state, and records the restore for the checks. */
 public record RestoreClientGate(
@@ -40,6 +42,11 @@ public record RestoreClientGate(
   @Override
   public void onCommitResolved(boolean restored) {
     writes.onRestoreFinished(restored);
+  }
+
+  @Override
+  public @Nullable Long onRestored(BackupInfo backup, long index) {
+    return writes.onBackupRestored(backup, index);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.keyvalue.RestoreAnswer;
 import io.lifeboat.cluster.keyvalue.RestoreAnswer.Status;
 import io.lifeboat.cluster.keyvalue.RestoreStep;
+import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
@@ -66,6 +67,9 @@ final class RestoreCoordinator {
 
     void onCommitResolved(boolean restored);
 
+    /** Returns how many acknowledged writes the restore at this index undid; null if not known. */
+    @Nullable Long onRestored(BackupInfo backup, long index);
+
     /** Ends {@link #pause}. */
     void resume();
   }
@@ -83,7 +87,11 @@ final class RestoreCoordinator {
   }
 
   private record Attempt(
-      long id, BackupFolder backup, List<KeyValueEntry> entries, Consumer<Fact> restored) {}
+      long id,
+      BackupFolder backup,
+      List<KeyValueEntry> entries,
+      boolean replacesData,
+      Consumer<Fact> restored) {}
 
   /** Thrown when the restore ends before its state could replace the current one. */
   private static final class RefusedException extends ExplainedIOException {
@@ -122,7 +130,7 @@ final class RestoreCoordinator {
       if (safety == null && begun.keys() > 0) {
         throw new RefusedException(FailReason.WRONG_STATE, Explanation.NOT_EMPTY.of(begun.keys()));
       }
-      Attempt attempt = new Attempt(begun.index(), backup, entries, restored);
+      Attempt attempt = new Attempt(begun.index(), backup, entries, safety != null, restored);
       stage(attempt);
       return safety == null
           ? commit(attempt, attempt.id, () -> {})
@@ -195,12 +203,7 @@ final class RestoreCoordinator {
     if (result instanceof OperationResult.Ok ok && answerOf(ok).status() == Status.RESTORED) {
       history.accept(new OperationResult.Ok(null, ok.leader(), ok.term()));
       unlessRefused.run();
-      RestoreAnswer answer = answerOf(ok);
-      resolveCommit(attempt, answer);
-      return Optional.of(
-          new Outcome.Ok(
-              Explanation.RESTORED.of(
-                  attempt.entries.size(), answer.index(), attempt.backup.rootDigest())));
+      return Optional.of(new Outcome.Ok(completeRestore(attempt, answerOf(ok))));
     }
     // The history leaves out every write that was refused, whatever the reason.
     history.accept(new OperationResult.Fail(OperationResult.Reason.READ_ONLY));
@@ -212,12 +215,29 @@ final class RestoreCoordinator {
   }
 
   private void resolveCommit(Attempt attempt, RestoreAnswer answer) {
-    boolean restored = answer.status() == Status.RESTORED;
-    unsettled = null;
-    clients.onCommitResolved(restored);
-    if (restored) {
-      attempt.restored.accept(new Fact.BackupRestored(attempt.backup.info(), answer.index()));
+    if (answer.status() == Status.RESTORED) {
+      completeRestore(attempt, answer);
+    } else {
+      unsettled = null;
+      clients.onCommitResolved(false);
     }
+  }
+
+  /** Reports a restore that has taken effect, and returns what it did. */
+  private Phrase completeRestore(Attempt attempt, RestoreAnswer answer) {
+    unsettled = null;
+    clients.onCommitResolved(true);
+    BackupInfo backup = attempt.backup.info();
+    Long undone = clients.onRestored(backup, answer.index());
+    int keys = attempt.entries.size();
+    if (!attempt.replacesData) {
+      attempt.restored.accept(new Fact.BackupRestored(backup, answer.index(), 0L));
+      return Explanation.RESTORED.of(keys, answer.index(), attempt.backup.rootDigest());
+    }
+    attempt.restored.accept(new Fact.BackupRestored(backup, answer.index(), undone));
+    return undone == null
+        ? Explanation.RESTORED_UNCOUNTED.of(keys)
+        : Explanation.RESTORED_UNDOING.of(keys, undone);
   }
 
   /** Whether the outcome of a commit is still to be found out. Callable from any thread. */

@@ -79,6 +79,7 @@ final class ClusterSampler {
       lastCounted = counted;
       context.facts.offer(FactRecord.CONDUCTOR, counted);
     }
+    writes.pollBackupCounts().ifPresent(fact -> context.facts.offer(FactRecord.CONDUCTOR, fact));
   }
 
   void sampleDigests() {

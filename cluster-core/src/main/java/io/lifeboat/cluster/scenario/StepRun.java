@@ -148,7 +148,10 @@ final class StepRun {
         : "\"" + expected.value() + "\" was expected";
   }
 
-  /** Whether the step is a read. Other commands have no details when they succeed. */
+  private boolean isRestore() {
+    return step.action() instanceof StepAction.Fixed(OperatorCommand.RestoreBackup _);
+  }
+
   private boolean isRead() {
     return step.action() instanceof StepAction.Fixed(Command command)
         && (command instanceof OperatorCommand.ClientRead
@@ -168,6 +171,7 @@ final class StepRun {
 
   private String describe(Outcome outcome) {
     return switch (outcome) {
+      case Outcome.Ok ok when isRestore() -> ok.detail();
       case Outcome.Ok ok -> isRead() ? "returned " + ok.detail() : "";
       case Outcome.Fail fail ->
           fail.reason() + (fail.detail().isEmpty() ? "" : ": " + fail.detail());

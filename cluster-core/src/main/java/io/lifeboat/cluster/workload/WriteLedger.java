@@ -6,6 +6,7 @@ import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.model.BackupInfo;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -38,6 +40,12 @@ public final class WriteLedger {
 
   private final AcknowledgedHistories histories = new AcknowledgedHistories();
 
+  private final BackupLineage lineage = new BackupLineage();
+
+  /** A write after this index is in the state and in no backup, so it needs no new count. */
+  private long lineageIndex;
+
+  private boolean lineageChanged;
   private long unaudited;
   private long lostInRecoveries;
   private long beforeRestarts;
@@ -186,13 +194,48 @@ public final class WriteLedger {
    */
   public synchronized void recordWrite(String key, String value, OperationResult result) {
     generations().forEach(each -> each.note(key, value, result));
-    histories.add(key, value, result);
+    addToHistory(key, value, result);
   }
 
   /** Records a write whose key is not read back. It counts only if a recovery loses it. */
   public synchronized void recordUnauditedWrite(String key, String value, OperationResult result) {
     unaudited += result instanceof OperationResult.Ok ? 1 : 0;
+    addToHistory(key, value, result);
+  }
+
+  private void addToHistory(String key, String value, OperationResult result) {
     histories.add(key, value, result);
+    lineageChanged |=
+        result instanceof OperationResult.Ok(Versioned entry, _, _)
+            && entry != null
+            && entry.version() <= lineageIndex;
+  }
+
+  public synchronized void onBackupWritten(BackupInfo backup) {
+    lineage.onBackupWritten(backup);
+    onLineageChanged(backup.index());
+  }
+
+  /** Returns how many acknowledged writes the restore at this index undid; null if not known. */
+  public synchronized @Nullable Long onBackupRestored(BackupInfo backup, long index) {
+    onLineageChanged(index);
+    return lineage.onRestored(backup, index, histories.current());
+  }
+
+  private void onLineageChanged(long index) {
+    lineageIndex = Math.max(lineageIndex, index);
+    lineageChanged = true;
+  }
+
+  /** What restores would undo; empty while that follows from the last result. */
+  public synchronized Optional<Fact.BackupsCounted> pollBackupCounts() {
+    if (!lineageChanged) {
+      return Optional.empty();
+    }
+    lineageChanged = false;
+    return Optional.of(
+        new Fact.BackupsCounted(
+            writeCounts().acknowledged(), lineage.countMissing(histories.current())));
   }
 
   private List<Generation> generations() {
@@ -221,7 +264,11 @@ public final class WriteLedger {
     for (Generation each : generations()) {
       each.accounts.values().forEach(account -> account.forgetAfter(keptIndex));
     }
-    long lost = histories.current().truncate(keptIndex, uncommitted);
+    AcknowledgedIndices indices = histories.current();
+    long lost = indices.truncate(keptIndex, uncommitted);
+    lineage.onQuorumRecovered(keptIndex, indices.count() > indices.countUpTo(keptIndex));
+    lineageChanged |= lineageIndex > 0;
+    lineageIndex = Math.min(lineageIndex, keptIndex);
     lostInRecoveries += lost;
     return lost;
   }

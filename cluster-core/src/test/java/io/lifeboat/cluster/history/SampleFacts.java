@@ -200,6 +200,7 @@ public final class SampleFacts {
             List.of(new KeySample("price", List.of(new KeySample.Held("100", 38, List.of(N1)))))));
     facts.add(new Fact.RequestAnswered(new CommandId("c1"), N1, 4_000));
     facts.add(new Fact.StoreAlarm(StoreAlarmKind.CORRUPT, "n2 (8e9e05c52164694d)", true));
+    facts.add(new Fact.BackupsCounted(2_000, Map.of("backup-1", 1_400L)));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

@@ -221,6 +221,9 @@ class StateClusterTest {
           .isInstanceOf(Outcome.Ok.class);
       assertThat(ask(fresh, new OperatorCommand.ClientRead("after")).detail())
           .startsWith("the backup (");
+      assertThat(watch.all(Fact.BackupRestored.class))
+          .extracting(Fact.BackupRestored::undoneWrites)
+          .containsExactly(0L, 2L, 0L);
     }
   }
 

@@ -123,10 +123,8 @@ final class PreviewFormatter {
           to.enabled()
               ? Text.of(CommandMsg.PREVIEW_WORKLOAD_ON, to.operationsPerSecond(), to.writePercent())
               : Text.of(CommandMsg.PREVIEW_WORKLOAD_OFF);
-      case OperatorCommand.RestoreBackup c when c.name().equals(OperatorCommand.LATEST_BACKUP) ->
-          Text.of(CommandMsg.PREVIEW_RESTORE_LATEST);
       case OperatorCommand.RestoreBackup c when c.replacesData() ->
-          Text.of(CommandMsg.PREVIEW_RESTORE_OVER, c.name());
+          RestorePreview.of(c.name(), state);
       default -> plain(command, nodes, state);
     };
   }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param repairs the latest repair of each node in this run
  * @param waits the reasons why automatic repairs have not started, by node
  * @param backups the known backups, oldest first
+ * @param backupCounts what restoring each of them would undo
  * @param suspicions how long nodes have not heard from each other
  */
 public record DetectionView(
@@ -34,6 +35,7 @@ public record DetectionView(
     Map<NodeId, RepairView> repairs,
     Map<NodeId, Fact.RepairWaiting> waits,
     List<BackupView> backups,
+    Fact.BackupsCounted backupCounts,
     List<LinkSuspicion> suspicions,
     ReplicasView replicas) {
 
@@ -48,6 +50,7 @@ public record DetectionView(
           Map.of(),
           Map.of(),
           List.of(),
+          new Fact.BackupsCounted(0, Map.of()),
           List.of(),
           ReplicasView.NONE);
 

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.frame;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.narration.OutcomeRemark;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Phrases;
@@ -110,7 +111,7 @@ public final class FooterView extends HBox {
     Text name = Actions.name(last.command());
     return switch (last.outcome()) {
       case null -> Text.of(UiMsg.COMMAND_PENDING, name);
-      case Outcome.Ok ok -> Text.of(UiMsg.COMMAND_OK, name);
+      case Outcome.Ok ok -> OutcomeRemark.addTo(Text.of(UiMsg.COMMAND_OK, name), ok);
       case Outcome.Fail fail ->
           Text.of(
               UiMsg.COMMAND_FAILED,

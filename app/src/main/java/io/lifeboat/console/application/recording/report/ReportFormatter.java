@@ -17,6 +17,7 @@ import io.lifeboat.console.application.state.SafetyView.Verdict;
 import io.lifeboat.console.application.state.narration.AccountFormatter;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
+import io.lifeboat.console.application.state.narration.OutcomeRemark;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
@@ -263,7 +264,7 @@ final class ReportFormatter {
   String outcome(SubmittedCommand deed) {
     return switch (deed.outcome()) {
       case null -> get(ReportMsg.OUTCOME_OPEN);
-      case Outcome.Ok _ -> get(ReportMsg.OUTCOME_OK);
+      case Outcome.Ok ok -> format(OutcomeRemark.addTo(Text.of(ReportMsg.OUTCOME_OK), ok));
       // This reason also covers every failed start, so only the explanation is accurate.
       case Outcome.Fail fail when fail.reason() == FailReason.UNSAFE ->
           get(ReportMsg.OUTCOME_FAILED, Phrases.toText(fail.explanation()));

@@ -199,9 +199,14 @@ final class DetectionEvents {
   }
 
   static EventText backupRestored(NarrationContext context, Fact.BackupRestored f) {
+    Long undone = f.undoneWrites();
+    Text writes =
+        undone == null
+            ? Text.of(DetectionMsg.WRITES_UNDONE_NOT_KNOWN)
+            : Text.of(DetectionMsg.WRITES_UNDONE, undone);
     return event(
             Severity.NOTICE,
-            Text.of(DetectionMsg.BACKUP_RESTORED, f.backup().name(), f.backup().keys()),
+            Text.of(DetectionMsg.BACKUP_RESTORED, f.backup().name(), f.backup().keys(), writes),
             Text.of(DetectionMsg.BACKUP_RESTORED_WHY))
         .withCauses(context.commandAsCause());
   }

@@ -204,6 +204,10 @@ final class DetectionReducer {
     return with(v, draft -> draft.backups = backups);
   }
 
+  static DetectionView onBackupsCounted(DetectionView v, Fact.BackupsCounted f) {
+    return with(v, draft -> draft.backupCounts = f);
+  }
+
   static DetectionView onSuspicions(DetectionView v, Fact.Suspicions f) {
     return with(v, draft -> draft.suspicions = f.links());
   }
@@ -224,6 +228,7 @@ final class DetectionReducer {
     private NodeMap<RepairView> repairs;
     private NodeMap<Fact.RepairWaiting> waits;
     private List<BackupView> backups;
+    private Fact.BackupsCounted backupCounts;
     private List<LinkSuspicion> suspicions;
     private ReplicasView replicas;
 
@@ -236,13 +241,24 @@ final class DetectionReducer {
       repairs = NodeMap.copyOf(view.repairs());
       waits = NodeMap.copyOf(view.waits());
       backups = view.backups();
+      backupCounts = view.backupCounts();
       suspicions = view.suspicions();
       replicas = view.replicas();
     }
 
     DetectionView view() {
       return new DetectionView(
-          files, states, difference, keys, records, repairs, waits, backups, suspicions, replicas);
+          files,
+          states,
+          difference,
+          keys,
+          records,
+          repairs,
+          waits,
+          backups,
+          backupCounts,
+          suspicions,
+          replicas);
     }
   }
 }

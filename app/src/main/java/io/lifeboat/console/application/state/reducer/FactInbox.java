@@ -130,6 +130,7 @@ final class FactInbox {
           Fact.Traffic _,
           Fact.ClientTally _,
           Fact.WritesCounted _,
+          Fact.BackupsCounted _,
           Fact.HealthMeasured _,
           Fact.GatewayFigures _,
           Fact.ClientOperations _ ->

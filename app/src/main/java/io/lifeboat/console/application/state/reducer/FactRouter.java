@@ -140,6 +140,8 @@ record FactRouter(StateBuilder draft) {
               DetectionReducer.onBackupWritten(draft.detection, f, isCausedByRestore());
       case Fact.BackupChecked f ->
           draft.detection = DetectionReducer.onBackupChecked(draft.detection, f);
+      case Fact.BackupsCounted f ->
+          draft.detection = DetectionReducer.onBackupsCounted(draft.detection, f);
       case Fact.BackupRestored _, Fact.HistoryResumed _ -> {}
       case Fact.CommandRequested f -> onCommandRequested(f);
       case Fact.CommandCompleted f -> {

@@ -185,6 +185,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
           Fact.BackupWritten _,
           Fact.BackupChecked _,
           Fact.BackupRestored _,
+          Fact.BackupsCounted _,
           Fact.QuorumRecovered _,
           Fact.HistoryRestarted _,
           Fact.HistoryResumed _,

@@ -1,0 +1,20 @@
+package io.lifeboat.console.application.state.narration;
+
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.text.Text;
+
+/** Adds to the word for a success what that word alone would hide. */
+public final class OutcomeRemark {
+  private OutcomeRemark() {}
+
+  public static Text addTo(Text success, Outcome.Ok outcome) {
+    Phrase phrase = outcome.explanation();
+    return phrase.is(Explanation.RESTORED_UNDOING) || phrase.is(Explanation.RESTORED_UNCOUNTED)
+        ? Text.of(FactsMsg.WITH_REMARK, success, Phrases.toText(phrase))
+        : success;
+  }
+}
