@@ -7,8 +7,11 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.theme.Theme;
@@ -166,7 +169,7 @@ class ReplicasWindowTest extends GuiTest {
     shot("replicas-behind");
     choose("read-from", 5);
     click("read-once");
-    awaitText("hand-answer", "colour = red");
+    awaitText("hand-answer", "colour = red (may be stale)");
     awaitText("hand-details", "n5 answered from its own replica");
 
     click("heal-all");
@@ -178,6 +181,24 @@ class ReplicasWindowTest extends GuiTest {
     awaitText("more-keys", "No key starts with");
     enter("write-key", "lifeboat/x");
     click("write-once");
+    awaitText("hand-answer", "refused");
+  }
+
+  @Test
+  void gatewayHandlesARequestByItsPriority() throws Exception {
+    give(
+        new SwitchCommand.ForceSwitch(
+            DegradeSwitch.SHED_NORMAL, SwitchPosition.FORCED_ON, "Ada", "", null, true));
+    click("write-once");
+    awaitText("hand-details", "this kind and priority");
+    choose("hand-priority", 0);
+    click("write-once");
+    awaitText("hand-details", "Arrived on");
+    click("read-once");
+    awaitText("hand-answer", "greeting = hello");
+    shot("replicas-priority");
+    choose("hand-priority", 1);
+    click("read-once");
     awaitText("hand-answer", "refused");
   }
 

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.command;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,9 +51,25 @@ public sealed interface OperatorCommand extends Command {
   @JsonTypeName("workload")
   record SetWorkload(WorkloadSettings settings) implements OperatorCommand {}
 
-  /** Writes one key through the gateway. */
+  /**
+   * Writes one key through the gateway.
+   *
+   * @param priority null for the normal one
+   */
   @JsonTypeName("client-write")
-  record ClientWrite(String key, String value) implements OperatorCommand {}
+  record ClientWrite(
+      String key,
+      String value,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RequestPriority priority)
+      implements OperatorCommand {
+    public ClientWrite {
+      priority = unlessNormal(priority);
+    }
+
+    public ClientWrite(String key, String value) {
+      this(key, value, null);
+    }
+  }
 
   /** Reads one key from a node's own replica, over the network. The value may be out of date. */
   @JsonTypeName("local-read")
@@ -63,9 +80,23 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /** Reads one key through the gateway, linearizably. */
+  /**
+   * Reads one key through the gateway: linearizably, unless the gateway lets a replica answer.
+   *
+   * @param priority null for the normal one
+   */
   @JsonTypeName("client-read")
-  record ClientRead(String key) implements OperatorCommand {
+  record ClientRead(
+      String key, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RequestPriority priority)
+      implements OperatorCommand {
+    public ClientRead {
+      priority = unlessNormal(priority);
+    }
+
+    public ClientRead(String key) {
+      this(key, null);
+    }
+
     @Override
     public AccessRole requiredRole() {
       return AccessRole.VIEWER;
@@ -190,4 +221,9 @@ public sealed interface OperatorCommand extends Command {
   /** Gives every node and the client a new key and certificate. It needs no quorum. */
   @JsonTypeName("renew-certificates")
   record RenewCertificates() implements OperatorCommand {}
+
+  /** A normal request equals one of a version without priorities, also in its recording. */
+  private static @Nullable RequestPriority unlessNormal(@Nullable RequestPriority priority) {
+    return priority == RequestPriority.NORMAL ? null : priority;
+  }
 }

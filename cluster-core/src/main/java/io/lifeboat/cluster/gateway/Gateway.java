@@ -230,7 +230,11 @@ public final class Gateway {
 
   /** Submits an operation as {@link #submit(RequestClass, Operation)}, with normal priority. */
   public CompletableFuture<OperationResult> submit(Operation operation) {
-    return submit(new RequestClass(kind(operation), RequestPriority.NORMAL), operation);
+    return submit(operation, RequestPriority.NORMAL);
+  }
+
+  public CompletableFuture<OperationResult> submit(Operation operation, RequestPriority priority) {
+    return submit(new RequestClass(kind(operation), priority), operation);
   }
 
   private static RequestKind kind(Operation operation) {

@@ -11,11 +11,14 @@ import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.WriteLedger;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Client requests outside the load: those of an operator or an audit. */
 record ClientRequests(
@@ -27,8 +30,8 @@ record ClientRequests(
     ValueSampler values) {
   private static final long LOCAL_READ_TIMEOUT_MS = 1_000;
 
-  CompletableFuture<Outcome> read(CommandId id, String key) {
-    return submitAsOperator(id, new Operation.Get(key)).thenApply(Outcomes::of);
+  CompletableFuture<Outcome> read(CommandId id, String key, @Nullable RequestPriority priority) {
+    return submitAsOperator(id, new Operation.Get(key), priority).thenApply(Outcomes::of);
   }
 
   /** Reads from one replica, which may be behind. */
@@ -39,12 +42,13 @@ record ClientRequests(
         .thenApply(Outcomes::of);
   }
 
-  CompletableFuture<Outcome> write(CommandId id, String key, String value) {
+  CompletableFuture<Outcome> write(
+      CommandId id, String key, String value, @Nullable RequestPriority priority) {
     if (key.startsWith(ReplicatedSettings.PREFIX)) {
       return Outcomes.fail(
           FailReason.BAD_ARGUMENT, Explanation.RESERVED_KEYS, ReplicatedSettings.PREFIX);
     }
-    return submitAsOperator(id, new Operation.Put(key, value))
+    return submitAsOperator(id, new Operation.Put(key, value), priority)
         .thenApply(
             result -> {
               // With a kept data directory the key may have been written in an earlier run, which
@@ -58,10 +62,11 @@ record ClientRequests(
             });
   }
 
-  private CompletableFuture<OperationResult> submitAsOperator(CommandId id, Operation operation) {
+  private CompletableFuture<OperationResult> submitAsOperator(
+      CommandId id, Operation operation, @Nullable RequestPriority priority) {
     values.onUsedByHand(operation.key());
     long began = context.facts.nowMicros();
-    return submitTracked(operation)
+    return submitTracked(operation, Objects.requireNonNullElse(priority, RequestPriority.NORMAL))
         .whenComplete(
             (result, error) -> {
               if (result instanceof OperationResult.Ok ok) {
@@ -72,11 +77,12 @@ record ClientRequests(
             });
   }
 
-  private CompletableFuture<OperationResult> submitTracked(Operation operation) {
+  private CompletableFuture<OperationResult> submitTracked(
+      Operation operation, RequestPriority priority) {
     // Replicated settings are not written by clients.
     return operation.key().startsWith(ReplicatedSettings.PREFIX)
-        ? gateway.submit(operation)
-        : operations.track("operator", operation, () -> gateway.submit(operation));
+        ? gateway.submit(operation, priority)
+        : operations.track("operator", operation, () -> gateway.submit(operation, priority));
   }
 
   CompletableFuture<OperationResult> auditRead(Operation read, long timeoutMs) {

@@ -118,8 +118,8 @@ record CommandHandlers(
         context.publish(new Fact.WorkloadChanged(set.settings()), id);
         yield Outcomes.ok();
       }
-      case OperatorCommand.ClientWrite(String key, String value) -> clients.write(id, key, value);
-      case OperatorCommand.ClientRead(String key) -> clients.read(id, key);
+      case OperatorCommand.ClientWrite c -> clients.write(id, c.key(), c.value(), c.priority());
+      case OperatorCommand.ClientRead c -> clients.read(id, c.key(), c.priority());
       case OperatorCommand.FindKeys(String prefix) -> values.find(prefix);
       case OperatorCommand.LocalRead(NodeId node, String key) -> clients.readLocally(node, key);
       case OperatorCommand.AddNode(NodeId node) -> membership.add(id, node);
@@ -182,7 +182,7 @@ record CommandHandlers(
       case NemesisCommand.ChangeState c -> {
         values.onUsedByHand(c.key());
         yield stateFaults.change(
-            id, context.nodeHandle(c.node()), c, value -> clients.write(id, c.key(), value));
+            id, context.nodeHandle(c.node()), c, value -> clients.write(id, c.key(), value, null));
       }
       case NemesisCommand.ApplyWrongly c ->
           stateFaults.corruptNextWrite(id, context.nodeHandle(c.node()), c);

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.FileError;
@@ -36,6 +37,7 @@ public final class StepKinds {
   private static final String AWAIT_RECOVERY = "await-recovery";
   private static final String EXPECT_VALUE = "expectValue";
   private static final String KEY = "key";
+  private static final String PRIORITY = "priority";
   private static final int MAX_KEY_CHARS = 256;
   private static final int MAX_VALUE_CHARS = 65_536;
 
@@ -80,11 +82,11 @@ public final class StepKinds {
               .checking(
                   (step, _) -> step.value(Arguments.DURATION, FileError.NUMBER_FOR_BURST.of()));
       case WORKLOAD -> Kind.fixed(ScenarioParser.WORKLOAD_FIELDS, StepKinds::parseWorkload);
-      case CLIENT_WRITE -> Kind.fixed(List.of(KEY, "value"), StepKinds::parseWrite);
+      case CLIENT_WRITE -> Kind.fixed(List.of(KEY, "value", PRIORITY), StepKinds::parseWrite);
       case CLIENT_READ ->
           Kind.fixed(
-              List.of(KEY, EXPECT_VALUE),
-              (step, _) -> new OperatorCommand.ClientRead(parseKey(step)));
+              List.of(KEY, EXPECT_VALUE, PRIORITY),
+              (step, _) -> new OperatorCommand.ClientRead(parseKey(step), parsePriority(step)));
       case LOCAL_READ -> Kind.fixed(List.of("node", KEY, EXPECT_VALUE), StepKinds::parseLocalRead);
       case DAMAGE_FILES ->
           DescribedSteps.of(command, "damage", step -> step.constant("damage", FileDamage.class));
@@ -194,7 +196,11 @@ public final class StepKinds {
 
   private static Command parseWrite(Fields step, Context context) throws BadScenarioException {
     String value = step.text("value", FileError.TEXT_OF.of(1, MAX_VALUE_CHARS), MAX_VALUE_CHARS);
-    return new OperatorCommand.ClientWrite(parseKey(step), value);
+    return new OperatorCommand.ClientWrite(parseKey(step), value, parsePriority(step));
+  }
+
+  private static @Nullable RequestPriority parsePriority(Fields step) throws BadScenarioException {
+    return step.has(PRIORITY) ? step.constant(PRIORITY, RequestPriority.class) : null;
   }
 
   private static Command parseLocalRead(Fields step, Context context) throws BadScenarioException {

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.util.List;
@@ -188,5 +189,22 @@ class ScenarioParserTest {
                     {"name": "digests-agree"}, {"name": "unavailable-at-most", "ms": 300}]}
         """
             .formatted(nodes, durationMs, steps));
+  }
+
+  @Test
+  void readsPrioritiesOfRequests() throws BadScenarioException {
+    List<Step> steps =
+        steps(
+            """
+            {"atMs": 1, "do": "client-write", "key": "k", "value": "v", "priority": "critical"},
+            {"atMs": 2, "do": "client-read", "key": "k", "priority": "batch"},
+            {"atMs": 3, "do": "client-read", "key": "k", "priority": "normal"}
+            """);
+
+    assertThat(steps.stream().map(ScenarioParserTest::fixed))
+        .containsExactly(
+            new OperatorCommand.ClientWrite("k", "v", RequestPriority.CRITICAL),
+            new OperatorCommand.ClientRead("k", RequestPriority.BATCH),
+            new OperatorCommand.ClientRead("k"));
   }
 }

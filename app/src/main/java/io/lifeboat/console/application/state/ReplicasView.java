@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.SwitchName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,9 @@ public record ReplicasView(
       case Fact.ValuesSampled f -> new ReplicasView(f, request, damage);
       // The last answer is about data that has been replaced.
       case Fact.BackupRestored _, Fact.QuorumRecovered _, Fact.HistoryRestarted _ ->
+          new ReplicasView(values, null, damage);
+      // This switch decides whether an answer is marked as stale, but not in retrospect.
+      case Fact.SwitchChanged f when f.name() == SwitchName.QUORUM_READS ->
           new ReplicasView(values, null, damage);
       case Fact.CommandRequested f when isRequest(f.command()) ->
           with(new HandRequest(f.id(), f.command(), null, null));

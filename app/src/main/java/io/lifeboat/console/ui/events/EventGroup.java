@@ -90,6 +90,7 @@ record EventGroup(List<ClusterEvent> events) {
     return key == FactsMsg.LEADER_ELECTED
         || key == FactsMsg.LEADER_ELECTED_WITH
         || key == FactsMsg.READ_RETURNED
+        || key == FactsMsg.READ_WITH_WARNING
         || (event.category() == Category.DETECTION && event.weight() != Severity.NORMAL);
   }
 }

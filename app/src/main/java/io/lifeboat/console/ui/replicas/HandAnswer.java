@@ -1,16 +1,16 @@
 package io.lifeboat.console.ui.replicas;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ReplicasView;
+import io.lifeboat.console.application.state.narration.StaleAnswer;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.application.text.Text;
@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** The answer to the last read or write by hand: a sentence, and what it means. */
 record HandAnswer(Text sentence, List<Text> details, boolean isTrouble) {
@@ -67,7 +67,7 @@ record HandAnswer(Text sentence, List<Text> details, boolean isTrouble) {
           false);
     }
     String value = entry.value();
-    return new HandAnswer(
+    Text result =
         value == null
             ? Text.of(ReplicasMsg.NO_SUCH_KEY, key)
             : Text.of(
@@ -76,8 +76,14 @@ record HandAnswer(Text sentence, List<Text> details, boolean isTrouble) {
                 KeyRows.format(
                     value.length() > MAX_VALUE_CHARS
                         ? value.substring(0, MAX_VALUE_CHARS) + "…"
-                        : value)),
-        source(state, entry.replica(), answer),
+                        : value));
+    Optional<Text> warning = StaleAnswer.warning(entry, state);
+    if (warning.isPresent()) {
+      return new HandAnswer(Text.of(FactsMsg.MAY_BE_STALE, result), List.of(warning.get()), false);
+    }
+    return new HandAnswer(
+        result,
+        answer == null ? List.of() : List.of(Text.of(ReplicasMsg.ANSWERED_CURRENT, answer.node())),
         false);
   }
 
@@ -88,20 +94,6 @@ record HandAnswer(Text sentence, List<Text> details, boolean isTrouble) {
       case OperatorCommand.LocalRead c -> c.key();
       default -> throw new IllegalArgumentException(command + " has no key");
     };
-  }
-
-  private static List<Text> source(
-      ConsoleState state, @Nullable NodeId replica, Fact.@Nullable RequestAnswered answer) {
-    if (replica != null) {
-      return List.of(Text.of(ReplicasMsg.ANSWERED_STALE, replica));
-    }
-    if (NotOffered.offers(state.run().engine(), SwitchName.QUORUM_READS)
-        && !state.switchesOn().contains(SwitchName.QUORUM_READS)) {
-      return List.of(Text.of(ReplicasMsg.ANSWERED_UNCONFIRMED));
-    }
-    return answer == null
-        ? List.of()
-        : List.of(Text.of(ReplicasMsg.ANSWERED_CURRENT, answer.node()));
   }
 
   /** Empty until the replicas were sampled after the write. */

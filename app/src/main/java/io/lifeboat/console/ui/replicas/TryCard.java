@@ -3,8 +3,10 @@ package io.lifeboat.console.ui.replicas;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ReplicasView;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
@@ -13,6 +15,7 @@ import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.LabelledField;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.faults.Choice;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +40,7 @@ final class TryCard extends Card {
   private final TextField key = new TextField(EXAMPLE_KEY);
   private final TextField value = new TextField(EXAMPLE_VALUE);
   private final NodeChooser source = new NodeChooser("read-from");
+  private final Choice<RequestPriority> priority;
   private final Label sentence = Labels.wrapping("kit-sentence");
   private final Label details = Labels.wrapping("muted");
 
@@ -64,6 +68,15 @@ final class TryCard extends Card {
     value.setOnAction(e -> write());
     sentence.setId("hand-answer");
     details.setId("hand-details");
+    priority =
+        new Choice<>(
+            "hand-priority",
+            ReplicasMsg.PRIORITY,
+            i18n,
+            each -> Text.of(DegradationFormatter.heading(each)),
+            _ -> {});
+    priority.show(List.of(RequestPriority.values()), RequestPriority.NORMAL);
+    priority.getStyleClass().add("priority-chooser");
     HBox form =
         Boxes.row(
             "card-form",
@@ -71,7 +84,8 @@ final class TryCard extends Card {
             field(ReplicasMsg.VALUE, value),
             button("write-once", ReplicasMsg.WRITE, this::write),
             button("read-once", ReplicasMsg.READ, this::read),
-            new LabelledField(i18n.bind(ReplicasMsg.READ_FROM), source));
+            new LabelledField(i18n.bind(ReplicasMsg.READ_FROM), source),
+            new LabelledField(i18n.bind(ReplicasMsg.PRIORITY), priority));
     getChildren().addAll(form, new VBox(sentence, details));
   }
 
@@ -93,7 +107,9 @@ final class TryCard extends Card {
       redraw.run();
       return;
     }
-    submit(new OperatorCommand.ClientWrite(key.getText().strip(), value.getText()));
+    submit(
+        new OperatorCommand.ClientWrite(
+            key.getText().strip(), value.getText(), priority.getValue()));
   }
 
   private void read() {
@@ -102,7 +118,7 @@ final class TryCard extends Card {
         source
             .chosen()
             .<Command>map(node -> new OperatorCommand.LocalRead(node, wanted))
-            .orElseGet(() -> new OperatorCommand.ClientRead(wanted)));
+            .orElseGet(() -> new OperatorCommand.ClientRead(wanted, priority.getValue())));
   }
 
   private void submit(Command command) {

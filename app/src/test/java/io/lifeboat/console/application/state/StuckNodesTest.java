@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.console.application.state.narration.OutcomeRemark;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -158,6 +163,22 @@ class StuckNodesTest {
     assertThat(told(facts))
         .contains(
             "The result is “v” (index 17): read key “k”.",
-            "No value was found: read key “k” from n3’s replica.");
+            "No value was found: read key “k” from n3’s replica. n3 answered from its own replica,"
+                + " so the answer may be stale.");
+  }
+
+  @Test
+  void readThroughTheGatewayShowsItsPriorityAndAStaleAnswer() {
+    Outcome.Ok stale = new Outcome.Ok(new ReadAnswer("v", 17, N3).toPhrase());
+    Facts facts =
+        Facts.healthy(3)
+            .requested("c1", new OperatorCommand.ClientRead("k", RequestPriority.BATCH))
+            .completed("c1", stale);
+    assertThat(told(facts))
+        .contains(
+            "The result is “v” (index 17): read key “k” with batch priority. n3 answered from its"
+                + " own replica, so the answer may be stale.");
+    assertThat(OutcomeRemark.addTo(Text.of(FactsMsg.COMMAND_OK, "read"), stale).key())
+        .isEqualTo(FactsMsg.MAY_BE_STALE);
   }
 }

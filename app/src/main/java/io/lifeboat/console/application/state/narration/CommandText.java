@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -21,6 +22,7 @@ import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The texts for a command.
@@ -50,6 +52,9 @@ public record CommandText(Text name, Text request) {
               : same(CommandMsg.DO_WORKLOAD_OFF);
       case OperatorCommand.RestoreBackup c when c.name().equals(OperatorCommand.LATEST_BACKUP) ->
           of(CommandMsg.ACTION_RESTORE_LATEST, CommandMsg.DO_RESTORE_LATEST);
+      case OperatorCommand.ClientWrite c ->
+          of(kind, arguments(c).toArray()).withPriority(c.priority());
+      case OperatorCommand.ClientRead c -> of(kind, c.key()).withPriority(c.priority());
       case NemesisCommand.PartitionNodes c ->
           of(kind, Wording.of(c.groupA()), Wording.of(c.groupB()));
       case NemesisCommand.DisturbLinks c ->
@@ -163,6 +168,16 @@ public record CommandText(Text name, Text request) {
       case SwitchCommand.SetTolerance c ->
           of(CommandKind.SET_TOLERANCE, DegradationFormatter.of(c.level()));
     };
+  }
+
+  private CommandText withPriority(@Nullable RequestPriority priority) {
+    if (priority == null) {
+      return this;
+    }
+    Text word = DegradationFormatter.of(priority);
+    return new CommandText(
+        Text.of(CommandMsg.WITH_PRIORITY, name, word),
+        Text.of(CommandMsg.WITH_PRIORITY, request, word));
   }
 
   /** Adds that the command applies only to this gateway, if it does. */

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -62,7 +63,7 @@ final class FaultEvents {
           case Outcome.Ok ok ->
               commandEvent(
                   Severity.NORMAL,
-                  describeResult(asked, ok),
+                  describeResult(asked, ok, context.after()),
                   Text.of(FactsMsg.COMMAND_OK_WHY, detail(ok.explanation())));
           case Outcome.Fail fail ->
               commandEvent(
@@ -87,7 +88,7 @@ final class FaultEvents {
   }
 
   /** The result of a read is its value. */
-  private static Text describeResult(@Nullable Command asked, Outcome.Ok ok) {
+  private static Text describeResult(@Nullable Command asked, Outcome.Ok ok, ConsoleState state) {
     ReadAnswer answer =
         asked instanceof OperatorCommand.ClientRead || asked instanceof OperatorCommand.LocalRead
             ? ReadAnswer.of(ok)
@@ -97,13 +98,17 @@ final class FaultEvents {
       return Text.of(FactsMsg.COMMAND_OK, what);
     }
     String value = answer.value();
-    return value == null
-        ? Text.of(FactsMsg.READ_NOTHING, CommandText.of(asked).request())
-        : Text.of(
-            FactsMsg.READ_RETURNED,
-            CommandText.of(asked).request(),
-            abbreviate(value),
-            answer.index());
+    Text result =
+        value == null
+            ? Text.of(FactsMsg.READ_NOTHING, CommandText.of(asked).request())
+            : Text.of(
+                FactsMsg.READ_RETURNED,
+                CommandText.of(asked).request(),
+                abbreviate(value),
+                answer.index());
+    return StaleAnswer.warning(answer, state)
+        .map(warning -> Text.of(FactsMsg.READ_WITH_WARNING, result, warning))
+        .orElse(result);
   }
 
   private static String abbreviate(String value) {

@@ -13,6 +13,9 @@ public final class OutcomeRemark {
 
   public static Text addTo(Text success, Outcome.Ok outcome) {
     Phrase phrase = outcome.explanation();
+    if (phrase.is(Explanation.MAY_BE_BEHIND)) {
+      return Text.of(FactsMsg.MAY_BE_STALE, success);
+    }
     return phrase.is(Explanation.RESTORED_UNDOING) || phrase.is(Explanation.RESTORED_UNCOUNTED)
         ? Text.of(FactsMsg.WITH_REMARK, success, Phrases.toText(phrase))
         : success;

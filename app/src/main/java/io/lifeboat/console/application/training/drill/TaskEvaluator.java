@@ -129,7 +129,8 @@ final class TaskEvaluator {
   private static boolean hasRead(TraineeAction action, Standard.ReadValue asked) {
     Outcome outcome = action.outcome();
     ReadAnswer answer = outcome == null ? null : ReadAnswer.of(outcome);
-    return action.command().equals(new OperatorCommand.ClientRead(asked.key()))
+    return action.command() instanceof OperatorCommand.ClientRead read
+        && read.key().equals(asked.key())
         && answer != null
         && asked.value().equals(answer.value());
   }
