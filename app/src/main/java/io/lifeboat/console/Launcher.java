@@ -5,10 +5,9 @@ import io.lifeboat.cluster.degradation.script.PythonRuntime;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.Comparison;
 import io.lifeboat.cluster.scenario.RunLimits;
-import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.recording.Recordings;
-import io.lifeboat.console.application.scenario.ConsoleAlarmWatch;
+import io.lifeboat.console.application.scenario.ScenarioRunners;
 import io.lifeboat.console.application.settings.PreferencesStore;
 import io.lifeboat.console.application.settings.ThemeChoice;
 import io.lifeboat.console.application.settings.UserDirectories;
@@ -125,8 +124,7 @@ public final class Launcher {
   private static ConsoleApplication createConsole(
       ConsoleOptions options, Path preferences, @Nullable Recordings recordings) {
     Comparison comparison =
-        new Comparison(
-            new ScenarioRunner(EmbeddedCluster::new, RunLimits.DEFAULT, ConsoleAlarmWatch::new));
+        new Comparison(ScenarioRunners.create(EmbeddedCluster::new, RunLimits.DEFAULT));
     return new ConsoleApplication(
         startupOptions(options),
         new PreferencesStore(preferences),

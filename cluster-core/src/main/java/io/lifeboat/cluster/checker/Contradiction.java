@@ -41,8 +41,8 @@ public sealed interface Contradiction {
       implements Contradiction {
     @Override
     public String describe() {
-      return ("The entry at index %s in the log of %s was of term %s (fact %s)"
-              + " and then of term %s (fact %s) while it led term %s.")
+      return ("The entry at index %s in the log of %s had term %s (fact %s)"
+              + " and then term %s (fact %s) while it led term %s.")
           .formatted(index, leader, was, sequences.get(0), now, sequences.get(1), term);
     }
   }
@@ -67,7 +67,7 @@ public sealed interface Contradiction {
     @Override
     public String describe() {
       return ("The logs of %s (fact %s) and %s (fact %s) both have an entry of term %s at index %s,"
-              + " but at index %s terms %s and %s.")
+              + " but at index %s they have terms %s and %s.")
           .formatted(
               one,
               sequences.get(0),

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.checker;
 
+import static io.lifeboat.cluster.text.English.list;
+
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.DigestGroup;
@@ -117,15 +119,20 @@ public final class DigestAgreement {
     Long index = commonIndex();
     if (index == null) {
       return new CheckResult(
-          NAME, Verdict.NOT_KNOWN, "No common " + unit + ": " + describePositions() + ".");
+          NAME,
+          Verdict.NOT_KNOWN,
+          "The replicas reached no common " + unit + ": " + describePositions() + ".");
     }
     return new CheckResult(
         NAME,
         Verdict.HOLDS,
         members.size() <= 1
             ? "There is one replica, at " + unit + " " + index + "."
-            : "%s replicas have the same digest at %s %s%s."
-                .formatted(running.size(), unit, index, describeAbsentNodes()));
+            : running.size() == 1
+                ? "The only running replica is at %s %s%s."
+                    .formatted(unit, index, describeAbsentNodes())
+                : "%s replicas have the same digest at %s %s%s."
+                    .formatted(running.size(), unit, index, describeAbsentNodes()));
   }
 
   /** The last index that every running replica reported, or null when there is none. */
@@ -161,7 +168,8 @@ public final class DigestAgreement {
             .map(
                 node -> {
                   Fact.ReplicaDigest digest = latest.get(node);
-                  return node + (digest == null ? " reported none" : " is at " + digest.index());
+                  return node
+                      + (digest == null ? " reported no digest" : " is at " + digest.index());
                 })
             .collect(Collectors.joining(", "))
         + describeAbsentNodes();
@@ -170,10 +178,7 @@ public final class DigestAgreement {
   private String describeAbsentNodes() {
     TreeSet<NodeId> absent = new TreeSet<>(members);
     absent.removeAll(running);
-    return absent.isEmpty()
-        ? ""
-        : "; not running: "
-            + absent.stream().map(NodeId::toString).collect(Collectors.joining(", "));
+    return absent.isEmpty() ? "" : "; " + list(absent, "is", "are") + " not running";
   }
 
   /**

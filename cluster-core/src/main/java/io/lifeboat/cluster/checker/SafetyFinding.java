@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.checker;
 
+import static io.lifeboat.cluster.text.English.count;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,47 +71,44 @@ public record SafetyFinding(
     if (contradiction != null) {
       return contradiction.describe();
     }
-    String gap = missing > 0 ? " But " + missing + " facts are missing." : "";
+    String gap = CheckResult.describeGap(missing);
     return (compared == 0 ? describeMissingEvidence() : describeEvidence()) + gap;
   }
 
   private String describeMissingEvidence() {
     return switch (property) {
       case ELECTION_SAFETY -> "No leader was observed.";
-      case LEADER_APPEND_ONLY -> "No leader's log was looked at twice.";
+      case LEADER_APPEND_ONLY -> "No leader's log was observed twice.";
       case LOG_MATCHING -> "No two logs with a common entry were observed.";
       case LEADER_COMPLETENESS ->
-          "No leader's log was seen after something was committed in an earlier term.";
+          "No leader's log was observed after an earlier term had committed entries.";
       case ONE_DECREE_PER_SLOT -> "No two nodes reported the same slots.";
       case STATE_MACHINE_SAFETY -> "No two replicas reported the same index.";
     };
   }
 
   private String describeEvidence() {
+    String comparisons = count(compared, "comparison");
     return switch (property) {
       case ELECTION_SAFETY ->
           compared == 1
-              ? "One term had a leader: " + to + "."
-              : "%s terms had a leader, from %s to %s, each of them one."
-                  .formatted(compared, from, to);
+              ? "Term " + to + " had exactly one leader."
+              : "%s terms from %s to %s had exactly one leader each.".formatted(compared, from, to);
       case LEADER_APPEND_ONLY ->
-          "In %s looks at the log of a leader, in %s, it had all that it had before."
-              .formatted(compared, formatTerms());
+          "No leader removed or changed an entry of its log in %s (%s)."
+              .formatted(formatTerms(), comparisons);
       case LOG_MATCHING ->
-          compared
-              + " comparisons of logs with a common entry, up to index "
-              + to
-              + ", found nothing different before it.";
+          "Logs that share an entry also share all earlier ones (%s up to index %s)."
+              .formatted(comparisons, to);
       case LEADER_COMPLETENESS ->
-          (compared == 1
-                  ? "The log of the leader of "
-                  : "The logs of " + compared + " leaders, of ")
-              + formatTerms()
-              + ", had what was known to be committed before.";
+          "The %s of %s had every entry that was known to be committed earlier."
+              .formatted(compared == 1 ? "leader" : compared + " leaders", formatTerms());
       case ONE_DECREE_PER_SLOT ->
-          compared + " comparisons of two nodes, up to slot " + to + ", found the same decrees.";
+          "The nodes had the same decree in each slot (%s up to slot %s)."
+              .formatted(comparisons, to);
       case STATE_MACHINE_SAFETY ->
-          compared + " comparisons of replicas at the same index, up to " + to + ", were equal.";
+          "Replicas at the same index had the same state (%s up to index %s)."
+              .formatted(comparisons, to);
     };
   }
 

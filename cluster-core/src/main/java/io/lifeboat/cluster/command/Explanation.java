@@ -10,6 +10,7 @@ import java.util.Optional;
  * The codes that explain the outcome of a command, the evidence for a fault, or what a repair did.
  * Facts and reports also hold the English text, so that files can be read without the console.
  * Released recordings hold only that text, so it must not change: see {@link LegacySentences}.
+ * Users read the texts of the console instead.
  */
 public enum Explanation implements Template {
   // Paxos
@@ -334,6 +335,7 @@ public enum Explanation implements Template {
   MESSAGE_ALREADY_HELD("message {0#} is held already"),
   MESSAGE_ARRIVED("it had arrived before it could be held"),
   NO_SUCH_FAULT("no fault {0} is active"),
+  REVERT_FAILED("the revert of {0} did not succeed: {1?}"),
 
   // Load
   OVERLOAD_FACTOR("the factor of an overload is from 0.5 to 4"),

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.runtime;
 
+import static io.lifeboat.cluster.text.English.count;
+
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
@@ -70,7 +72,7 @@ record WriteAuditor(
     } else {
       String open =
           inFlight > 0
-              ? inFlight + " operations are still on their way"
+              ? count(inFlight, "operation is", "operations are") + " still in progress"
               : "the outcome of a restore is still not known";
       result.completeExceptionally(
           new IllegalStateException(open + " after " + quietLimitMs + " ms"));

@@ -28,7 +28,7 @@ record AlarmNotRaised(List<String> alarms) implements Check {
             .filter(alarm -> seen.raised().contains(alarm) || seen.active().contains(alarm))
             .toList();
     return raised.isEmpty()
-        ? new CheckResult(NAME, Verdict.HOLDS, "Not raised: " + String.join(", ", alarms) + ".")
-        : new CheckResult(NAME, Verdict.BROKEN, "Raised: " + String.join(", ", raised) + ".");
+        ? new CheckResult(NAME, Verdict.HOLDS, AlarmEvidence.of(alarms, "not raised"))
+        : new CheckResult(NAME, Verdict.BROKEN, AlarmEvidence.of(raised, "raised"));
   }
 }

@@ -1,5 +1,8 @@
 package io.lifeboat.cluster.scenario;
 
+import static io.lifeboat.cluster.text.English.count;
+import static io.lifeboat.cluster.text.English.list;
+
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.DigestAgreement;
 import io.lifeboat.cluster.checker.LeaderlessService;
@@ -16,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** A condition at the end of a scenario. */
 public sealed interface Check
@@ -107,10 +109,12 @@ public sealed interface Check
       return switch (result.verdict()) {
         case BROKEN ->
             new CheckResult(
-                name(), Verdict.HOLDS, "Broken, as this scenario is to show: " + result.evidence());
+                name(), Verdict.HOLDS, "The check is broken, as expected. " + result.evidence());
         case HOLDS ->
             new CheckResult(
-                name(), Verdict.BROKEN, "It was to be broken, and holds: " + result.evidence());
+                name(),
+                Verdict.BROKEN,
+                "The check holds, but was expected to break. " + result.evidence());
         case NOT_KNOWN -> result;
       };
     }
@@ -144,33 +148,16 @@ public sealed interface Check
       if (audit == null) {
         return new CheckResult(NAME, Verdict.NOT_KNOWN, run.auditMissing());
       }
-      String details =
-          audit.details().isEmpty() ? "" : " " + String.join(" ", audit.details()).strip();
       if (audit.lost() > 0 || audit.doubled() > 0) {
-        return new CheckResult(
-            NAME,
-            Verdict.BROKEN,
-            "Of %s acknowledged writes %s are lost; %s writes took effect more than once."
-                    .formatted(audit.acknowledged(), audit.lost(), audit.doubled())
-                + details);
+        return new CheckResult(NAME, Verdict.BROKEN, WriteEvidence.ofFindings(audit));
       }
       if (audit.unreadable() > 0) {
-        return new CheckResult(
-            NAME,
-            Verdict.NOT_KNOWN,
-            audit.unreadable() + " keys could not be read in time." + details);
+        return new CheckResult(NAME, Verdict.NOT_KNOWN, WriteEvidence.ofFindings(audit));
       }
       if (audit.acknowledged() == 0) {
         return new CheckResult(NAME, Verdict.NOT_KNOWN, "No write was acknowledged.");
       }
-      return new CheckResult(
-          NAME,
-          Verdict.HOLDS,
-          "All %s acknowledged writes are accounted for; of %s more the outcome is not known."
-                  .formatted(audit.acknowledged(), audit.notKnown())
-              + (audit.restoredOver() == 0
-                  ? ""
-                  : " " + audit.restoredOver() + " of them were replaced by the restored backup."));
+      return new CheckResult(NAME, Verdict.HOLDS, WriteEvidence.ofSuccess(audit));
     }
   }
 
@@ -216,11 +203,16 @@ public sealed interface Check
     public CheckResult evaluate(RunEvidence run) {
       Long unavailableMs = run.unavailableMs();
       if (unavailableMs == null) {
-        return new CheckResult(NAME, Verdict.NOT_KNOWN, "The load never began.");
+        return new CheckResult(NAME, Verdict.NOT_KNOWN, "The load never started.");
       }
       OperationCounter.Totals totals = run.operations();
       String seen =
-          "Unavailable for %s ms; %s ms were allowed.".formatted(unavailableMs, ms)
+          (unavailableMs == 0
+                  ? "No complete outage was observed"
+                  : "The service was unavailable for " + unavailableMs + " ms")
+              + "; the limit is "
+              + ms
+              + " ms."
               + (totals.onlyRefusedMs() == 0
                   ? ""
                   : " For about "
@@ -234,11 +226,11 @@ public sealed interface Check
       }
       if (totals.acknowledged() == 0) {
         return new CheckResult(
-            NAME, Verdict.NOT_KNOWN, "No client was served, so none could miss it.");
+            NAME, Verdict.NOT_KNOWN, "No client was served, so no outage could be measured.");
       }
       if (run.factsMissing() > 0) {
         return new CheckResult(
-            NAME, Verdict.NOT_KNOWN, seen + " But " + run.factsMissing() + " facts are missing.");
+            NAME, Verdict.NOT_KNOWN, seen + CheckResult.describeGap(run.factsMissing()));
       }
       return new CheckResult(NAME, Verdict.HOLDS, seen);
     }
@@ -260,7 +252,7 @@ public sealed interface Check
     public CheckResult evaluate(RunEvidence run) {
       LeaderlessService.Share reads = run.leaderless().of(false);
       return evaluateShare(
-          run, NAME, "reads", "answered", reads.answered(), reads.total(), atLeastPercent);
+          run, NAME, "read", "answered", reads.answered(), reads.total(), atLeastPercent);
     }
   }
 
@@ -282,7 +274,7 @@ public sealed interface Check
       return evaluateShare(
           run,
           NAME,
-          "writes",
+          "write",
           "refused with a reason",
           writes.refused(),
           writes.total(),
@@ -300,19 +292,17 @@ public sealed interface Check
       int atLeastPercent) {
     if (all == 0) {
       return new CheckResult(
-          name,
-          Verdict.NOT_KNOWN,
-          "No " + what + " ended while the gateway knew of no leader, or it was not measured.");
+          name, Verdict.NOT_KNOWN, "No " + what + " was observed while there was no leader.");
     }
     double percent = 100.0 * good / all;
     String seen =
         String.format(
             Locale.ROOT,
-            "Of %d %s that ended without a leader, %d (%.2f %%) were %s; at least %d %% expected.",
-            all,
-            what,
+            "While there was no leader, %d of %s (%.2f %%) %s %s; the minimum is %d %%.",
             good,
+            count(all, what),
             percent,
+            good == 1 ? "was" : "were",
             how,
             atLeastPercent);
     if (percent >= atLeastPercent) {
@@ -344,25 +334,32 @@ public sealed interface Check
     public CheckResult evaluate(RunEvidence run) {
       Symptoms seen = run.symptoms();
       if (seen == null) {
-        return new CheckResult(NAME, Verdict.NOT_KNOWN, "The load never began.");
+        return new CheckResult(NAME, Verdict.NOT_KNOWN, "The load never started.");
       }
-      String count =
-          "Leader changes: " + seen.elections() + ", none in the last " + seen.quietMs() + " ms.";
+      String changes =
+          seen.elections() == 0
+              ? "The leader did not change."
+              : "The leader changed %s, and then stayed for the last %s ms."
+                  .formatted(
+                      seen.elections() == 1 ? "once" : seen.elections() + " times", seen.quietMs());
       if (run.factsMissing() > 0) {
         return new CheckResult(
-            NAME, Verdict.NOT_KNOWN, count + " But " + run.factsMissing() + " facts are missing.");
+            NAME, Verdict.NOT_KNOWN, changes + CheckResult.describeGap(run.factsMissing()));
       }
       if (seen.elections() < atLeast) {
-        return new CheckResult(NAME, Verdict.BROKEN, count + " Expected at least " + atLeast + ".");
+        return new CheckResult(
+            NAME, Verdict.BROKEN, changes + " The minimum is " + count(atLeast, "change") + ".");
       }
       if (seen.elections() <= atMost && seen.quietMs() >= quietLastMs) {
-        return new CheckResult(NAME, Verdict.HOLDS, count);
+        return new CheckResult(NAME, Verdict.HOLDS, changes);
       }
       String excess =
-          count
+          changes
               + (seen.elections() > atMost
-                  ? " Expected at most " + atMost + "."
-                  : " Expected none in the last " + quietLastMs + " ms.");
+                  ? (atMost == 0
+                      ? " No change is allowed."
+                      : " The limit is " + count(atMost, "change") + ".")
+                  : " No change is allowed in the last " + quietLastMs + " ms.");
       return run.threadsLateMs() < BUSY_MS
           ? new CheckResult(NAME, Verdict.BROKEN, excess)
           : new CheckResult(NAME, Verdict.NOT_KNOWN, excess + " " + describeOverload(run));
@@ -392,25 +389,27 @@ public sealed interface Check
       if (seen == null || run.factsMissing() > 0) {
         return new CheckResult(NAME, Verdict.NOT_KNOWN, "The alarms of the run are not known.");
       }
-      String missing = select(alarm -> !seen.raised().contains(alarm));
+      List<String> missing = select(alarm -> !seen.raised().contains(alarm));
       if (!missing.isEmpty()) {
-        String others = String.join(", ", new TreeSet<>(seen.raised()));
+        String others =
+            seen.raised().isEmpty()
+                ? ""
+                : " " + AlarmEvidence.of(new TreeSet<>(seen.raised()), "raised");
         return new CheckResult(
-            NAME,
-            Verdict.BROKEN,
-            "Not raised: " + missing + ". Raised: " + (others.isEmpty() ? "none" : others) + ".");
+            NAME, Verdict.BROKEN, AlarmEvidence.of(missing, "not raised") + others);
       }
-      String lasting = select(alarm -> cleared && seen.active().contains(alarm));
+      List<String> lasting = select(alarm -> cleared && seen.active().contains(alarm));
       return lasting.isEmpty()
           ? new CheckResult(
               NAME,
               Verdict.HOLDS,
-              (cleared ? "Raised and cleared: " : "Raised: ") + String.join(", ", alarms) + ".")
-          : new CheckResult(NAME, Verdict.BROKEN, "Still active at the end: " + lasting + ".");
+              AlarmEvidence.of(alarms, cleared ? "raised and cleared" : "raised"))
+          : new CheckResult(
+              NAME, Verdict.BROKEN, AlarmEvidence.of(lasting, "still active at the end"));
     }
 
-    private String select(Predicate<String> which) {
-      return alarms.stream().filter(which).collect(Collectors.joining(", "));
+    private List<String> select(Predicate<String> which) {
+      return alarms.stream().filter(which).toList();
     }
   }
 
@@ -428,23 +427,27 @@ public sealed interface Check
       if (run.repairs().isEmpty()) {
         return new CheckResult(NAME, Verdict.BROKEN, "No repair was started.");
       }
-      String failed = nodes(run, RepairPhase.FAILED);
+      List<String> failed = nodes(run, RepairPhase.FAILED);
       if (!failed.isEmpty()) {
-        return new CheckResult(NAME, Verdict.BROKEN, "The repair of " + failed + " failed.");
+        return new CheckResult(NAME, Verdict.BROKEN, "The repair of " + list(failed) + " failed.");
       }
-      String open = nodes(run, RepairPhase.STARTED);
+      List<String> open = nodes(run, RepairPhase.STARTED);
       return open.isEmpty()
           ? new CheckResult(
-              NAME, Verdict.HOLDS, "Repaired: " + nodes(run, RepairPhase.COMPLETED) + ".")
+              NAME,
+              Verdict.HOLDS,
+              list(nodes(run, RepairPhase.COMPLETED), "was", "were") + " repaired.")
           : new CheckResult(
-              NAME, Verdict.NOT_KNOWN, "The run ended before the repair of " + open + " did.");
+              NAME,
+              Verdict.NOT_KNOWN,
+              "The run ended before the repair of " + list(open) + " did.");
     }
 
-    private static String nodes(RunEvidence run, RepairPhase phase) {
+    private static List<String> nodes(RunEvidence run, RepairPhase phase) {
       return run.repairs().stream()
           .filter(repair -> repair.phase() == phase)
           .map(repair -> repair.node().value())
-          .collect(Collectors.joining(", "));
+          .toList();
     }
   }
 }

@@ -48,8 +48,7 @@ public final class FaultCauses {
   }
 
   private static Outcome outcomeOf(Fact.FaultChanged fault) {
-    Phrase words =
-        Phrase.verbatim("the revert of " + fault.id() + " did not succeed: " + fault.explanation());
+    Phrase words = Explanation.REVERT_FAILED.of(fault.id(), fault.explanation());
     return fault.explanation().is(Explanation.TIME_RAN_OUT)
         ? new Outcome.Info(words)
         : new Outcome.Fail(FailReason.WRONG_STATE, words);

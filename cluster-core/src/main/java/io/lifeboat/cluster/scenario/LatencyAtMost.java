@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.scenario;
 
+import static io.lifeboat.cluster.text.English.count;
+
 import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
@@ -45,7 +47,7 @@ record LatencyAtMost(long ms, double percentile, RequestSelection selection) imp
             : "Of the %s, %s %% were answered within %s ms; the limit is %s ms."
                 .formatted(selection.describe(), share, worstMs, ms);
     if (counts.refused() > 0) {
-      evidence += " This leaves out " + counts.refused() + " refused.";
+      evidence += " This leaves out " + count(counts.refused(), "refused request") + ".";
     }
     if (worstMs <= ms) {
       return new CheckResult(NAME, Verdict.HOLDS, evidence);

@@ -1,16 +1,19 @@
 package io.lifeboat.cluster.scenario;
 
+import static io.lifeboat.cluster.text.English.list;
+
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +28,7 @@ final class RecoveryProbe implements AutoCloseable {
   private static final long WRITE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final RunState state;
+  private final Function<Phrase, String> wording;
   private final long limitMs;
   private final boolean impatient;
   private final BiConsumer<Command, Consumer<Outcome>> commands;
@@ -46,11 +50,13 @@ final class RecoveryProbe implements AutoCloseable {
    */
   RecoveryProbe(
       RunState state,
+      Function<Phrase, String> wording,
       long limitMs,
       boolean impatient,
       BiConsumer<Command, Consumer<Outcome>> commands) {
     this.impatient = impatient;
     this.state = state;
+    this.wording = wording;
     this.limitMs = limitMs;
     this.commands = commands;
   }
@@ -61,7 +67,7 @@ final class RecoveryProbe implements AutoCloseable {
     processResponse(leader);
     long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
     List<String> behind =
-        state.queryRecovery(picture -> picture.describeLaggingMembers(writtenIndex));
+        state.queryRecovery(picture -> picture.describeLaggingMembers(writtenIndex, wording));
     if (leader != null && writtenIndex >= 0 && behind.isEmpty()) {
       result = successResult(leader, waitedMs);
       return true;
@@ -106,23 +112,16 @@ final class RecoveryProbe implements AutoCloseable {
           leader == null ? 0 : state.queryRecovery(picture -> picture.commitIndex(leader));
       writtenIndex = written == null || written.index() == 0 ? committed : written.index();
     } else {
-      lastAnswer = outcome.detail();
+      lastAnswer = wording.apply(outcome.explanation());
     }
   }
 
   private RecoveryResult successResult(NodeId leader, long waitedMs) {
     List<NodeId> away = state.queryRecovery(RecoveryState::absentMembers);
     String evidence =
-        "After "
-            + waitedMs
-            + " ms "
-            + leader
-            + " led, a write was acknowledged, and the members had applied it"
-            + (away.isEmpty()
-                ? "."
-                : away.stream()
-                    .map(NodeId::toString)
-                    .collect(Collectors.joining(", ", "; down or isolated: ", ".")));
+        "After %s ms, %s was the leader and the members had applied a new write."
+                .formatted(waitedMs, leader)
+            + (away.isEmpty() ? "" : " " + list(away, "was", "were") + " down or isolated.");
     return new RecoveryResult(
         RecoveryResult.Stage.RECOVERED, evidence, false, waitedMs, delays.totalMs());
   }
@@ -138,12 +137,11 @@ final class RecoveryProbe implements AutoCloseable {
           case NO_LEADER -> "there was no leader.";
           case NO_WRITE -> "no write was acknowledged: " + lastAnswer + ".";
           case MEMBER_BEHIND, RECOVERED ->
-              "%s had committed index %s, but %s."
-                  .formatted(leader, writtenIndex, String.join(", ", behind));
+              "%s had committed index %s, but %s.".formatted(leader, writtenIndex, list(behind));
         };
     String explanation = state.queryRecovery(picture -> picture.explanation(stage)).orElse(null);
     String evidence =
-        "After " + waitedMs + " ms " + seen + (explanation == null ? "" : " " + explanation);
+        "After " + waitedMs + " ms, " + seen + (explanation == null ? "" : " " + explanation);
     return new RecoveryResult(stage, evidence, explanation != null, waitedMs, delays.totalMs());
   }
 

@@ -13,6 +13,8 @@ import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.cluster.text.English;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +50,7 @@ final class RecoveryState {
   private final ClusterPicture picture;
   private final Map<NodeId, Fact.NodeLevels> levels = new HashMap<>();
   private final Map<NodeId, Fact.ConfigurationChanged> configurations = new HashMap<>();
-  private final Map<NodeId, String> refusedStarts = new HashMap<>();
+  private final Map<NodeId, Phrase> refusedStarts = new HashMap<>();
   private final Map<String, Fact.FaultChanged> faults = new LinkedHashMap<>();
   private final Set<NodeId> repairs = new TreeSet<>();
   private final Set<NodeId> damaged = new TreeSet<>();
@@ -69,7 +72,8 @@ final class RecoveryState {
         refusedStarts.remove(starting.node());
       }
       case Fact.HistoryRestarted _ -> configurations.clear();
-      case Fact.NodeStartRefused refused -> refusedStarts.put(refused.node(), refused.reason());
+      case Fact.NodeStartRefused refused ->
+          refusedStarts.put(refused.node(), refused.explanation());
       case Fact.NodeRemoved removed -> {
         configurations.remove(removed.node());
         refusedStarts.remove(removed.node());
@@ -123,7 +127,7 @@ final class RecoveryState {
   }
 
   /** Describes each member that lacks this index, or the leader's configuration. */
-  List<String> describeLaggingMembers(long index) {
+  List<String> describeLaggingMembers(long index, Function<Phrase, String> wording) {
     List<String> behind = new ArrayList<>();
     Set<NodeId> up = liveNodes();
     Set<NodeId> expected = members();
@@ -132,15 +136,15 @@ final class RecoveryState {
     for (NodeId node : expected) {
       Fact.NodeLevels known = levels.get(node);
       if (repairs.contains(node)) {
-        behind.add(node + " is being repaired");
+        behind.add(node + " was being repaired");
       } else if (refusedStarts.containsKey(node)) {
-        behind.add(node + " did not start (" + refusedStarts.get(node) + ")");
+        behind.add(node + " did not start (" + wording.apply(refusedStarts.get(node)) + ")");
       } else if (autoRepair && picture.with(NodeStatus.QUARANTINED).contains(node)) {
-        behind.add(node + " is still quarantined");
+        behind.add(node + " was still quarantined");
       } else if (up.contains(node) && (known == null || known.appliedIndex() < index)) {
-        behind.add(node + " is at index " + (known == null ? 0 : known.appliedIndex()));
+        behind.add(node + " was at index " + (known == null ? 0 : known.appliedIndex()));
       } else if (up.contains(node) && !membersOf(node).equals(membersOf(picture.leader()))) {
-        behind.add(node + " holds another configuration");
+        behind.add(node + " had a different configuration");
       }
     }
     return behind;
@@ -190,7 +194,7 @@ final class RecoveryState {
 
   /** A sentence if no majority is up. */
   Optional<String> describeMissingMajority() {
-    return describeShortfall(liveNodes()).map(count -> "No majority is up: " + count + " voters.");
+    return describeShortfall(liveNodes()).map(count -> "No majority is up: " + count + ".");
   }
 
   /**
@@ -211,7 +215,8 @@ final class RecoveryState {
     for (Collection<NodeId> voters : needed) {
       Topology present = new Topology(Set.copyOf(voters), up, Set.of());
       if (!voters.isEmpty() && !present.hasQuorum()) {
-        return Optional.of(present.running().size() + " of " + voters.size());
+        return Optional.of(
+            present.running().size() + " of " + English.count(voters.size(), "voter"));
       }
     }
     return Optional.empty();
@@ -234,8 +239,7 @@ final class RecoveryState {
             .or(
                 () ->
                     describeShortfall(intact)
-                        .map(
-                            count -> "No majority with intact files is up: " + count + " voters."));
+                        .map(count -> "No majority with intact files is up: " + count + "."));
     if (missing.isPresent()) {
       return missing;
     }

@@ -100,7 +100,7 @@ final class RunReporter {
             symptoms == null ? null : symptoms.with(account));
     List<CheckResult> checks = new ArrayList<>();
     scenario.effectiveChecks().forEach(check -> checks.add(check.evaluate(evidence)));
-    checks.add(checkStepsExecuted(stepReports));
+    checks.add(checkStepsExecuted(sequence.steps()));
     return new ScenarioReport(
         scenario.name(),
         seed,
@@ -143,27 +143,22 @@ final class RunReporter {
   }
 
   /** If a step did not happen, the run proves nothing about the scenario. */
-  static CheckResult checkStepsExecuted(List<StepReport> steps) {
-    List<StepReport> odd =
-        steps.stream().filter(step -> step.asExpected() != Verdict.HOLDS).toList();
+  static CheckResult checkStepsExecuted(List<StepRun> steps) {
+    List<StepRun> odd =
+        steps.stream().filter(step -> step.report().asExpected() != Verdict.HOLDS).toList();
     if (odd.isEmpty()) {
       String evidence =
           steps.isEmpty()
               ? "There are no steps."
               : steps.size() == 1
                   ? "The step went as expected."
-                  : "All " + steps.size() + " steps went as expected.";
+                  : (steps.size() == 2 ? "Both" : "All " + steps.size())
+                      + " steps went as expected.";
       return new CheckResult(STEPS_CARRIED_OUT, Verdict.HOLDS, evidence);
     }
-    Verdict verdict = Verdict.overall(odd.stream().map(StepReport::asExpected).toList());
-    String evidence =
-        odd.stream()
-            .map(
-                step ->
-                    "Step %s (%s): %s".formatted(step.step(), step.word(), step.outcome())
-                        + (step.detail().isEmpty() ? "" : ", " + step.detail())
-                        + ".")
-            .collect(Collectors.joining(" "));
+    Verdict verdict =
+        Verdict.overall(odd.stream().map(step -> step.report().asExpected()).toList());
+    String evidence = odd.stream().map(StepRun::describeSurprise).collect(Collectors.joining(" "));
     return new CheckResult(STEPS_CARRIED_OUT, verdict, evidence);
   }
 }

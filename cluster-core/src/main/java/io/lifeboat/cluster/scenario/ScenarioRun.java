@@ -5,8 +5,10 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,7 @@ final class ScenarioRun {
       RunLimits limits,
       AuditedCluster cluster,
       AlarmWatch alarms,
+      Function<Phrase, String> wording,
       boolean untilBroken,
       @Nullable RunListener listener) {
     this.scenario = scenario;
@@ -43,7 +46,7 @@ final class ScenarioRun {
     this.alarms = alarms;
     this.listener = listener;
     this.state = new RunState(new Random(seed));
-    this.steps = new StepSequence(scenario, limits, cluster, state, untilBroken, listener);
+    this.steps = new StepSequence(scenario, limits, cluster, state, wording, untilBroken, listener);
     this.reporter = new RunReporter(scenario, seed, state, steps);
   }
 
@@ -137,6 +140,6 @@ final class ScenarioRun {
   private void audit() throws InterruptedException {
     reporter.onAudited(
         Awaited.of(cluster.auditWrites(), limits.auditMs(), "The writes were not read back"),
-        Awaited.of(cluster.judgeOperations(), limits.auditMs(), "The operations were not judged"));
+        Awaited.of(cluster.judgeOperations(), limits.auditMs(), "The operations were not checked"));
   }
 }

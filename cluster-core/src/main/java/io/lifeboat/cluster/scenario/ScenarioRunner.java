@@ -3,6 +3,9 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.AuditedCluster;
 import io.lifeboat.cluster.fact.FactListener;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.text.Phrase;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -19,6 +22,7 @@ public final class ScenarioRunner {
   private final Function<ClusterConfig, ? extends AuditedCluster> clusters;
   private final RunLimits limits;
   private final Supplier<AlarmWatch> alarms;
+  private final BiFunction<EngineKind, Phrase, String> wording;
 
   /**
    * @param clusters creates a cluster that has not started
@@ -37,6 +41,20 @@ public final class ScenarioRunner {
       Function<ClusterConfig, ? extends AuditedCluster> clusters,
       RunLimits limits,
       Supplier<AlarmWatch> alarms) {
+    this(clusters, limits, alarms, (_, phrase) -> phrase.toString());
+  }
+
+  /**
+   * Creates a runner with its own texts for the cluster's explanations.
+   *
+   * @param wording returns part of an English sentence, for steps' details and checks' evidence
+   */
+  public ScenarioRunner(
+      Function<ClusterConfig, ? extends AuditedCluster> clusters,
+      RunLimits limits,
+      Supplier<AlarmWatch> alarms,
+      BiFunction<EngineKind, Phrase, String> wording) {
+    this.wording = wording;
     this.alarms = alarms;
     this.clusters = clusters;
     this.limits = limits;
@@ -79,6 +97,7 @@ public final class ScenarioRunner {
               limits,
               cluster,
               scenario.checkedAlarms().isEmpty() ? AlarmWatch.NONE : alarms.get(),
+              phrase -> wording.apply(config.engine(), phrase),
               untilBroken,
               also instanceof RunListener listener ? listener : null);
       cluster.subscribe(

@@ -49,9 +49,9 @@ final class SchedulingDelayMeter implements AutoCloseable {
 
   /** The sentence for a verdict that an overloaded machine prevents. */
   static String describeOverload(long lateMs) {
-    return "But this machine was too busy to judge the cluster by time: threads ran "
+    return "But this machine was too busy for reliable timing: threads ran a total of "
         + lateMs
-        + " ms late in all.";
+        + " ms late.";
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.scenario;
 
+import static io.lifeboat.cluster.text.English.count;
+
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.model.RequestCounts;
@@ -28,7 +30,11 @@ record ServedAtLeast(double percent, RequestSelection selection) implements Chec
                     counts.answered(),
                     counts.due(),
                     plain(percent))
-            + (counts.open() == 0 ? "" : " Still waiting at the end: " + counts.open() + ".");
+            + (counts.open() == 0
+                ? ""
+                : " "
+                    + count(counts.open(), "request was", "requests were")
+                    + " still waiting at the end.");
     if (100.0 * counts.answered() / counts.due() >= percent) {
       return new CheckResult(NAME, Verdict.HOLDS, evidence);
     }

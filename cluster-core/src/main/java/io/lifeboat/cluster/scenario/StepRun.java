@@ -14,21 +14,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** A step in progress: its commands, and their outcomes so far. */
 final class StepRun {
+  private static final String FAILED = "fail";
+  private static final String SUCCEEDED = "ok";
+
   private final int number;
   private final Step step;
+  private final Function<Phrase, String> wording;
   private List<NodeId> nodes = List.of();
   private int asked;
   private boolean leftOut;
   private final List<Outcome> outcomes = new ArrayList<>();
   private final List<CommandId> commands = new ArrayList<>();
 
-  StepRun(int number, Step step) {
+  StepRun(int number, Step step, Function<Phrase, String> wording) {
     this.number = number;
     this.step = step;
+    this.wording = wording;
   }
 
   synchronized void recordTargets(List<NodeId> whom, int commands) {
@@ -101,6 +107,30 @@ final class StepRun {
   }
 
   synchronized StepReport report() {
+    return report(true);
+  }
+
+  /** What happened, as a sentence for a step that did not go as expected. */
+  synchronized String describeSurprise() {
+    StepReport report = report(false);
+    String what =
+        switch (report.outcome()) {
+          case FAILED -> "failed";
+          case SUCCEEDED ->
+              step.expect() == Step.Expectation.FAIL
+                  ? "succeeded, but was expected to fail"
+                  : "had an unexpected result";
+          default -> leftOut || asked == 0 ? "did not run" : "is not known to have finished";
+        };
+    return "Step %s (%s) %s%s."
+        .formatted(
+            number, step.word(), what, report.detail().isEmpty() ? "" : ": " + report.detail());
+  }
+
+  /**
+   * @param withReasons whether a failure starts with its {@link FailReason}, which scripts read
+   */
+  private StepReport report(boolean withReasons) {
     List<Outcome> all = new ArrayList<>(outcomes);
     if (asked == 0) {
       all.add(new Outcome.Info(Explanation.RUN_ENDED_BEFORE.of()));
@@ -110,7 +140,7 @@ final class StepRun {
     boolean anyFail = all.stream().anyMatch(Outcome.Fail.class::isInstance);
     boolean anyInfo = all.stream().anyMatch(Outcome.Info.class::isInstance);
     boolean anyOk = all.stream().anyMatch(Outcome.Ok.class::isInstance);
-    String outcome = anyFail ? "fail" : anyInfo ? "not known" : "ok";
+    String outcome = anyFail ? FAILED : anyInfo ? "not known" : SUCCEEDED;
     Step.ExpectedValue expected = step.expectValue();
     boolean other =
         expected != null && all.stream().anyMatch(one -> hasUnexpectedValue(one, expected));
@@ -125,11 +155,11 @@ final class StepRun {
             };
     String detail =
         all.stream()
-            .map(this::describe)
+            .map(each -> describe(each, withReasons))
             .filter(words -> !words.isEmpty())
             .distinct()
             .collect(Collectors.joining("; "));
-    String said = other && expected != null ? detail + "; " + describe(expected) : detail;
+    String said = other && expected != null ? detail + ", but " + describe(expected) : detail;
     if (anyFail && anyOk) {
       long failed = all.stream().filter(Outcome.Fail.class::isInstance).count();
       said = failed + " of " + all.size() + " commands failed: " + said;
@@ -169,13 +199,14 @@ final class StepRun {
     return open ? Verdict.NOT_KNOWN : Verdict.HOLDS;
   }
 
-  private String describe(Outcome outcome) {
+  private String describe(Outcome outcome, boolean withReason) {
+    String words = wording.apply(outcome.explanation());
     return switch (outcome) {
-      case Outcome.Ok ok when isRestore() -> ok.detail();
-      case Outcome.Ok ok -> isRead() ? "returned " + ok.detail() : "";
-      case Outcome.Fail fail ->
-          fail.reason() + (fail.detail().isEmpty() ? "" : ": " + fail.detail());
-      case Outcome.Info info -> info.detail();
+      case Outcome.Ok _ when isRead() -> "returned " + words;
+      case Outcome.Ok _ -> isRestore() ? words : "";
+      case Outcome.Fail fail when words.isEmpty() -> fail.reason().name();
+      case Outcome.Fail fail -> withReason ? fail.reason() + ": " + words : words;
+      case Outcome.Info _ -> words;
     };
   }
 }

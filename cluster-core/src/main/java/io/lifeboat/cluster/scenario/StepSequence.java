@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,7 @@ final class StepSequence {
   private final Scenario scenario;
   private final RunLimits limits;
   private final RunState state;
+  private final Function<Phrase, String> wording;
   private final boolean untilBroken;
   private final @Nullable RunListener listener;
   private final StepScheduler scheduler = new StepScheduler();
@@ -59,15 +61,17 @@ final class StepSequence {
       RunLimits limits,
       AuditedCluster cluster,
       RunState state,
+      Function<Phrase, String> wording,
       boolean untilBroken,
       @Nullable RunListener listener) {
     this.scenario = scenario;
     this.limits = limits;
     this.state = state;
+    this.wording = wording;
     this.untilBroken = untilBroken;
     this.listener = listener;
     for (Step step : scenario.steps()) {
-      steps.add(new StepRun(steps.size() + 1, step));
+      steps.add(new StepRun(steps.size() + 1, step, wording));
     }
     this.commands = new StepCommandSubmitter(cluster, state, steps, scenario.workload(), scheduler);
   }
@@ -342,7 +346,8 @@ final class StepSequence {
   }
 
   private void probe(long limitMs, Consumer<RecoveryResult> then) {
-    RecoveryProbe started = new RecoveryProbe(state, limitMs, untilBroken, commands::submitTracked);
+    RecoveryProbe started =
+        new RecoveryProbe(state, wording, limitMs, untilBroken, commands::submitTracked);
     probe = started;
     scheduler.runWhen(
         System.nanoTime(),

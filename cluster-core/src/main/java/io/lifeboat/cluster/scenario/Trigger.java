@@ -14,7 +14,7 @@ public record Trigger(EventKind event, @Nullable NodeId node, long withinMs) {
 
   /** Why a step that waited in vain was left out. */
   String skipReason() {
-    return "no event \"%s\"%s within %s ms"
+    return "the event \"%s\"%s did not occur within %s ms"
         .formatted(event.externalName(), node == null ? "" : " of " + node, withinMs);
   }
 }

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.workload;
 
+import static io.lifeboat.cluster.text.English.count;
+
 import io.lifeboat.cluster.checker.ReadAudit;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.engine.Operation;
@@ -176,11 +178,11 @@ public final class WriteLedger {
       if (write != null) {
         return write.value.equals(found)
             ? null
-            : "\"" + write.value + "\" was acknowledged, \"" + found + "\" was read";
+            : "has \"" + found + "\", but \"" + write.value + "\" was acknowledged";
       }
       boolean allKnown = notKnown <= UNANSWERED_KEPT && entry.revision() > highestRevision;
       return allKnown && !perhaps.contains(found)
-          ? "\"" + found + "\" was read, which was never written"
+          ? "has \"" + found + "\", which was never written"
           : null;
     }
   }
@@ -416,7 +418,7 @@ public final class WriteLedger {
       notKnown += account.notKnown;
       if (!(readBack.get(each.getKey()) instanceof ReadBack.Found(Versioned entry))) {
         unreadable += account.acknowledged > 0 ? 1 : 0;
-        details.add(each.getKey() + ": could not be read in time");
+        details.add("Key " + each.getKey() + " could not be read in time.");
         continue;
       }
       long tookEffect = (entry == null ? 0 : entry.revision()) - account.firstRevision;
@@ -428,33 +430,32 @@ public final class WriteLedger {
       long replaced = account.acknowledgedTwice + (account.wasReplaced(entry) ? 1 : 0);
       if (missing <= 0 && replaced > 0) {
         lost += replaced;
-        details.add(each.getKey() + ": " + replaced + " acknowledged writes replaced by others");
+        details.add(
+            "Another write took the place of %s to key %s."
+                .formatted(count(replaced, "acknowledged write"), each.getKey()));
       }
       if (missing > 0) {
         lost += missing;
-        details.add(
-            "%s: %s writes acknowledged, %s took effect"
-                .formatted(each.getKey(), account.acknowledged, tookEffect));
+        details.add(describeEffect(each.getKey(), account, tookEffect));
       }
       String wrongValue =
           missing <= 0 && replaced == 0 && extra <= 0 ? account.describeMismatch(entry) : null;
       if (wrongValue != null) {
         lost++;
-        details.add(each.getKey() + ": " + wrongValue);
+        details.add("Key " + each.getKey() + " " + wrongValue + ".");
       }
       if (extra > 0) {
         doubled += extra;
-        details.add(
-            "%s: %s writes acknowledged and %s not known, %s took effect"
-                .formatted(each.getKey(), account.acknowledged, account.notKnown, tookEffect));
+        details.add(describeEffect(each.getKey(), account, tookEffect));
       }
     }
     if (lostInRecoveries > 0) {
       details.addFirst(
-          lostInRecoveries + " acknowledged writes were lost by recovering the quorum");
+          "Recovering the quorum lost " + count(lostInRecoveries, "acknowledged write") + ".");
     }
     if (lostInRestarts > 0) {
-      details.addFirst(lostInRestarts + " acknowledged writes were lost by starting a new cluster");
+      details.addFirst(
+          "Starting a new cluster lost " + count(lostInRestarts, "acknowledged write") + ".");
     }
     return new WriteAudit(
         acknowledged,
@@ -465,5 +466,14 @@ public final class WriteLedger {
         book.restoredOver,
         notKnownApplied,
         details);
+  }
+
+  private static String describeEffect(String key, Account account, long tookEffect) {
+    return "Key %s had %s%s, but %s took effect."
+        .formatted(
+            key,
+            count(account.acknowledged, "acknowledged write"),
+            account.notKnown == 0 ? "" : " and " + account.notKnown + " without an answer",
+            tookEffect <= 0 ? "none" : Long.toString(tookEffect));
   }
 }

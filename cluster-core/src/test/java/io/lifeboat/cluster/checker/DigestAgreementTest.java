@@ -99,7 +99,7 @@ class DigestAgreementTest {
 
     assertThat(checker.agreement()).isEqualTo(new DigestAgreement.Agreement(null, null));
     assertThat(checker.result().evidence())
-        .isEqualTo("No common index: n1 is at 7, n2 is at 7, n3 is at 5.");
+        .isEqualTo("The replicas reached no common index: n1 is at 7, n2 is at 7, n3 is at 5.");
   }
 
   @Test
@@ -108,7 +108,7 @@ class DigestAgreementTest {
     told(new Fact.NodeKilled(N3));
 
     assertThat(checker.result().verdict()).isEqualTo(Verdict.HOLDS);
-    assertThat(checker.result().evidence()).endsWith("at index 7; not running: n3.");
+    assertThat(checker.result().evidence()).endsWith("at index 7; n3 is not running.");
   }
 
   @Test
@@ -125,7 +125,7 @@ class DigestAgreementTest {
   void restartedReplicaMustReportAgain() {
     agreeAtSeven();
     told(new Fact.NodeStopped(N3), new Fact.NodeStarting(N3), started(N3));
-    assertThat(checker.result().evidence()).contains("n3 reported none");
+    assertThat(checker.result().evidence()).contains("n3 reported no digest");
 
     told(digest(N3, 7, "aa"));
     assertThat(checker.result().verdict()).isEqualTo(Verdict.HOLDS);

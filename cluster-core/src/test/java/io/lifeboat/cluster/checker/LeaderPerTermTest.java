@@ -31,7 +31,7 @@ class LeaderPerTermTest {
             new CheckResult(
                 "one-leader-per-term",
                 Verdict.HOLDS,
-                "2 terms had a leader, from 1 to 3, each of them one."));
+                "2 terms from 1 to 3 had exactly one leader each."));
   }
 
   @Test
@@ -67,7 +67,7 @@ class LeaderPerTermTest {
     CheckResult result = result(new Fact.LeaderElected(N1, 1), new Fact.FactsDropped(3));
 
     assertThat(result.verdict()).isEqualTo(Verdict.NOT_KNOWN);
-    assertThat(result.evidence()).contains("3 facts are missing");
+    assertThat(result.evidence()).contains("3 observations are missing");
   }
 
   @Test

@@ -80,7 +80,7 @@ class WriteAuditorTest {
 
     CompletableFuture<WriteAudit> audit = auditor.audit();
     await().until(audit::isDone);
-    assertThat(audit.exceptionNow()).hasMessageEndingWith("still on their way after 100 ms");
+    assertThat(audit.exceptionNow()).hasMessageEndingWith("still in progress after 100 ms");
   }
 
   @Test

@@ -30,6 +30,7 @@ import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.List;
 import java.util.Map;
@@ -242,8 +243,12 @@ class PlantedFaultsTest {
     Fact inVain = figures(RequestKind.LINEARIZABLE_READ, RequestKind.WRITE);
     RunEvidence unserved = run(leaderless, inVain, inVain);
     RunEvidence away = run(new Fact.ServiceUnavailable(1_000), new Fact.ServiceAvailable(2_000));
-    StepReport refused =
-        new StepReport(1, 0, "kill", List.of(), "fail", Verdict.BROKEN, "no such node");
+    StepRun refused =
+        new StepRun(
+            1,
+            new Step(0, "revert", new StepAction.Revert(1), Step.Expectation.OK, null, null),
+            Phrase::toString);
+    refused.markNoOp("no such fault");
     return Stream.of(
         new Planted("an outage", new Check.UnavailableAtMost(1_000).evaluate(away)),
         new Planted("reads in vain", new Check.LeaderlessReads(90).evaluate(unserved)),
@@ -258,7 +263,7 @@ class PlantedFaultsTest {
 
     assertThat(check.evaluate(onBusyMachine(away, 1_200)).verdict()).isEqualTo(Verdict.NOT_KNOWN);
     assertThat(check.evaluate(onBusyMachine(away, 1_200)).evidence())
-        .endsWith("threads ran 1200 ms late in all.");
+        .endsWith("threads ran a total of 1200 ms late.");
     assertThat(check.evaluate(onBusyMachine(away, 900)).verdict()).isEqualTo(Verdict.BROKEN);
     assertThat(new Check.UnavailableAtMost(2_000).evaluate(onBusyMachine(away, 900)).verdict())
         .isNotEqualTo(Verdict.BROKEN);

@@ -42,7 +42,7 @@ class RecoversCheckTest {
     CheckResult check = run(KILL_LEADER, PATIENT_MS, _ -> {}).report().checks().getFirst();
 
     assertThat(check.verdict()).isEqualTo(Verdict.HOLDS);
-    assertThat(check.evidence()).contains("n2 led").endsWith("down or isolated: n1.");
+    assertThat(check.evidence()).contains("n2 was the leader").endsWith("n1 was down or isolated.");
     assertThat(cluster.asked().getLast()).isInstanceOf(OperatorCommand.ClientWrite.class);
   }
 
@@ -70,7 +70,7 @@ class RecoversCheckTest {
     assertFailed(
         result,
         RecoveryResult.Stage.MEMBER_BEHIND,
-        "but n2 holds another configuration, n3 is at index 0.");
+        "but n2 had a different configuration and n3 was at index 0.");
   }
 
   @Test

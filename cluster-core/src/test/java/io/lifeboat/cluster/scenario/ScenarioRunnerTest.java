@@ -342,13 +342,13 @@ class ScenarioRunnerTest {
     assertThat(result(failed, "steps-carried-out"))
         .isEqualTo(
             new CheckResult(
-                "steps-carried-out",
-                Verdict.BROKEN,
-                "Step 1 (kill): fail, FAULTS_BLOCKED: re-arm first."));
+                "steps-carried-out", Verdict.BROKEN, "Step 1 (kill) failed: re-arm first."));
+
+    assertThat(failed.steps().getFirst().detail()).isEqualTo("FAULTS_BLOCKED: re-arm first");
 
     ScenarioReport nobody = run(3, 100, "{\"atMs\": 1, \"do\": \"start\", \"target\": \"killed\"}");
     assertThat(result(nobody, "steps-carried-out").evidence())
-        .isEqualTo("Step 1 (start): fail, NOTHING_TO_DO: no node was found for \"killed\".");
+        .isEqualTo("Step 1 (start) failed: no node was found for \"killed\".");
   }
 
   @Test
@@ -397,7 +397,8 @@ class ScenarioRunnerTest {
             new CheckResult(
                 "steps-carried-out",
                 Verdict.BROKEN,
-                "Step 1 (client-read): ok, returned 54321 (index 9); \"12345\" was expected."));
+                "Step 1 (client-read) had an unexpected result: returned 54321 (index 9), but"
+                    + " \"12345\" was expected."));
     assertThat(verdict(read(", \"expectValue\": null", answer), "steps-carried-out"))
         .isEqualTo(Verdict.BROKEN);
     assertThat(
@@ -484,7 +485,7 @@ class ScenarioRunnerTest {
                     });
 
     assertThat(result(report, "steps-carried-out").evidence())
-        .isEqualTo("Step 2 (kill): fail, NOTHING_TO_DO: no node was found for \"leader\".");
+        .isEqualTo("Step 2 (kill) failed: no node was found for \"leader\".");
   }
 
   @Test
@@ -504,7 +505,7 @@ class ScenarioRunnerTest {
     CheckResult failed = afterFailedRevert(Phrase.verbatim("n1 is quarantined"));
 
     assertThat(failed.verdict()).isEqualTo(Verdict.BROKEN);
-    assertThat(failed.evidence()).contains("Step 1 (kill): fail", "f1", "n1 is quarantined");
+    assertThat(failed.evidence()).contains("Step 1 (kill) failed", "f1", "n1 is quarantined");
     assertThat(afterFailedRevert(Explanation.TIME_RAN_OUT.of()).verdict())
         .isEqualTo(Verdict.NOT_KNOWN);
     assertThat(afterFailedRevert(Explanation.ENDED_WHILE_STARTING.of(NodeId.of(1))).verdict())

@@ -167,7 +167,7 @@ class WaitingStepsTest {
         .extracting(StepReport::asExpected)
         .containsExactly(Verdict.NOT_KNOWN, Verdict.NOT_KNOWN, Verdict.HOLDS);
     assertThat(report.steps().getFirst().detail())
-        .isEqualTo("no event \"leader-elected\" within 50 ms");
+        .isEqualTo("the event \"leader-elected\" did not occur within 50 ms");
   }
 
   @Test

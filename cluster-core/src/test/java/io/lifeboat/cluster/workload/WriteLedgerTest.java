@@ -30,7 +30,8 @@ class WriteLedgerTest {
     acknowledge("a", 3);
     WriteAudit audit = audit("a", 2);
     assertThat(audit.lost()).isEqualTo(1);
-    assertThat(audit.details()).containsExactly("a: 3 writes acknowledged, 2 took effect");
+    assertThat(audit.details())
+        .containsExactly("Key a had 3 acknowledged writes, but 2 took effect.");
   }
 
   @Test
@@ -104,7 +105,7 @@ class WriteLedgerTest {
     Versioned wrong = new Versioned("w", 2, 2);
     WriteAudit audit = ledger.audit(Map.of("a", new ReadBack.Found(wrong)));
     assertThat(audit.lost()).isEqualTo(1);
-    assertThat(audit.details()).containsExactly("a: \"v\" was acknowledged, \"w\" was read");
+    assertThat(audit.details()).containsExactly("Key a has \"w\", but \"v\" was acknowledged.");
   }
 
   @Test

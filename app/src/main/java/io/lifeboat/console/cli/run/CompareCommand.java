@@ -10,11 +10,10 @@ import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.Comparison;
 import io.lifeboat.cluster.scenario.ComparisonReport;
 import io.lifeboat.cluster.scenario.Scenario;
-import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.cluster.scenario.Variant;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.files.OutputKind;
-import io.lifeboat.console.application.scenario.ConsoleAlarmWatch;
+import io.lifeboat.console.application.scenario.ScenarioRunners;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -81,9 +80,7 @@ public final class CompareCommand extends BaseCommand {
 
   public CompareCommand(CommandContext context) {
     super(context);
-    this.comparison =
-        new Comparison(
-            new ScenarioRunner(context.clusters(), context.limits(), ConsoleAlarmWatch::new));
+    this.comparison = new Comparison(ScenarioRunners.create(context.clusters(), context.limits()));
   }
 
   @Override

@@ -7,7 +7,7 @@ import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioReport;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.console.application.files.OutputKind;
-import io.lifeboat.console.application.scenario.ConsoleAlarmWatch;
+import io.lifeboat.console.application.scenario.ScenarioRunners;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -80,7 +80,7 @@ public final class RunCommand extends BaseCommand {
 
   public RunCommand(CommandContext context) {
     super(context);
-    this.runner = new ScenarioRunner(context.clusters(), context.limits(), ConsoleAlarmWatch::new);
+    this.runner = ScenarioRunners.create(context.clusters(), context.limits());
   }
 
   @Override

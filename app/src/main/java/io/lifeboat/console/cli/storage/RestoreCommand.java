@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.recovery.BackupDamagedException;
 import io.lifeboat.cluster.recovery.BackupFolder;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -170,10 +171,13 @@ public final class RestoreCommand extends BaseCommand {
         yield ExitCode.HOLDS;
       }
       case Outcome.Fail fail -> {
-        terminal.err().println(messages.get(CliMsg.RESTORE_FAILED, data, fail.detail()));
+        terminal
+            .err()
+            .println(messages.get(CliMsg.RESTORE_FAILED, data, Phrases.toText(fail.explanation())));
         yield ExitCode.BROKEN;
       }
-      case Outcome.Info unknown -> reportUnknownOutcome(data, unknown.detail());
+      case Outcome.Info unknown ->
+          reportUnknownOutcome(data, Phrases.toText(unknown.explanation()));
     };
   }
 

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.checker.linearizability;
 
+import static io.lifeboat.cluster.text.English.count;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lifeboat.cluster.model.ClientOperation;
 import java.util.List;
@@ -67,7 +69,8 @@ public record HistoryConflict(
                   + " was refused, but the key held "
                   + formatValue(culprit.expected())
                   + ".";
-          case NO_ORDER -> operations.size() + " operations have no legal order.";
+          case NO_ORDER ->
+              count(operations.size(), "operation has", "operations have") + " no legal order.";
         };
   }
 

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.checker.linearizability;
 
+import static io.lifeboat.cluster.text.English.count;
+
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.fact.Fact;
@@ -130,26 +132,27 @@ public final class LinearizabilityFacts {
     JudgementLimit limit = fact.limit();
     String seen =
         limit != null
-            ? "Some operations could not be judged within the limit of "
+            ? "Some operations could not be checked within the limit on "
                 + describeLimit(limit)
                 + "."
             : fact.operations() == 0
-                ? "No operation of a client was observed."
-                : "A legal order explains all "
-                    + fact.operations()
-                    + " operations on "
-                    + fact.keys()
-                    + (fact.keys() == 1 ? " key." : " keys.");
+                ? "No client operation was observed."
+                : fact.operations() == 1
+                    ? "The only operation is linearizable."
+                    : "The %s operations on %s are linearizable."
+                        .formatted(fact.operations(), count(fact.keys(), "key"));
     return fact.notFollowed() == 0
         ? seen
-        : seen + " " + fact.notFollowed() + " operations on other keys were not followed.";
+        : seen
+            + " The check leaves out "
+            + count(fact.notFollowed(), "operation on another key.", "operations on other keys.");
   }
 
   private static String describeLimit(JudgementLimit limit) {
     return switch (limit) {
       case ORDERS -> "possible orders";
       case TIME -> "time";
-      case OPERATIONS -> "operations kept";
+      case OPERATIONS -> "stored operations";
     };
   }
 }
