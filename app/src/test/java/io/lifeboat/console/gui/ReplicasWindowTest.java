@@ -8,6 +8,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.NodeId;
@@ -182,6 +183,34 @@ class ReplicasWindowTest extends GuiTest {
     enter("write-key", "lifeboat/x");
     click("write-once");
     awaitText("hand-answer", "refused");
+  }
+
+  @Test
+  void restoreUndoesAsManyWritesAsItAnnounced() throws Exception {
+    give(new OperatorCommand.SetWorkload(state().workload().withEnabled(false)));
+    give(new OperatorCommand.ClientWrite("a", "1"));
+    await("the end of the load", () -> state().client().inFlight() == 0);
+    give(new OperatorCommand.BackUp());
+    give(new OperatorCommand.ClientWrite("a", "2"));
+    give(new OperatorCommand.ClientWrite("b", "3"));
+    await("the backup", () -> !state().detection().backups().isEmpty());
+    String name = state().detection().backups().getFirst().backup().name();
+    await(
+        "the count",
+        () -> {
+          Fact.BackupsCounted counted = state().detection().backupCounts();
+          Fact.WritesCounted writes = state().client().writes();
+          Long missing = counted.missingWrites().get(name);
+          return writes != null
+              && missing != null
+              && missing + writes.acknowledged() - counted.acknowledged() == 2;
+        });
+
+    click("show-backups");
+    click("restore-" + name);
+    awaitText("restore-question", "This undoes 2 acknowledged writes.");
+    click("restore-confirm");
+    awaitText("last-command", "2 writes undone");
   }
 
   @Test

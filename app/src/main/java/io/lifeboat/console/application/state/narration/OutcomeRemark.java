@@ -4,7 +4,6 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.text.FactsMsg;
-import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 
 /** Adds to the word for a success what that word alone would hide. */
@@ -16,8 +15,11 @@ public final class OutcomeRemark {
     if (phrase.is(Explanation.MAY_BE_BEHIND)) {
       return Text.of(FactsMsg.MAY_BE_STALE, success);
     }
-    return phrase.is(Explanation.RESTORED_UNDOING) || phrase.is(Explanation.RESTORED_UNCOUNTED)
-        ? Text.of(FactsMsg.WITH_REMARK, success, Phrases.toText(phrase))
+    if (phrase.is(Explanation.RESTORED_UNDOING)) {
+      return Text.of(FactsMsg.WITH_UNDONE, success, phrase.arguments().getLast());
+    }
+    return phrase.is(Explanation.RESTORED_UNCOUNTED)
+        ? Text.of(FactsMsg.WITH_UNDONE_NOT_KNOWN, success)
         : success;
   }
 }
