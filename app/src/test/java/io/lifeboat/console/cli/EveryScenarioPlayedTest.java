@@ -83,7 +83,7 @@ class EveryScenarioPlayedTest {
 
     assertAllHold(List.of(run));
     assertOutcomesAddUp();
-    String unsent = "and [1-9][\\d,]{2,} not sent";
+    String unsent = " [1-9][\\d,]{2,} not sent";
     assertThat(run.output()).containsPattern("% of the requests were served.*\\R.*" + unsent);
     Path recording = recordings().getFirst();
     assertThat(CommandRun.outputOf("report", recording.toString(), "--format", "html"))

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The checks on what clients got, each with a run that must break it. */
 class ClientChecksTest {
   /** The clock starts at 10 s. Then come shedding, an outage, and requests that stay open. */
-  private static final Symptoms RUN =
+  static final Symptoms RUN =
       new Symptoms(
           0,
           0,

@@ -88,7 +88,12 @@ class PlantedFaultsTest {
   private static Stream<Planted> symptomFaults() {
     RunEvidence calm =
         SymptomChecksTest.evidence(new Symptoms(0, 0, new AlarmWatch.Seen(Set.of(), Set.of())), 0);
+    RunEvidence outage = SymptomChecksTest.evidence(ClientChecksTest.RUN, 0);
+    RequestSelection all = new RequestSelection(null, 0, null);
     return Stream.of(
+        new Planted("requests are not sent", new ServedAtLeast(60, all).evaluate(outage)),
+        new Planted("only few answers are fast", new LatencyAtMost(500, 99, all).evaluate(outage)),
+        new Planted("an alarm", new AlarmNotRaised(List.of("node-down")).evaluate(outage)),
         new Planted("the leader stays", new Check.LeaderChanges(1, 9, 0).evaluate(calm)),
         new Planted("no alarm", new Check.AlarmRaised(List.of("no-leader"), false).evaluate(calm)));
   }

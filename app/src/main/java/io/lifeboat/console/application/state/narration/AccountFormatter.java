@@ -6,6 +6,8 @@ import io.lifeboat.console.application.text.AccountMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Says what the clients got in a whole run. */
 public final class AccountFormatter {
@@ -17,9 +19,7 @@ public final class AccountFormatter {
     RequestCounts critical = account.critical().counts();
     List<Text> said = new ArrayList<>(List.of(share(AccountMsg.SERVED, all)));
     if (all.notServed() > 0) {
-      said.add(
-          Text.of(
-              AccountMsg.NOT_SERVED, all.refused(), all.failed(), all.notKnown(), all.notSent()));
+      said.add(Text.of(AccountMsg.NOT_SERVED, misses(all)));
       if (critical.ended() > 0) {
         said.add(share(AccountMsg.CRITICAL_SERVED, critical));
       }
@@ -35,6 +35,17 @@ public final class AccountFormatter {
       said.add(Text.of(AccountMsg.LATENCY, p99Ms));
     }
     return said;
+  }
+
+  private static List<Text> misses(RequestCounts counts) {
+    return Stream.of(
+            Map.entry(AccountMsg.REFUSED, counts.refused()),
+            Map.entry(AccountMsg.FAILED, counts.failed()),
+            Map.entry(AccountMsg.NOT_KNOWN, counts.notKnown()),
+            Map.entry(AccountMsg.NOT_SENT, counts.notSent()))
+        .filter(outcome -> outcome.getValue() > 0)
+        .map(outcome -> Text.of(outcome.getKey(), outcome.getValue()))
+        .toList();
   }
 
   private static Text share(AccountMsg words, RequestCounts counts) {
