@@ -84,6 +84,7 @@ public final class ReplicatedSettings {
     private final Class<T> type;
     private final Setting<T> setting;
     private long revision = -1;
+    private @Nullable Versioned unreadable;
 
     Entry(String key, Class<T> type, Setting<T> setting) {
       this.key = key;
@@ -98,24 +99,45 @@ public final class ReplicatedSettings {
     /**
      * Reads a setting from a replica. Each revision is read once, and older ones are ignored. The
      * versions do not give the order, because a backup brings those of another cluster's log.
+     *
+     * @return false if the value is no setting; another copy of that revision may be one
      */
-    synchronized void update(@Nullable Versioned held) {
+    synchronized boolean update(@Nullable Versioned held) {
       long now = held == null ? 0 : held.revision();
       if (now <= revision) {
-        return;
+        return true;
       }
-      revision = now;
-      if (held == null) {
-        setting.updateReplicated(null);
-        return;
+      if (held != null && held.equals(unreadable)) {
+        return false;
       }
       try {
         setting.updateReplicated(
-            Objects.requireNonNull(
-                JsonMappers.ONE_LINE.readValue(held.value(), type), "no setting"));
+            held == null
+                ? null
+                : Objects.requireNonNull(
+                    JsonMappers.ONE_LINE.readValue(held.value(), type), "no setting"));
+        revision = now;
+        return true;
       } catch (JacksonException | NullPointerException e) {
         LOG.warn("What stands under {} is no setting and is left out", key, e);
+        unreadable = held;
+        return false;
       }
+    }
+
+    synchronized long revision() {
+      return revision;
+    }
+
+    /**
+     * Applies a write of this gateway, unless a later one became known meanwhile. Its revision can
+     * be lower than before, if the store has lost the key.
+     */
+    synchronized void onAcknowledged(Versioned written, long revisionWhenSent) {
+      if (revision == revisionWhenSent || revision == written.revision()) {
+        resetRevision();
+      }
+      update(written);
     }
   }
 
@@ -132,15 +154,16 @@ public final class ReplicatedSettings {
       Setting<T> setting, T value) {
     for (Entry<?> entry : entries) {
       if (entry.setting.equals(setting)) {
+        String text = JsonMappers.ONE_LINE.writeValueAsString(value);
+        long known = entry.revision();
         return sessions
-            .submit(
-                new Operation.Put(entry.key, JsonMappers.ONE_LINE.writeValueAsString(value)),
-                WRITE_LIMIT_MS)
+            .submit(new Operation.Put(entry.key, text), WRITE_LIMIT_MS)
             .thenApply(
                 result -> {
-                  // Another gateway may have written after it. The later setting wins.
+                  // The answer has the leader's copy of the value, which may be wrong.
                   if (result instanceof OperationResult.Ok ok && ok.entry() != null) {
-                    entry.update(ok.entry());
+                    entry.onAcknowledged(
+                        new Versioned(text, ok.entry().version(), ok.entry().revision()), known);
                   }
                   return result;
                 });
@@ -163,9 +186,22 @@ public final class ReplicatedSettings {
     }
     for (Entry<?> entry : entries) {
       try {
-        entry.update(freshest.get(entry.key));
+        Versioned held = freshest.get(entry.key);
+        if (!entry.update(held) && held != null) {
+          readOtherCopies(entry, held.version());
+        }
       } catch (ChangedInMemoryException e) {
         LOG.debug("This replica says nothing of {}", entry.key, e);
+        return;
+      }
+    }
+  }
+
+  /** One replica may have applied this write wrongly. */
+  private void readOtherCopies(Entry<?> entry, long version) {
+    for (Replica replica : replicas.get()) {
+      Versioned copy = replica.probe().isCorrupted() ? null : replica.probe().get(entry.key);
+      if (copy != null && copy.version() == version && entry.update(copy)) {
         return;
       }
     }

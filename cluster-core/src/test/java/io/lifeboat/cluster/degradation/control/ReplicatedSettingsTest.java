@@ -164,6 +164,43 @@ class ReplicatedSettingsTest {
   }
 
   @Test
+  void acknowledgedSettingActsAlthoughLeaderAppliedItWrongly() {
+    settings.write(scans(), force(SwitchPosition.FORCED_ON, 5));
+    replica.put(KEY, "wrong", 10);
+    settings.refresh();
+
+    underWay.removeFirst().complete(new OperationResult.Ok(new Versioned("wrong", 10, 1), N1, 1));
+    settings.refresh();
+
+    assertThat(scans().current()).isEqualTo(force(SwitchPosition.FORCED_ON, 5));
+  }
+
+  @Test
+  void readsAnotherCopyOfUnreadableSetting() {
+    settings.write(scans(), force(SwitchPosition.FORCED_ON, 5));
+    replica.put(KEY, "wrong", 10);
+    settings.refresh();
+
+    add(2).put(KEY, written.getFirst().value(), 10);
+    settings.refresh();
+
+    assertThat(scans().current()).isEqualTo(force(SwitchPosition.FORCED_ON, 5));
+  }
+
+  @Test
+  void acknowledgedSettingActsAfterStoreLostItsKey() {
+    settings.write(scans(), force(SwitchPosition.FORCED_ON, 5));
+    underWay
+        .removeFirst()
+        .complete(new OperationResult.Ok(new Versioned(written.getFirst().value(), 10, 7), N1, 1));
+
+    settings.write(scans(), force(SwitchPosition.FORCED_OFF, 6));
+    acknowledge(20);
+
+    assertThat(scans().current()).isEqualTo(force(SwitchPosition.FORCED_OFF, 6));
+  }
+
+  @Test
   void lateAcknowledgementDoesNotRevertNewerSetting() {
     settings.write(scans(), force(SwitchPosition.FORCED_ON, 5));
     settings.write(scans(), force(SwitchPosition.FORCED_OFF, 6));
