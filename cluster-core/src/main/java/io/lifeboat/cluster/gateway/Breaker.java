@@ -23,8 +23,6 @@ final class Breaker {
   private static final long WINDOW_S = 10;
   private static final int MINIMUM_CALLS = 20;
   private static final float FAILURE_PERCENT = 50;
-  private static final float SLOW_PERCENT = 80;
-  private static final Duration SLOW = Duration.ofSeconds(1);
   private static final Duration WAIT = Duration.ofSeconds(2);
 
   /**
@@ -66,8 +64,6 @@ final class Breaker {
                     SlidingWindowType.TIME_BASED,
                     CircuitBreakerConfig.SlidingWindowSynchronizationStrategy.SYNCHRONIZED)
                 .failureRateThreshold(FAILURE_PERCENT)
-                .slowCallRateThreshold(SLOW_PERCENT)
-                .slowCallDurationThreshold(SLOW)
                 .waitDurationInOpenState(WAIT)
                 .permittedNumberOfCallsInHalfOpenState(PROBES)
                 .maxWaitDurationInHalfOpenState(PROBES_WITHIN)
@@ -119,24 +115,24 @@ final class Breaker {
 
   /**
    * Reports how an allowed request ended. A request that was sent before the last change of state
-   * does not count.
+   * does not count. The library gets no durations, because it would open for slow answers too.
    *
    * @param pass what {@link #tryAcquirePermit} returned
    */
-  void recordResult(int pass, OperationResult result, long nanos) {
+  void recordResult(int pass, OperationResult result) {
     if (pass != changes.get()) {
       return;
     }
     switch (result) {
       case OperationResult.Ok _, OperationResult.Stale _ ->
-          breaker.onSuccess(nanos, TimeUnit.NANOSECONDS);
+          breaker.onSuccess(0, TimeUnit.NANOSECONDS);
       case OperationResult.NotKnown _ ->
-          breaker.onError(nanos, TimeUnit.NANOSECONDS, new FailedCallException());
+          breaker.onError(0, TimeUnit.NANOSECONDS, new FailedCallException());
       case OperationResult.Fail fail -> {
         if (fail.reason() == OperationResult.Reason.NO_LEADER) {
-          breaker.onError(nanos, TimeUnit.NANOSECONDS, new FailedCallException());
+          breaker.onError(0, TimeUnit.NANOSECONDS, new FailedCallException());
         } else if (fail.isRefusedByStore()) {
-          breaker.onSuccess(nanos, TimeUnit.NANOSECONDS); // the cluster answers
+          breaker.onSuccess(0, TimeUnit.NANOSECONDS); // the cluster answers
         } else {
           // This result says nothing about the cluster's health, because nothing was sent.
           breaker.releasePermission();
@@ -153,7 +149,7 @@ final class Breaker {
         state,
         metrics.getNumberOfBufferedCalls(),
         rateOrNull(metrics.getFailureRate()),
-        rateOrNull(metrics.getSlowCallRate()),
+        /* slowPercent= */ null,
         TimeUnit.SECONDS.toMillis(WINDOW_S),
         MINIMUM_CALLS,
         state == BreakerState.OPEN

@@ -12,6 +12,7 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,7 +46,9 @@ final class RequestDispatcher {
   /** How long a request waits for spare capacity. */
   static final long SPARE_WAIT_MS = 500;
 
-  private static final long READ_ATTEMPT_MS = 1_500;
+  /** How long a read waits for the leader alone, if replicas answer its class by now. */
+  private static final long LEADER_ONLY_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+
   private static final long FIRST_BACKOFF_MS = 50;
   private static final double BACKOFF_FACTOR = 2;
   private static final double JITTER = 0.5;
@@ -98,6 +101,9 @@ final class RequestDispatcher {
   private volatile boolean limits;
   private volatile boolean retries;
   private volatile boolean closed;
+
+  /** The reads that the leader has not answered yet, and when each was sent. */
+  private final Map<Job, Long> openReads = new ConcurrentHashMap<>();
 
   /** Requests that wait for a retry; never more than the budget allows. */
   private final Set<Job> backingOff = ConcurrentHashMap.newKeySet();
@@ -204,9 +210,7 @@ final class RequestDispatcher {
   }
 
   private void sendWithoutLimits(Job job) {
-    sessions
-        .submit(job.operation, attemptTimeoutMs(job))
-        .whenComplete((result, error) -> completeOrRetry(job, result));
+    askLeader(job).whenComplete((result, error) -> completeOrRetry(job, result));
   }
 
   private void completeOrRetry(Job job, OperationResult result) {
@@ -215,10 +219,40 @@ final class RequestDispatcher {
     }
   }
 
-  /** The timeout for one attempt. It is short for a read that can be retried. */
-  private long attemptTimeoutMs(Job job) {
-    long leftMs = Math.max(1, remainingMs(job));
-    return job.operation.isWrite() || !retries ? leftMs : Math.min(leftMs, READ_ATTEMPT_MS);
+  /** An attempt gets all the remaining time, because the sessions repeat lost requests. */
+  private CompletableFuture<OperationResult> askLeader(Job job) {
+    CompletableFuture<OperationResult> answer =
+        sessions.submit(job.operation, Math.max(1, remainingMs(job)));
+    if (job.operation.isWrite() || !retries) {
+      return answer;
+    }
+    openReads.put(job, nanos.getAsLong());
+    return answer.whenComplete((result, error) -> openReads.remove(job));
+  }
+
+  /** Lets replicas answer reads that were admitted before their class went to the replicas. */
+  private void redirectWaitingReads() {
+    List<Job> queued;
+    synchronized (queue) {
+      queued = queue.removeMatching(this::isStaleRead);
+    }
+    queued.forEach(this::readFromReplicas);
+    long now = nanos.getAsLong();
+    openReads.forEach(
+        (job, sentNanos) -> {
+          if (now - sentNanos >= LEADER_ONLY_NANOS
+              && isStaleRead(job)
+              && openReads.remove(job, sentNanos)) {
+            replicas
+                .read(job.operation)
+                .whenComplete(
+                    (result, error) -> {
+                      if (result instanceof OperationResult.Stale) {
+                        job.result.complete(result);
+                      }
+                    });
+          }
+        });
   }
 
   private void enqueue(Job job) {
@@ -266,13 +300,11 @@ final class RequestDispatcher {
   }
 
   private void send(Job job, int pass) {
-    long startNanos = nanos.getAsLong();
-    sessions
-        .submit(job.operation, attemptTimeoutMs(job))
+    askLeader(job)
         .whenComplete(
             (result, error) -> {
               bulkhead.onComplete();
-              breaker.recordResult(pass, result, nanos.getAsLong() - startNanos);
+              breaker.recordResult(pass, result);
               completeOrRetry(job, result);
               dispatch();
             });
@@ -281,6 +313,7 @@ final class RequestDispatcher {
   private boolean tryScheduleRetry(Job job, OperationResult result) {
     long waitMs = backoff.apply(job.attempt);
     if (!retries
+        || job.result.isDone()
         || !isRetryable(job.operation, result)
         || job.attempt >= MAX_ATTEMPTS
         || remainingMs(job) <= waitMs
@@ -327,6 +360,7 @@ final class RequestDispatcher {
   /** Ends queued requests that have waited too long. */
   void expire() {
     breaker.resetIfIdle();
+    redirectWaitingReads();
     List<Job> over;
     synchronized (queue) {
       over = queue.removeExpired(nanos.getAsLong());

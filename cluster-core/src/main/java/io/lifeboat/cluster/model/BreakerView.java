@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param calls requests that ended in the window
  * @param failurePercent share of requests that failed or got no answer; null before there are
  *     enough requests
- * @param slowPercent share of slow requests; null before there are enough requests
+ * @param slowPercent share of slow requests; only in older recordings, whose breaker counted them
  * @param windowMillis the length of the window
  * @param minimumCalls how many requests the breaker needs for a decision
  * @param probeInMillis time until the first probe; null unless the breaker is open

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * are the only failure detector.
  */
 public final class ClusterNetwork {
+  /** The time limit of a client's request. */
+  public static final long CLIENT_TIMEOUT_MS = 5_000;
+
   private static final int SHOWN = 200;
 
   /** With this loss in both directions, every second request fails. */
@@ -209,6 +212,18 @@ public final class ClusterNetwork {
   /** Whether a connection on this link is refused, by a fault or because no process accepts it. */
   public boolean refuses(NodeId from, NodeId to) {
     return isRefusing(to) || isLinkRefused(from, to);
+  }
+
+  /** Whether the link between the clients and this node is neither cut nor refused. */
+  public boolean isLinkedToClient(NodeId node) {
+    return !isCut(NodeId.CLIENT, node)
+        && !isCut(node, NodeId.CLIENT)
+        && !isLinkRefused(NodeId.CLIENT, node);
+  }
+
+  private boolean isCut(NodeId from, NodeId to) {
+    LinkMatrix.State state = matrix.faultsOn(from, to);
+    return state != null && state.cut();
   }
 
   private List<LinkFaultRule> rules(NodeId from, NodeId to) {
@@ -391,6 +406,13 @@ public final class ClusterNetwork {
 
   public MessageCounters counters() {
     return counters;
+  }
+
+  /** How long this sender accepts an answer. A client's limit does not shrink with the nodes'. */
+  long answerTimeoutMs(NodeId sender) {
+    return sender.equals(NodeId.CLIENT)
+        ? Math.max(CLIENT_TIMEOUT_MS, requestTimeoutMs)
+        : requestTimeoutMs;
   }
 
   public long requestTimeoutMs() {

@@ -86,13 +86,13 @@ public final class FaultyMessaging implements MessagingService {
   @Override
   public CompletableFuture<byte[]> sendAndReceive(
       Address address, String type, byte[] payload, boolean keepAlive) {
-    return request(address, type, payload, network.requestTimeoutMs(), Runnable::run);
+    return request(address, type, payload, network.answerTimeoutMs(self), Runnable::run);
   }
 
   @Override
   public CompletableFuture<byte[]> sendAndReceive(
       Address address, String type, byte[] payload, boolean keepAlive, Executor executor) {
-    return request(address, type, payload, network.requestTimeoutMs(), executor);
+    return request(address, type, payload, network.answerTimeoutMs(self), executor);
   }
 
   @Override
@@ -115,7 +115,7 @@ public final class FaultyMessaging implements MessagingService {
   /** The timeout to use. The engine passes null for its default, which would be five seconds. */
   @SuppressWarnings("ReferenceEquality")
   private long timeoutMs(@Nullable Duration timeout) {
-    return timeout == null ? network.requestTimeoutMs() : timeout.toMillis();
+    return timeout == null ? network.answerTimeoutMs(self) : timeout.toMillis();
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // the nested future is composed, not ignored

@@ -12,6 +12,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.workload.OperationRecorder;
@@ -28,7 +29,6 @@ record ClientRequests(
     OperationRecorder operations,
     WriteLedger writes,
     ValueSampler values) {
-  private static final long LOCAL_READ_TIMEOUT_MS = 1_000;
 
   CompletableFuture<Outcome> read(CommandId id, String key, @Nullable RequestPriority priority) {
     return submitAsOperator(id, new Operation.Get(key), priority).thenApply(Outcomes::of);
@@ -38,7 +38,10 @@ record ClientRequests(
   CompletableFuture<Outcome> readLocally(NodeId node, String key) {
     values.onUsedByHand(key);
     return sessions
-        .localRead(context.nodeHandle(node).node(), new Operation.Get(key), LOCAL_READ_TIMEOUT_MS)
+        .localRead(
+            context.nodeHandle(node).node(),
+            new Operation.Get(key),
+            ClusterNetwork.CLIENT_TIMEOUT_MS)
         .thenApply(Outcomes::of);
   }
 

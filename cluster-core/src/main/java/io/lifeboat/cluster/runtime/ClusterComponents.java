@@ -81,7 +81,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Creates the parts of a cluster and wires them together. */
 final class ClusterComponents {
-  private static final long OPERATION_TIMEOUT_MS = 5_000;
   private static final long ATTEMPT_TIMEOUT_MS = 250;
   private static final long UNAVAILABLE_AFTER_MS = 250;
 
@@ -140,14 +139,18 @@ final class ClusterComponents {
             ? ((EmbeddedEngine) context.engine).connect(network, tcp, ATTEMPT_TIMEOUT_MS)
             : program.cluster.client();
     StaleReader replicas =
-        new StaleReader(context::replicas, sessions::localRead, this::isKnownDamaged);
+        new StaleReader(
+            context::replicas,
+            sessions::localRead,
+            this::isKnownDamaged,
+            network::isLinkedToClient);
     this.gateway =
         new Gateway(
             new WriteSizeLimit(sessions::submit, context.engine.maxWriteBytes(config)),
             replicas,
             facts,
             threads.workload,
-            OPERATION_TIMEOUT_MS,
+            ClusterNetwork.CLIENT_TIMEOUT_MS,
             UNAVAILABLE_AFTER_MS);
     String run = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
     String loadPrefix = Fact.KeysDeleted.LOAD_PREFIX + run + "/";

@@ -177,6 +177,23 @@ class RequestDispatcherTest {
   }
 
   @Test
+  void replicaAnswersReadThatLeaderLeavesOpen() {
+    dispatch.configure(true, true);
+    CompletableFuture<OperationResult> read = read(NORMAL, "r");
+    sessions.passMs(1_500);
+    dispatch.expire();
+    assertThat(read).isNotDone();
+
+    staleNow = true;
+    dispatch.expire();
+    assertThat(read).isCompletedWithValueMatching(OperationResult.Stale.class::isInstance);
+
+    sessions.answer(NOT_KNOWN);
+    assertThat(timer.waiting()).isZero();
+    assertThat(dispatch.inFlight()).isZero();
+  }
+
+  @Test
   void adminRequestsBypassQueue() {
     dispatch.configure(true, true);
     fillSessions();
@@ -244,7 +261,7 @@ class RequestDispatcherTest {
     for (boolean limits : new boolean[] {true, false}) {
       dispatch.configure(limits, true);
       CompletableFuture<OperationResult> read = read(NORMAL, "r");
-      assertThat(sessions.limitsMs).last().as("not for long each time").isEqualTo(1_500L);
+      assertThat(sessions.limitsMs).last().as("a slow answer counts").isEqualTo(TIMEOUT_MS);
       sessions.answer(NOT_KNOWN);
       assertThat(read).isNotDone();
       timer.runAll();
@@ -404,6 +421,20 @@ class RequestDispatcherTest {
     }
     assertThat(breakerNews).isEmpty();
     assertThat(breaker.view().failurePercent()).isEqualTo(40);
+  }
+
+  @Test
+  void slowAnswersCloseBreakerAndKeepItClosed() {
+    openBreaker();
+    sessions.passMs(2_001);
+    for (int requests : new int[] {5, 30, 30}) {
+      for (int i = 0; i < requests; i++) {
+        write(NORMAL, "w" + i);
+      }
+      sessions.passMs(TIMEOUT_MS - 1);
+      sessions.answerAll(OK);
+      assertThat(breaker.view().state()).isEqualTo(BreakerState.CLOSED);
+    }
   }
 
   @Test

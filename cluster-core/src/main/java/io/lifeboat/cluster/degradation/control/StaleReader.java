@@ -1,11 +1,12 @@
 package io.lifeboat.cluster.degradation.control;
 
+import io.lifeboat.cluster.engine.HedgedRead;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
-import io.lifeboat.cluster.engine.OperationResult.Reason;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.gateway.SafeCalls;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.node.Replica;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,15 +18,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Reads from replicas directly: first from the one that has applied the most entries, then from the
- * next if it refuses or does not answer. Replicas with known damage are skipped. Thread-safe.
+ * Reads from replicas directly. It prefers those that the clients reach, and among them the one
+ * that has applied the most entries. Replicas with known damage are skipped. Thread-safe.
  */
 public final class StaleReader implements Gateway.StaleReads {
-  private static final long ATTEMPT_MS = 500;
 
   private final Supplier<List<Replica>> running;
   private final LocalReader asking;
   private final Predicate<NodeId> isDamaged;
+  private final Predicate<NodeId> isReachable;
   private final AtomicInteger turn = new AtomicInteger();
 
   /** See {@code EngineClient.localRead}. */
@@ -38,43 +39,24 @@ public final class StaleReader implements Gateway.StaleReads {
    * @param running called for each read
    */
   public StaleReader(
-      Supplier<List<Replica>> running, LocalReader asking, Predicate<NodeId> isDamaged) {
+      Supplier<List<Replica>> running,
+      LocalReader asking,
+      Predicate<NodeId> isDamaged,
+      Predicate<NodeId> isReachable) {
     this.running = running;
     this.asking = asking;
     this.isDamaged = isDamaged;
+    this.isReachable = isReachable;
   }
 
-  private record Candidate(NodeId node, long applied) {}
+  private record Candidate(NodeId node, boolean reachable, long applied) {}
 
   @Override
   public CompletableFuture<OperationResult> read(Operation read) {
-    return tryNextCandidate(read, candidates(), 0, Reason.NO_SOUND_REPLICA);
-  }
-
-  private CompletableFuture<OperationResult> tryNextCandidate(
-      Operation read, List<Candidate> candidates, int from, Reason ifNone) {
-    if (from >= candidates.size()) {
-      return CompletableFuture.completedFuture(new OperationResult.Fail(ifNone));
-    }
-    return readFrom(candidates.get(from).node, read)
-        .thenCompose(
-            answer ->
-                answer instanceof OperationResult.Stale
-                    ? CompletableFuture.completedFuture(answer)
-                    : tryNextCandidate(
-                        read,
-                        candidates,
-                        from + 1,
-                        needsLeader(answer) ? Reason.NO_LEADER : ifNone));
-  }
-
-  private static boolean needsLeader(OperationResult answer) {
-    return answer instanceof OperationResult.Fail fail && fail.reason() == Reason.NO_LEADER;
-  }
-
-  /** If one replica fails, the next one may still answer. */
-  private CompletableFuture<OperationResult> readFrom(NodeId node, Operation read) {
-    return SafeCalls.call(() -> asking.ask(node, read, ATTEMPT_MS));
+    return HedgedRead.from(
+        candidates().stream().map(Candidate::node).toList(),
+        ClusterNetwork.CLIENT_TIMEOUT_MS,
+        (node, timeoutMs) -> SafeCalls.call(() -> asking.ask(node, read, timeoutMs)));
   }
 
   /** Replicas with the same index take turns. */
@@ -82,13 +64,18 @@ public final class StaleReader implements Gateway.StaleReads {
     List<Candidate> candidates = new ArrayList<>();
     for (Replica replica : running.get()) {
       if (!replica.probe().isCorrupted() && !isDamaged.test(replica.node())) {
-        candidates.add(new Candidate(replica.node(), replica.probe().lastIndex()));
+        candidates.add(
+            new Candidate(
+                replica.node(), isReachable.test(replica.node()), replica.probe().lastIndex()));
       }
     }
     if (!candidates.isEmpty()) {
       Collections.rotate(candidates, Math.floorMod(turn.getAndIncrement(), candidates.size()));
     }
-    candidates.sort(Comparator.comparingLong(Candidate::applied).reversed());
+    candidates.sort(
+        Comparator.comparing(Candidate::reachable)
+            .thenComparingLong(Candidate::applied)
+            .reversed());
     return candidates;
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.EngineClient;
+import io.lifeboat.cluster.engine.HedgedRead;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.model.MessageKind;
@@ -11,11 +12,14 @@ import io.lifeboat.cluster.network.MessageClassifier;
 import io.lifeboat.cluster.network.MessageEnvelope;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +40,7 @@ final class EtcdClient implements EngineClient {
   private static final int IN_FLIGHT = 32;
   private static final int MAX_OPERATIONS = 2_048;
   private static final long RETRY_MS = 20;
-  private static final long READ_ATTEMPT_MS = 1_000;
+  private static final long READ_AGAIN_MS = 1_000;
 
   /** After a handover, the old leader still answers what it has accepted. */
   private static final long OLD_LEADER_MS = 100;
@@ -155,12 +159,13 @@ final class EtcdClient implements EngineClient {
     if (any.isEmpty()) {
       return run(() -> sendToLeader(operation, deadline));
     }
-    NodeId node = any.get(Math.floorMod(turn.getAndIncrement(), any.size()));
-    return localRead(node, operation, Math.min(timeoutMs, READ_ATTEMPT_MS))
+    List<NodeId> inTurn = new ArrayList<>(any);
+    Collections.rotate(inTurn, -turn.getAndIncrement());
+    return HedgedRead.from(inTurn, timeoutMs, (node, leftMs) -> localRead(node, operation, leftMs))
         .thenApply(
             result ->
                 result instanceof OperationResult.Stale stale
-                    ? new OperationResult.Ok(stale.entry(), node, 0)
+                    ? new OperationResult.Ok(stale.entry(), stale.node(), 0)
                     : result);
   }
 
@@ -171,7 +176,8 @@ final class EtcdClient implements EngineClient {
           KeyValueCall call = KeyValueCall.of(read, true);
           try {
             return new OperationResult.Stale(
-                call.entry().apply(send(new Attempt(node, 0), call, timeoutMs)), node);
+                call.entry().apply(send(new Attempt(node, 0), call, deadline(timeoutMs), true)),
+                node);
           } catch (IOException e) {
             return e instanceof Http.NotSentException
                 ? new OperationResult.Fail(OperationResult.Reason.UNREACHABLE)
@@ -200,12 +206,10 @@ final class EtcdClient implements EngineClient {
     for (Attempt attempt = begin(deadline); attempt != null; attempt = begin(deadline)) {
       boolean wasOutOfSpace = isOutOfSpace.getAsBoolean();
       try {
-        long limitMs =
-            operation.isWrite()
-                ? remainingMs(deadline)
-                : Math.min(remainingMs(deadline), READ_ATTEMPT_MS);
         return new OperationResult.Ok(
-            call.entry().apply(send(attempt, call, limitMs)), attempt.node, attempt.term);
+            call.entry().apply(send(attempt, call, deadline, !operation.isWrite())),
+            attempt.node,
+            attempt.term);
       } catch (IOException e) {
         if (!(e instanceof Http.NotSentException)) {
           unanswered = toResult(e, wasOutOfSpace);
@@ -240,7 +244,8 @@ final class EtcdClient implements EngineClient {
 
   // Links
 
-  private JsonNode send(Attempt attempt, KeyValueCall call, long timeoutMs)
+  /** A read is repeated in case it was lost, and the first answer counts. */
+  private JsonNode send(Attempt attempt, KeyValueCall call, long deadline, boolean isRead)
       throws IOException, InterruptedException {
     NodeId node = attempt.node;
     EtcdApi api = apis.apply(node).orElse(null);
@@ -250,18 +255,14 @@ final class EtcdClient implements EngineClient {
       throw new Http.NotSentException(null);
     }
     AtomicBoolean isSent = new AtomicBoolean();
-    network.relay(
-        new MessageEnvelope(
-            NodeId.CLIENT, node, REQUEST, false, call.request().toString().length()),
-        () -> {
-          if (!attempt.answer.isDone() && !isSent.getAndSet(true)) {
-            Thread.ofVirtual()
-                .name("etcd-request")
-                .start(() -> exchange(api, attempt, call, timeoutMs));
-          }
-        });
+    attempt.answer.orTimeout(remainingMs(deadline), TimeUnit.MILLISECONDS);
+    CountDownLatch ended = new CountDownLatch(1);
+    attempt.answer.whenComplete((_, _) -> ended.countDown());
+    do {
+      relay(api, attempt, call, deadline, isSent);
+    } while (isRead && !ended.await(READ_AGAIN_MS, TimeUnit.MILLISECONDS));
     try {
-      return attempt.answer.orTimeout(timeoutMs, TimeUnit.MILLISECONDS).get();
+      return attempt.answer.get();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException failure) {
         throw failure;
@@ -271,6 +272,24 @@ final class EtcdClient implements EngineClient {
       }
       throw new IOException("no answer", e);
     }
+  }
+
+  /** Sends a request once, even if the link duplicates it. */
+  private void relay(
+      EtcdApi api, Attempt attempt, KeyValueCall call, long deadline, AtomicBoolean isSent) {
+    long timeoutMs = Math.max(1, remainingMs(deadline));
+    AtomicBoolean hasArrived = new AtomicBoolean();
+    network.relay(
+        new MessageEnvelope(
+            NodeId.CLIENT, attempt.node, REQUEST, false, call.request().toString().length()),
+        () -> {
+          if (!attempt.answer.isDone() && !hasArrived.getAndSet(true)) {
+            isSent.set(true);
+            Thread.ofVirtual()
+                .name("etcd-request")
+                .start(() -> exchange(api, attempt, call, timeoutMs));
+          }
+        });
   }
 
   private void exchange(EtcdApi api, Attempt attempt, KeyValueCall call, long timeoutMs) {

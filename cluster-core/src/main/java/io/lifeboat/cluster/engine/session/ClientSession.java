@@ -42,9 +42,6 @@ final class ClientSession {
   private static final int UNKNOWN_SESSION_LIMIT = 6;
   private static final int[] PATIENCE = {1, 1, 2, 4};
 
-  /** The network ends a request earlier than this, unless the cluster uses very long timeouts. */
-  private static final long OPENING_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(5);
-
   /**
    * A leader answers such a read at once, and other nodes forward it. The {@code ReadGate} has
    * already confirmed the leadership. With {@code LINEARIZABLE} the engine would ask all members
@@ -69,6 +66,7 @@ final class ClientSession {
   private long sentNanos;
   private int unanswered;
   private int unknownSession;
+  private int unansweredOpenings;
 
   ClientSession(SessionPool pool) {
     this.pool = pool;
@@ -133,9 +131,17 @@ final class ClientSession {
   void close() {
     SessionPool.Request current = request;
     if (current != null) {
-      current.expire();
+      current.complete(resultWithoutAnswer(current));
     }
     request = null;
+  }
+
+  /** A leader that is too slow to open a session is not a missing leader. */
+  OperationResult resultWithoutAnswer(SessionPool.Request current) {
+    boolean awaitsLeader = pool.leader != null && session == 0 && unansweredOpenings > 0;
+    return current.mayHaveArrived() || awaitsLeader
+        ? new OperationResult.NotKnown(Explanation.NO_ANSWER.of())
+        : new OperationResult.Fail(OperationResult.Reason.NO_LEADER);
   }
 
   private void send() {
@@ -161,7 +167,7 @@ final class ClientSession {
       } // a read waits until the leader is ready, and nudge sends it
     } else if (!isOpeningAt(to, term)) {
       pool.countMessage(to);
-      openSession(new PendingOpen(mine, to, term, sentNanos));
+      openSession(new PendingOpen(mine, to, term));
     }
   }
 
@@ -173,14 +179,15 @@ final class ClientSession {
 
   private boolean isOpeningAt(NodeId to, long term) {
     PendingOpen last = opening;
-    return last != null
-        && last.to.equals(to)
-        && last.term == term
-        && System.nanoTime() - last.sinceNanos < OPENING_LIMIT_NANOS;
+    return last != null && last.to.equals(to) && last.term == term;
   }
 
   private void openSession(PendingOpen asked) {
     opening = asked;
+    unansweredOpenings++;
+    Future<?> repeat =
+        pool.thread.schedule(
+            () -> openAgain(asked), pool.openAgainAfterMs(), TimeUnit.MILLISECONDS);
     OpenSessionRequest open =
         OpenSessionRequest.builder()
             .withMemberId(ClusterNetwork.memberId(NodeId.CLIENT))
@@ -197,16 +204,26 @@ final class ClientSession {
             (response, error) ->
                 pool.run(
                     () -> {
-                      boolean isLast = asked.equals(opening);
-                      if (isLast) {
-                        opening = null;
-                      }
+                      repeat.cancel(false);
+                      unansweredOpenings--;
                       if (error == null && response.status() == RaftResponse.Status.OK) {
+                        if (asked.equals(opening)) {
+                          opening = null;
+                        }
                         onSessionOpened(response.session());
-                      } else if (isLast && session == 0) {
-                        retrySoon(attempt);
+                      } else {
+                        openAgain(asked);
                       }
                     }));
+  }
+
+  private void openAgain(PendingOpen failed) {
+    if (failed.equals(opening)) {
+      opening = null;
+      if (session == 0) {
+        retrySoon(attempt);
+      }
+    }
   }
 
   /**
@@ -403,7 +420,7 @@ final class ClientSession {
   }
 
   /** A pending request to open a session. Each one adds a log entry and a session. */
-  private record PendingOpen(long number, NodeId to, long term, long sinceNanos) {}
+  private record PendingOpen(long number, NodeId to, long term) {}
 
   private static PrimitiveOperation encode(Operation operation) {
     return switch (operation) {

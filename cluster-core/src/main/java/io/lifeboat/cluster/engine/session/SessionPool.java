@@ -257,7 +257,7 @@ public final class SessionPool implements EngineClient {
       waiting.remove(request);
       expireUnsent(request);
     } else {
-      request.expire();
+      request.complete(carrier.resultWithoutAnswer(request));
       carrier.giveUp();
     }
   }
@@ -320,6 +320,11 @@ public final class SessionPool implements EngineClient {
     }
   }
 
+  /** When a request to open a session counts as lost. Its answer is still accepted afterwards. */
+  long openAgainAfterMs() {
+    return Math.min(network.requestTimeoutMs(), ClusterNetwork.CLIENT_TIMEOUT_MS);
+  }
+
   void countMessage(NodeId to) {
     network.counters().countSent(NodeId.CLIENT, to, MessageKind.CLIENT);
   }
@@ -372,13 +377,6 @@ public final class SessionPool implements EngineClient {
 
     boolean mayHaveArrived() {
       return attemptsThatMayHaveArrived > 0;
-    }
-
-    void expire() {
-      complete(
-          mayHaveArrived()
-              ? new OperationResult.NotKnown(Explanation.NO_ANSWER.of())
-              : new OperationResult.Fail(OperationResult.Reason.NO_LEADER));
     }
   }
 

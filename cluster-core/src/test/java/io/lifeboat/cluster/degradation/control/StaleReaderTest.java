@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class StaleReaderTest {
@@ -25,9 +27,10 @@ class StaleReaderTest {
   private static final Operation READ = new Operation.Get("k");
 
   private final List<Replica> running = new ArrayList<>();
+  private final Set<NodeId> cutOff = new HashSet<>();
   private final Set<NodeId> damaged = new HashSet<>();
   private final Map<NodeId, CompletableFuture<OperationResult>> answers = new HashMap<>();
-  private final List<NodeId> asked = new ArrayList<>();
+  private final List<NodeId> asked = new CopyOnWriteArrayList<>();
   private final StaleReader reader =
       new StaleReader(
           () -> running,
@@ -40,7 +43,8 @@ class StaleReaderTest {
             }
             return answer;
           },
-          damaged::contains);
+          damaged::contains,
+          node -> !cutOff.contains(node));
 
   private static OperationResult held(NodeId node) {
     return new OperationResult.Stale(null, node);
@@ -89,6 +93,45 @@ class StaleReaderTest {
     assertThat(asked).containsExactly(N2);
     open.complete(new OperationResult.Fail(Reason.DAMAGED));
     assertThat(result).isCompletedWithValue(held(N1));
+  }
+
+  @Test
+  void prefersReachableReplicaToFresherOne() {
+    replica(N1, 10);
+    replica(N2, 30);
+    cutOff.add(N2);
+
+    assertThat(reader.read(READ)).isCompletedWithValue(held(N1));
+  }
+
+  @Test
+  void slowReplicaStillAnswersAfterNextOneWasAsked() {
+    replica(N1, 10);
+    replica(N2, 20);
+    CompletableFuture<OperationResult> slow = new CompletableFuture<>();
+    answers.put(N2, slow);
+    answers(N1, new OperationResult.Fail(Reason.DAMAGED));
+
+    CompletableFuture<OperationResult> result = reader.read(READ);
+    Awaitility.await().until(() -> asked.contains(N1));
+    slow.complete(held(N2));
+
+    assertThat(result).isCompletedWithValue(held(N2));
+  }
+
+  @Test
+  void doesNotCallSilentOrRefusingReplicaDamaged() {
+    replica(N1, 10);
+    replica(N2, 20);
+    answers(N1, new OperationResult.Fail(Reason.DAMAGED));
+    for (OperationResult answer :
+        List.<OperationResult>of(
+            new OperationResult.NotKnown(Explanation.NO_ANSWER.of()),
+            new OperationResult.Fail(Reason.UNREACHABLE),
+            new OperationResult.Fail(Reason.NO_LEADER))) {
+      answers(N2, answer);
+      assertThat(reader.read(READ)).isCompletedWithValue(answer);
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.engine.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
@@ -98,7 +99,7 @@ class SessionPoolTest {
     pool.onElected(N1, 1);
     OperationResult gaveUp =
         pool.submit(new Operation.Put("k", "v"), ATTEMPT_MS).get(LIMIT_MS, TimeUnit.MILLISECONDS);
-    assertThat(gaveUp).isEqualTo(new OperationResult.Fail(OperationResult.Reason.NO_LEADER));
+    assertThat(gaveUp).isEqualTo(new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
 
     leader.delayMs = 0;
     for (int i = 0; i < 2 * SESSIONS; i++) {

@@ -159,10 +159,12 @@ public final class DegradationFormatter {
     Long probe = breaker.probeInMillis();
     Text window = formatDuration(breaker.windowMillis());
     Text said =
-        failed == null || slow == null
+        failed == null
             ? Text.of(
                 DegradationMsg.BREAKER_WHY_FEW, window, breaker.calls(), breaker.minimumCalls())
-            : Text.of(DegradationMsg.BREAKER_WHY, window, breaker.calls(), failed, slow);
+            : slow == null
+                ? Text.of(DegradationMsg.BREAKER_WHY, window, breaker.calls(), failed)
+                : Text.of(DegradationMsg.BREAKER_WHY_SLOW, window, breaker.calls(), failed, slow);
     return probe == null
         ? said
         : Wording.joinSentences(
