@@ -146,7 +146,7 @@ class TrafficWindowTest extends GuiTest {
 
     cluster.submit(new NemesisCommand.KillNode(NodeId.of(1), 0));
     cluster.submit(new NemesisCommand.KillNode(NodeId.of(2), 0));
-    await("no quorum", () -> textOf("degrade-read-only-line").equals("On: there is no quorum"));
+    await("no quorum", () -> textOf("degrade-read-only-line").equals("On: no quorum in reach"));
     await("an empty queue", () -> textOf("flow-queue").startsWith("Gateway: 0 waiting"));
     click("degrade-queue-writes");
     await("held writes", () -> textOf("flow-queue").matches("Gateway: \\d{3} waiting.*"));

@@ -3,8 +3,8 @@ package io.lifeboat.cluster.model;
 /**
  * The measurement that a degradation policy receives: the same for all classes in a tick.
  *
- * @param hasQuorum whether enough voters run and reach each other to commit writes
- * @param leaderKnown whether a leader with a quorum is known
+ * @param hasQuorum whether the clients reach a voter that reaches enough others to commit writes
+ * @param leaderKnown whether the clients reach a leader with a quorum
  * @param quorumMargin how many more voters may fail; negative without a quorum
  * @param commitLag entries that the leader has appended but not committed
  * @param applyLag committed entries that the slowest running replica has not applied

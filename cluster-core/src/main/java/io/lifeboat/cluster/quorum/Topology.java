@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,6 +167,17 @@ public record Topology(
 
   public int margin(@Nullable NodeId leader) {
     return Quorum.margin(voters.size(), availableCount(leader));
+  }
+
+  /** The margin for a client. It is negative if none of the voters that it reaches could lead. */
+  public int marginForClient(@Nullable NodeId leader, Predicate<NodeId> isReached) {
+    int most =
+        running.stream()
+            .filter(isReached)
+            .mapToInt(node -> reachableFrom(node).size())
+            .max()
+            .orElse(0);
+    return most >= quorum() ? margin(leader) : Quorum.margin(voters.size(), most);
   }
 
   /** Whether all links between this node and the other members are cut in both directions. */

@@ -7,8 +7,10 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
@@ -74,7 +76,11 @@ final class DegradationChecks {
    */
   private static Availability checkReplicable(boolean local, ConsoleState state) {
     boolean lost = state.service().voters() > 0 && state.service().margin() < 0;
-    return local || !lost
+    Topology topology = state.topology();
+    boolean outOfReach =
+        topology.hasQuorum()
+            && topology.marginForClient(null, node -> topology.isLinked(NodeId.CLIENT, node)) < 0;
+    return local || !(lost || outOfReach)
         ? ALLOWED
         : refused(FailReason.WRONG_STATE, DegradationMsg.CANNOT_REPLICATE);
   }

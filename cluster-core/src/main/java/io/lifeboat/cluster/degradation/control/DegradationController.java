@@ -324,7 +324,7 @@ public final class DegradationController implements AutoCloseable {
       tick();
       return Outcomes.ok();
     }
-    if (!health.hasQuorum()) {
+    if (!gauge.hasQuorum()) {
       return Outcomes.fail(FailReason.NO_LEADER, Explanation.NOT_REPLICATED_USE_LOCAL);
     }
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
@@ -362,7 +362,7 @@ public final class DegradationController implements AutoCloseable {
     if (refusal != null) {
       return CompletableFuture.completedFuture(refusal);
     }
-    if (!health.hasQuorum()) {
+    if (!gauge.hasQuorum()) {
       return Outcomes.fail(FailReason.NO_LEADER, Explanation.NOT_REPLICATED);
     }
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();

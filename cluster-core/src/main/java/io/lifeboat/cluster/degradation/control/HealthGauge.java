@@ -18,7 +18,9 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Measures the health of the cluster for policies. Confined to the conductor's thread. */
+/**
+ * Measures the cluster for policies, as its clients reach it. Confined to the conductor's thread.
+ */
 public final class HealthGauge {
   private static final Logger LOG = LoggerFactory.getLogger(HealthGauge.class);
   private static final long DISK_EVERY_MICROS = 5_000_000;
@@ -51,8 +53,10 @@ public final class HealthGauge {
     Topology topology = context.topology();
     NodeHandle leader =
         context.leader().filter(handle -> topology.canReachQuorum(handle.node())).orElse(null);
-    int margin = topology.margin(leader == null ? null : leader.node());
-    boolean leaderKnown = leader != null;
+    int margin =
+        topology.marginForClient(
+            leader == null ? null : leader.node(), context.network::isLinkedToClient);
+    boolean leaderKnown = leader != null && context.network.isLinkedToClient(leader.node());
     if (leaderKnown) {
       confirmedMicros = now;
     }
@@ -71,6 +75,11 @@ public final class HealthGauge {
         diskFree,
         level,
         levelAgeMillis);
+  }
+
+  /** Whether the clients reach a quorum now, which may be news since the last measurement. */
+  boolean hasQuorum() {
+    return context.topology().marginForClient(null, context.network::isLinkedToClient) >= 0;
   }
 
   private void sample(long now) {
