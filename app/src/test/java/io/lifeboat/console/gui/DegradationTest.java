@@ -151,7 +151,7 @@ class DegradationTest extends GuiTest {
     long last = state().degradation().trace().getLast().sequence();
     await("the decision", () -> isThere("decision-" + last));
     assertThat(textOf("decision-" + last)).startsWith("all writes → read-only");
-    assertThat(textOf("decision-why-" + last)).isEqualTo("There is no quorum.");
+    assertThat(textOf("decision-why-" + last)).isEqualTo("Clients cannot reach a quorum.");
   }
 
   @Test

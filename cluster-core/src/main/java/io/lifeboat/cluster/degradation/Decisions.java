@@ -17,7 +17,9 @@ public final class Decisions {
   public static DecisionTable decideWithoutPolicy(
       @Nullable ServiceLevel level, Map<DegradeSwitch, SwitchPosition> positions) {
     return DegradeSwitches.force(
-        applyChosenLevel(DecisionTable.of(BuiltInPolicy.fullServiceTable()), level), positions);
+        applyChosenLevel(DecisionTable.of(BuiltInPolicy.fullServiceTable()), level),
+        positions,
+        /* hasQuorum= */ true);
   }
 
   private static DecisionTable applyChosenLevel(DecisionTable table, @Nullable ServiceLevel level) {
@@ -38,9 +40,6 @@ public final class Decisions {
       Map<DegradeSwitch, SwitchPosition> positions,
       Health health) {
     DecisionTable table = applyChosenLevel(DecisionTable.of(policy), level);
-    // The floor applies before the switches, so that writes refused for lack of a quorum can be
-    // queued, and again after them, because no switch may override it.
-    table = DegradeSwitches.force(SafetyFloor.applyTo(table, health), positions);
-    return SafetyFloor.applyTo(table, health);
+    return SafetyFloor.applyTo(DegradeSwitches.force(table, positions, health.hasQuorum()), health);
   }
 }

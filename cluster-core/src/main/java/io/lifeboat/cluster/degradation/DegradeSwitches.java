@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -16,23 +17,36 @@ public final class DegradeSwitches {
   private DegradeSwitches() {}
 
   /**
-   * Applies the forced switches in the order of their declaration. If two of them concern a class,
-   * the later one wins.
+   * Applies the forced switches. Those that are off lift restrictions first. A missing quorum and
+   * the switches that are on then add theirs, so a restriction wins every conflict.
    */
   public static DecisionTable force(
-      DecisionTable table, Map<DegradeSwitch, SwitchPosition> positions) {
+      DecisionTable table, Map<DegradeSwitch, SwitchPosition> positions, boolean hasQuorum) {
+    List<DegradeSwitch> switches = List.of(DegradeSwitch.values());
     DecisionTable next = table;
-    for (DegradeSwitch each : DegradeSwitch.values()) {
+    // "Queue writes" builds on "read-only", so it is applied after it and lifted before it.
+    for (DegradeSwitch each : switches.reversed()) {
+      if (positions.get(each) == SwitchPosition.FORCED_OFF) {
+        next =
+            next.withTreatments(
+                TreatmentCause.SWITCH, (request, now) -> treatmentWhenOff(each, request, now));
+      }
+    }
+    next = SafetyFloor.applyQuorum(next, hasQuorum);
+    if (positions.get(DegradeSwitch.STALE_READS) == SwitchPosition.FORCED_OFF) {
+      // Only a replica could answer the reads that are still stale.
       next =
-          switch (positions.getOrDefault(each, SwitchPosition.AUTO)) {
-            case AUTO -> next;
-            case FORCED_ON ->
-                next.withTreatments(
-                    TreatmentCause.SWITCH, (request, now) -> treatmentWhenOn(each, request, now));
-            case FORCED_OFF ->
-                next.withTreatments(
-                    TreatmentCause.SWITCH, (request, now) -> treatmentWhenOff(each, request, now));
-          };
+          next.withTreatments(
+              TreatmentCause.SWITCH,
+              (request, now) ->
+                  causes(DegradeSwitch.STALE_READS, request, now) ? Treatment.SHED : now);
+    }
+    for (DegradeSwitch each : switches) {
+      if (positions.get(each) == SwitchPosition.FORCED_ON) {
+        next =
+            next.withTreatments(
+                TreatmentCause.SWITCH, (request, now) -> treatmentWhenOn(each, request, now));
+      }
     }
     return next;
   }

@@ -1,8 +1,10 @@
 package io.lifeboat.cluster.degradation;
 
+import com.google.common.collect.Maps;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.Treatment;
+import io.lifeboat.cluster.model.TreatmentCause;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -11,18 +13,21 @@ import java.util.stream.Collectors;
  *
  * @param yielding the classes that are degraded only because of the load. They still get the
  *     capacity that more important requests leave unused
+ * @param forcedStale the classes that a switch sends to the replicas whenever they are served
  */
-public record GatewayRules(DecisionTable table, Set<RequestClass> yielding) {
+public record GatewayRules(
+    DecisionTable table, Set<RequestClass> yielding, Set<RequestClass> forcedStale) {
   /** The places in the priority queue, and in the queue of requests that the rules hold back. */
   public static final int QUEUE_CAPACITY = 256;
 
   public GatewayRules {
     yielding = Set.copyOf(yielding);
+    forcedStale = Set.copyOf(forcedStale);
   }
 
   /** Rules that apply to every request, whatever capacity is unused. */
   public static GatewayRules strict(DecisionTable table) {
-    return new GatewayRules(table, Set.of());
+    return new GatewayRules(table, Set.of(), Set.of());
   }
 
   /**
@@ -31,12 +36,20 @@ public record GatewayRules(DecisionTable table, Set<RequestClass> yielding) {
    * @param withoutLoad the table that the same policy, level and switches give without load
    */
   public static GatewayRules of(DecisionTable table, DecisionTable withoutLoad, Health health) {
+    Decision stale = new Decision(Treatment.STALE_READ, TreatmentCause.SWITCH);
+    Set<RequestClass> forcedStale =
+        Maps.filterValues(withoutLoad.decisions(), stale::equals).keySet();
     return new GatewayRules(
         table,
         RequestClass.values().stream()
-            .filter(request -> withoutLoad.treatment(request) == Treatment.FULL)
+            .filter(
+                request ->
+                    withoutLoad.treatment(request) == Treatment.FULL
+                        || (forcedStale.contains(request)
+                            && table.treatment(request) == Treatment.SHED))
             .filter(request -> canYield(table.treatment(request), health))
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        forcedStale);
   }
 
   private static boolean canYield(Treatment treatment, Health health) {
@@ -51,7 +64,8 @@ public record GatewayRules(DecisionTable table, Set<RequestClass> yielding) {
   /** The decision for an arriving request. A class that yields is admitted first. */
   public Decision admissionDecision(RequestClass request) {
     Decision decision = table.decision(request);
-    return yielding.contains(request) ? new Decision(Treatment.FULL, decision.cause()) : decision;
+    Treatment served = forcedStale.contains(request) ? Treatment.STALE_READ : Treatment.FULL;
+    return yielding.contains(request) ? new Decision(served, decision.cause()) : decision;
   }
 
   /** Whether the class is shed or read from replicas, except when there is spare capacity. */

@@ -19,9 +19,14 @@ public final class SafetyFloor {
         table.withTreatments(
             TreatmentCause.ADMIN,
             (request, now) -> request.kind() == RequestKind.ADMIN ? Treatment.FULL : now);
-    return health.hasQuorum()
-        ? next
-        : next.withTreatments(TreatmentCause.NO_QUORUM, SafetyFloor::treatmentWithoutQuorum)
+    return applyQuorum(next, health.hasQuorum());
+  }
+
+  static DecisionTable applyQuorum(DecisionTable table, boolean hasQuorum) {
+    return hasQuorum
+        ? table
+        : table
+            .withTreatments(TreatmentCause.NO_QUORUM, SafetyFloor::treatmentWithoutQuorum)
             .withCause(TreatmentCause.NO_QUORUM, SafetyFloor::isDueToQuorum);
   }
 

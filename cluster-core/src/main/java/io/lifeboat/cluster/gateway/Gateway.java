@@ -309,14 +309,18 @@ public final class Gateway {
     return rules.admissionDecision(request).treatment() == Treatment.STALE_READ;
   }
 
+  private boolean isForReplica(RequestClass request, Operation operation) {
+    return !operation.isWrite()
+        && (request.kind() == RequestKind.LOCAL_READ || shouldServeStale(request));
+  }
+
   /** Serves a request in full or by a replica. */
   private CompletableFuture<OperationResult> serve(RequestClass request, Operation operation) {
     GatewayRules now = rules;
     if (now.needsSpareCapacity(request)) {
       return serveIfSpareCapacity(request, operation, now.table().decision(request));
     }
-    boolean stale = request.kind() == RequestKind.LOCAL_READ || shouldServeStale(request);
-    if (stale && !operation.isWrite()) {
+    if (isForReplica(request, operation)) {
       return replicas.read(operation);
     }
     if (limited) {
@@ -336,7 +340,7 @@ public final class Gateway {
   /** Serves a request in full if there is spare capacity, and otherwise as the policy decided. */
   private CompletableFuture<OperationResult> serveIfSpareCapacity(
       RequestClass request, Operation operation, Decision decision) {
-    if (request.kind() == RequestKind.LOCAL_READ) {
+    if (isForReplica(request, operation)) {
       return dispatcher.hasSpareCapacity()
           ? replicas.read(operation)
           : degrade(operation, decision);

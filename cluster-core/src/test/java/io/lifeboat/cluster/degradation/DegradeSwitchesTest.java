@@ -22,13 +22,13 @@ class DegradeSwitchesTest {
 
   private static DecisionTable with(
       DecisionTable table, DegradeSwitch name, SwitchPosition position) {
-    return DegradeSwitches.force(table, Map.of(name, position));
+    return DegradeSwitches.force(table, Map.of(name, position), true);
   }
 
   @Property(tries = 300)
   void changesNothingWhilePolicyDecides(@ForAll long seed) {
     DecisionTable table = Tables.random(seed);
-    assertThat(DegradeSwitches.force(table, Map.of())).isEqualTo(table);
+    assertThat(DegradeSwitches.force(table, Map.of(), true)).isEqualTo(table);
     for (DegradeSwitch name : DegradeSwitch.values()) {
       assertThat(with(table, name, SwitchPosition.AUTO)).isEqualTo(table);
     }
@@ -82,7 +82,8 @@ class DegradeSwitchesTest {
                 DegradeSwitch.READ_ONLY,
                 SwitchPosition.FORCED_ON,
                 DegradeSwitch.QUEUE_WRITES,
-                SwitchPosition.FORCED_ON));
+                SwitchPosition.FORCED_ON),
+            true);
     assertThat(table.treatment(NORMAL_WRITE)).isEqualTo(Treatment.QUEUED);
     assertThat(DegradeSwitches.activeSwitches(table))
         .containsExactlyInAnyOrder(DegradeSwitch.QUEUE_WRITES, DegradeSwitch.READ_ONLY);
@@ -95,7 +96,8 @@ class DegradeSwitchesTest {
             .withTreatments(TreatmentCause.POLICY, (request, now) -> Treatment.QUEUED);
 
     DecisionTable table =
-        DegradeSwitches.force(waiting, Map.of(DegradeSwitch.STALE_READS, SwitchPosition.FORCED_ON));
+        DegradeSwitches.force(
+            waiting, Map.of(DegradeSwitch.STALE_READS, SwitchPosition.FORCED_ON), true);
 
     assertThat(table.treatment(BATCH_SCAN)).isEqualTo(Treatment.STALE_READ);
     assertThat(table.treatment(NORMAL_WRITE)).isEqualTo(Treatment.QUEUED);

@@ -37,14 +37,14 @@ public final class SwitchForecast {
     Map<DegradeSwitch, SwitchPosition> positions = new EnumMap<>(DegradeSwitch.class);
     view.switches().forEach((each, state) -> positions.put(each, state.position()));
     positions.put(name, view.isOn(name) ? SwitchPosition.FORCED_OFF : SwitchPosition.FORCED_ON);
-    DecisionTable after = DegradeSwitches.force(new DecisionTable(now), positions);
+    boolean hasQuorum =
+        now.values().stream().noneMatch(each -> each.cause() == TreatmentCause.NO_QUORUM);
+    DecisionTable after = DegradeSwitches.force(new DecisionTable(now), positions, hasQuorum);
     Map<RequestClass, Treatment> changes = new HashMap<>();
     now.forEach(
         (request, before) -> {
           Treatment next = after.treatment(request);
-          // No switch brings back what needs a quorum.
-          boolean impossible = before.cause() == TreatmentCause.NO_QUORUM && next == Treatment.FULL;
-          if (next != before.treatment() && !impossible) {
+          if (next != before.treatment()) {
             changes.put(request, next);
           }
         });
