@@ -33,7 +33,8 @@ final class Oracles {
             CopyOracle.judge(facts),
             QuorumOracle.judge(facts),
             new LossOracle(facts).judge(preview),
-            RefusalOracle.judge(facts))
+            RefusalOracle.judge(facts),
+            SwitchOracle.judge(facts))
         .flatMap(List::stream)
         .toList();
   }

@@ -29,6 +29,7 @@ public record Symptom(Kind kind, String subject, String variant, String evidence
     REPAIR_COST_QUORUM,
     FALSE_QUARANTINE,
     REFUSAL_HAD_EFFECT,
+    SWITCH_CONTRADICTED,
     RECOVERY,
     ENDLESS_COMMAND,
     STACK_TRACE

@@ -7,11 +7,16 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.hunt.Symptom.Kind;
+import io.lifeboat.cluster.model.BreakerState;
+import io.lifeboat.cluster.model.BreakerView;
+import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.cluster.model.ClientOperation;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Member;
@@ -22,7 +27,11 @@ import io.lifeboat.cluster.model.OperationConflict;
 import io.lifeboat.cluster.model.OperationEnding;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ScanOccasion;
+import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.scenario.ScenarioReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +49,8 @@ class OraclesTest {
   private static final NodeId N3 = NodeId.of(3);
   private static final CommandId REPAIR = new CommandId("repair-1");
   private static final CommandId COMMAND = new CommandId("c1");
+  private static final BreakerView CLOSED =
+      new BreakerView(BreakerState.CLOSED, 0, null, null, 10_000, 20, null);
   private static final Outcome REFUSED = new Outcome.Fail(FailReason.UNSAFE, "no");
 
   private final List<FactRecord> facts = new ArrayList<>();
@@ -243,6 +254,88 @@ class OraclesTest {
   private void cutOffN3() {
     add(new Fact.LinkCut(N1, N3));
     add(new Fact.LinkCut(N3, N2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "STALE_READS, FORCED_OFF, LINEARIZABLE_READ, NORMAL, STALE_READ, true",
+    "STALE_READS, FORCED_OFF, LOCAL_READ, NORMAL, STALE_READ, false",
+    "STALE_READS, FORCED_ON, SCAN, NORMAL, FULL, true",
+    "STALE_READS, AUTO, SCAN, NORMAL, STALE_READ, false",
+    "SHED_BATCH, FORCED_ON, SCAN, BATCH, STALE_READ, true",
+    "SHED_NORMAL, FORCED_ON, WRITE, NORMAL, FULL, true",
+    "SHED_NORMAL, FORCED_ON, WRITE, CRITICAL, FULL, false",
+    "SHED_NORMAL, FORCED_ON, ADMIN, NORMAL, FULL, false",
+    "READ_ONLY, FORCED_ON, WRITE, CRITICAL, FULL, true",
+    "READ_ONLY, FORCED_OFF, WRITE, CRITICAL, FULL, false",
+    "QUEUE_WRITES, FORCED_OFF, WRITE, NORMAL, QUEUED, true",
+    "PAUSE_SCANS, FORCED_ON, SCAN, CRITICAL, FULL, true"
+  })
+  void answerMustNotContradictForcedSwitch(
+      DegradeSwitch name,
+      SwitchPosition position,
+      RequestKind kind,
+      RequestPriority priority,
+      Treatment got,
+      boolean isFinding) {
+    turn(name, position);
+    report();
+    report(
+        new ClassFigures(
+            kind,
+            priority,
+            got == Treatment.FULL ? 1 : 0,
+            got == Treatment.STALE_READ ? 1 : 0,
+            got == Treatment.QUEUED ? 1 : 0,
+            0,
+            0,
+            0,
+            1L));
+    report();
+
+    assertThat(found()).isEqualTo(isFinding ? List.of(Kind.SWITCH_CONTRADICTED) : List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60000, true", "500, false"})
+  void acknowledgedSwitchMustActUntilItExpires(long durationMs, boolean isFinding) {
+    add(
+        new Fact.CommandRequested(
+            COMMAND,
+            new SwitchCommand.ForceSwitch(
+                DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON, "ada", "", durationMs, false)));
+    add(new Fact.CommandCompleted(COMMAND, Outcome.Ok.PLAIN));
+    report();
+    report(writes(1, 1));
+    report();
+
+    assertThat(found()).isEqualTo(isFinding ? List.of(Kind.SWITCH_CONTRADICTED) : List.of());
+  }
+
+  @Test
+  void requestsBeforeAndAfterSwitchDoNotContradictIt() {
+    report(writes(3, 0));
+    turn(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON);
+    report(writes(1, 1));
+    report(writes(0, 3));
+    report(writes(1, 1));
+    turn(DegradeSwitch.READ_ONLY, SwitchPosition.AUTO);
+    report(writes(1, 1));
+
+    assertThat(found()).isEmpty();
+  }
+
+  private void turn(DegradeSwitch name, SwitchPosition position) {
+    add(new Fact.DegradeSwitchChanged(name, position, false, false, false, "ada", "", 1L, null));
+  }
+
+  private static ClassFigures writes(long arrived, long served) {
+    return new ClassFigures(
+        RequestKind.WRITE, RequestPriority.NORMAL, served, 0, 0, 0, 0, 0, arrived);
+  }
+
+  private void report(ClassFigures... classes) {
+    add(new Fact.GatewayFigures(250, List.of(classes), List.of(), CLOSED, 0, 0, 0, 0, List.of()));
   }
 
   private void startRebuild(NodeId node) {

@@ -24,6 +24,7 @@ final class FindingFormatter {
       case REPAIR_COST_QUORUM -> Text.of(HuntMsg.REPAIR_COST_QUORUM, evidence);
       case FALSE_QUARANTINE -> Text.of(HuntMsg.FALSE_QUARANTINE, evidence);
       case REFUSAL_HAD_EFFECT -> Text.of(HuntMsg.REFUSAL_HAD_EFFECT, evidence);
+      case SWITCH_CONTRADICTED -> Text.of(HuntMsg.SWITCH_CONTRADICTED, evidence);
       case ENDLESS_COMMAND -> Text.of(HuntMsg.ENDLESS_COMMAND, symptom.subject());
       case STACK_TRACE ->
           symptom.variant().isEmpty()
