@@ -2,6 +2,7 @@ package io.lifeboat.cluster.hunt;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.AuditedCluster;
+import io.lifeboat.cluster.scenario.AlarmWatch;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Draws plans and runs them until its time or its runs are used up, and shrinks what it finds. */
@@ -96,6 +98,7 @@ public final class Hunt {
    * A hunt on real clusters. Its time starts now.
    *
    * @param traces receives the stack traces of this process while the hunt runs
+   * @param alarms creates a watch for each run
    * @param folder an existing folder for temporary recordings, which the caller removes
    */
   public static Hunt of(
@@ -104,6 +107,7 @@ public final class Hunt {
       RunLimits limits,
       StackTraceCollector traces,
       LossPreview preview,
+      Supplier<AlarmWatch> alarms,
       Path folder,
       HuntListener listener) {
     ScenarioRunner runner =
@@ -113,7 +117,7 @@ public final class Hunt {
     return new Hunt(
         settings,
         listener,
-        new TrialRunner(runner, traces, preview, folder),
+        new TrialRunner(runner, traces, preview, alarms, folder),
         most,
         CpuHeadroom.ofThisMachine(),
         System::nanoTime);

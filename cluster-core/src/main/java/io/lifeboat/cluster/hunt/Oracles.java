@@ -4,6 +4,7 @@ import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.scenario.AlarmWatch;
 import io.lifeboat.cluster.scenario.RunResult;
 import java.util.Comparator;
 import java.util.List;
@@ -16,16 +17,17 @@ final class Oracles {
   private Oracles() {}
 
   /** The symptoms of a run, with the gravest first. */
-  static List<Symptom> judge(RunResult result, List<FactRecord> facts, LossPreview preview) {
+  static List<Symptom> judge(
+      RunResult result, List<FactRecord> facts, LossPreview preview, AlarmWatch alarms) {
     return Stream.concat(
             Symptom.of(result, guaranteeChecks(result, facts)).stream(),
-            judge(facts, preview).stream())
+            judge(facts, preview, alarms).stream())
         .sorted(Comparator.comparing(Symptom::kind))
         .toList();
   }
 
   /** The symptoms that the facts alone prove; none if some facts are missing. */
-  static List<Symptom> judge(List<FactRecord> facts, LossPreview preview) {
+  static List<Symptom> judge(List<FactRecord> facts, LossPreview preview, AlarmWatch alarms) {
     if (facts.stream().anyMatch(record -> record.fact() instanceof Fact.FactsDropped)) {
       return List.of();
     }
@@ -34,7 +36,8 @@ final class Oracles {
             QuorumOracle.judge(facts),
             new LossOracle(facts).judge(preview),
             RefusalOracle.judge(facts),
-            SwitchOracle.judge(facts))
+            SwitchOracle.judge(facts),
+            AlarmOracle.judge(facts, alarms))
         .flatMap(List::stream)
         .toList();
   }

@@ -31,6 +31,7 @@ public record Symptom(Kind kind, String subject, String variant, String evidence
     REFUSAL_HAD_EFFECT,
     SWITCH_CONTRADICTED,
     RECOVERY,
+    FAILURE_UNANNOUNCED,
     ENDLESS_COMMAND,
     STACK_TRACE
   }

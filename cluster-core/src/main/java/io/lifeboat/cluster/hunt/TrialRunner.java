@@ -4,6 +4,7 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryWriter;
+import io.lifeboat.cluster.scenario.AlarmWatch;
 import io.lifeboat.cluster.scenario.RunResult;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,11 @@ import org.jspecify.annotations.Nullable;
  * @param folder for the recordings
  */
 record TrialRunner(
-    ScenarioRunner runner, StackTraceCollector traces, LossPreview preview, Path folder)
+    ScenarioRunner runner,
+    StackTraceCollector traces,
+    LossPreview preview,
+    Supplier<AlarmWatch> alarms,
+    Path folder)
     implements TrialPool.Runner {
   @Override
   public Trial run(Plan plan, boolean whole) throws IOException, InterruptedException {
@@ -48,7 +54,7 @@ record TrialRunner(
       throw e;
     }
     List<FactRecord> facts = List.copyOf(heard);
-    List<Symptom> symptoms = new ArrayList<>(Oracles.judge(result, facts, preview));
+    List<Symptom> symptoms = new ArrayList<>(Oracles.judge(result, facts, preview, alarms.get()));
     symptoms.addAll(watch.attributedTraces());
     boolean kept = !symptoms.isEmpty() || !watch.ambiguousTraces().isEmpty();
     if (!kept) {

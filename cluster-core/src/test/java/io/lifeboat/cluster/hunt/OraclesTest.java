@@ -17,8 +17,10 @@ import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageKind;
@@ -27,14 +29,17 @@ import io.lifeboat.cluster.model.OperationConflict;
 import io.lifeboat.cluster.model.OperationEnding;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.Treatment;
+import io.lifeboat.cluster.scenario.AlarmWatch;
 import io.lifeboat.cluster.scenario.ScenarioReport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,6 +60,7 @@ class OraclesTest {
 
   private final List<FactRecord> facts = new ArrayList<>();
   private long announced = 100;
+  private AlarmWatch alarms = AlarmWatch.NONE;
 
   @BeforeEach
   void startCluster() {
@@ -325,6 +331,68 @@ class OraclesTest {
     assertThat(found()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "12, NORMAL, 0, 5, requests-failing, 99, true",
+    "12, NORMAL, 0, 5, requests-failing, 6, false",
+    "20, NORMAL, 0, 5, requests-failing, 15, true",
+    "12, NORMAL, 0, 5, node-down, 1, true",
+    "9, NORMAL, 0, 10, requests-failing, 99, false",
+    "12, NORMAL, 0, 4, requests-failing, 99, false",
+    "12, NORMAL, 10, 0, shed-rate, 6, false",
+    "12, NORMAL, 10, 0, shed-rate, 99, true",
+    "12, CRITICAL, 10, 0, shed-rate, 6, true"
+  })
+  void clientsMustNotFailForTenSecondsWithoutAlarm(
+      int seconds,
+      RequestPriority priority,
+      long refused,
+      long notKnown,
+      String alarm,
+      long raisedAtSecond,
+      boolean isFinding) {
+    alarms = raising(alarm, raisedAtSecond);
+    load(seconds, priority, refused, notKnown);
+
+    assertThat(found()).isEqualTo(isFinding ? List.of(Kind.FAILURE_UNANNOUNCED) : List.of());
+  }
+
+  @Test
+  void pauseOfMachineExcusesMissingAlarm() {
+    alarms = raising("requests-failing", 99);
+    load(6, RequestPriority.NORMAL, 0, 10);
+    add(new Fact.MachinePaused(250));
+    load(6, RequestPriority.NORMAL, 0, 10);
+
+    assertThat(found()).isEmpty();
+  }
+
+  /** Ten requests in each slot. */
+  private void load(int seconds, RequestPriority priority, long refused, long notKnown) {
+    RequestCounts counts =
+        new RequestCounts(10, 10 - refused - notKnown, 0, refused, 0, notKnown, 0);
+    for (int slot = 0; slot < 4 * seconds; slot++) {
+      DueRequests due = new DueRequests(now() / 1_000, priority, counts, Latencies.NONE);
+      add(new Fact.GatewayFigures(250, List.of(), List.of(), CLOSED, 0, 0, 0, 0, List.of(due)));
+    }
+  }
+
+  private static AlarmWatch raising(String alarm, long atSecond) {
+    return new AlarmWatch() {
+      private boolean isActive;
+
+      @Override
+      public void onFact(FactRecord record) {
+        isActive = record.atMicros() >= atSecond * 1_000_000;
+      }
+
+      @Override
+      public AlarmWatch.Seen since(long atMicros) {
+        return new AlarmWatch.Seen(Set.of(), isActive ? Set.of(alarm) : Set.of());
+      }
+    };
+  }
+
   private void turn(DegradeSwitch name, SwitchPosition position) {
     add(new Fact.DegradeSwitchChanged(name, position, false, false, false, "ada", "", 1L, null));
   }
@@ -365,6 +433,6 @@ class OraclesTest {
   }
 
   private List<Kind> found() {
-    return Oracles.judge(facts, (_, _) -> announced).stream().map(Symptom::kind).toList();
+    return Oracles.judge(facts, (_, _) -> announced, alarms).stream().map(Symptom::kind).toList();
   }
 }

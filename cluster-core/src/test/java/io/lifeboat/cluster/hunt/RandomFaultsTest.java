@@ -6,6 +6,7 @@ import io.lifeboat.cluster.Seeds;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.cluster.scenario.AlarmWatch;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.RunResult;
 import io.lifeboat.cluster.scenario.Scenario;
@@ -45,8 +46,8 @@ class RandomFaultsTest {
 
     assertThat(result.report().obstacle()).isNull();
     assertThat(result.report().operations().acknowledgedWrites()).isPositive();
-    // The preview belongs to the console.
-    assertThat(Oracles.judge(result, List.copyOf(facts), (_, _) -> Long.MAX_VALUE))
+    // The preview and the alarms belong to the console.
+    assertThat(Oracles.judge(result, List.copyOf(facts), (_, _) -> Long.MAX_VALUE, AlarmWatch.NONE))
         .as(plan.toJson("random-faults", Map.of()))
         .isEmpty();
   }

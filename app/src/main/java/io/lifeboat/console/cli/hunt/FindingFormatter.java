@@ -25,6 +25,7 @@ final class FindingFormatter {
       case FALSE_QUARANTINE -> Text.of(HuntMsg.FALSE_QUARANTINE, evidence);
       case REFUSAL_HAD_EFFECT -> Text.of(HuntMsg.REFUSAL_HAD_EFFECT, evidence);
       case SWITCH_CONTRADICTED -> Text.of(HuntMsg.SWITCH_CONTRADICTED, evidence);
+      case FAILURE_UNANNOUNCED -> Text.of(HuntMsg.FAILURE_UNANNOUNCED, evidence);
       case ENDLESS_COMMAND -> Text.of(HuntMsg.ENDLESS_COMMAND, symptom.subject());
       case STACK_TRACE ->
           symptom.variant().isEmpty()

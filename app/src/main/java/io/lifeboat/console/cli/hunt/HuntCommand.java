@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.command.AnnouncedLoss;
+import io.lifeboat.console.application.scenario.ConsoleAlarmWatch;
 import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
@@ -130,6 +131,7 @@ public final class HuntCommand extends BaseCommand {
               context.limits(),
               traces,
               AnnouncedLoss::entries,
+              ConsoleAlarmWatch::new,
               scratch.folder(),
               output);
       try {
