@@ -1,0 +1,60 @@
+package io.lifeboat.console.application.state;
+
+import io.lifeboat.cluster.account.Requests;
+import io.lifeboat.cluster.account.ServiceAccount;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.RequestPriority;
+import java.util.OptionalLong;
+
+/**
+ * What clients get now. In an outage, requests stay open for seconds before they fail, so one that
+ * has waited for a second counts as not served until its answer comes.
+ *
+ * @param requests those that were due in the last three seconds
+ * @param aged those of them that have had a second for their answer
+ */
+public record RecentService(Requests requests, Requests aged) {
+  private static final long WINDOW_MICROS = 3_000_000;
+  private static final long OVERDUE_MICROS = 1_000_000;
+
+  public static RecentService of(ConsoleState state) {
+    return of(state.client().account(), state.nowMicros());
+  }
+
+  public static RecentService of(ServiceAccount account, long nowMicros) {
+    long from = nowMicros - WINDOW_MICROS;
+    // Age counts up to the newest slot, so that a late report makes no request overdue.
+    long reported = account.slots().isEmpty() ? from : account.slots().getLast().fromMicros();
+    return new RecentService(
+        account.between(from, nowMicros + ServiceAccount.SLOT_MICROS),
+        account.between(from, Math.min(nowMicros, reported) - OVERDUE_MICROS));
+  }
+
+  public RecentService only(RequestPriority priority) {
+    return new RecentService(requests.only(priority), aged.only(priority));
+  }
+
+  public RequestCounts counts() {
+    return requests.counts();
+  }
+
+  /** The requests that have waited for over a second, and have no outcome yet. */
+  public long overdue() {
+    return aged.counts().open();
+  }
+
+  /** The requests that have an outcome or are overdue; 0 without a load. */
+  public long judged() {
+    return counts().ended() + overdue();
+  }
+
+  /** The answered share of {@link #judged}, rounded down; NaN without any. */
+  public double servedPercent() {
+    return Math.floor(100.0 * counts().answered() / judged());
+  }
+
+  /** Empty without answers, and in older recordings. */
+  public OptionalLong p99Ms() {
+    return requests.latencies().percentileMs(99);
+  }
+}
