@@ -4,6 +4,7 @@ import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -14,8 +15,8 @@ import java.util.OptionalLong;
  * @param aged those of them that have had a second for their answer
  */
 public record RecentService(Requests requests, Requests aged) {
-  private static final long WINDOW_MICROS = 3_000_000;
-  private static final long OVERDUE_MICROS = 1_000_000;
+  public static final long WINDOW_MICROS = 3_000_000;
+  public static final long OVERDUE_MICROS = 1_000_000;
 
   public static RecentService of(ConsoleState state) {
     return of(state.client().account(), state.nowMicros());
@@ -28,6 +29,16 @@ public record RecentService(Requests requests, Requests aged) {
     return new RecentService(
         account.between(from, nowMicros + ServiceAccount.SLOT_MICROS),
         account.between(from, Math.min(nowMicros, reported) - OVERDUE_MICROS));
+  }
+
+  /**
+   * The time from the previous slot to this one. The lightest load has a request every second, so a
+   * longer gap is a pause of the machine or of the load, and counts as one second.
+   */
+  public static long stepMicros(List<ServiceAccount.Slot> slots, int place) {
+    return place == 0
+        ? ServiceAccount.SLOT_MICROS
+        : Math.min(1_000_000, slots.get(place).fromMicros() - slots.get(place - 1).fromMicros());
   }
 
   public RecentService only(RequestPriority priority) {
@@ -46,6 +57,11 @@ public record RecentService(Requests requests, Requests aged) {
   /** The requests that have an outcome or are overdue; 0 without a load. */
   public long judged() {
     return counts().ended() + overdue();
+  }
+
+  /** The requests that were not served or are overdue. */
+  public long missed() {
+    return counts().notServed() + overdue();
   }
 
   /** The answered share of {@link #judged}, rounded down; NaN without any. */

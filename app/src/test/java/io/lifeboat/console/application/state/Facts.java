@@ -5,11 +5,16 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.BreakerState;
+import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import java.util.ArrayList;
@@ -147,6 +152,31 @@ public final class Facts {
       String cause) {
     List<NodeId> targets = List.of(NodeId.of(node));
     return add(new Fact.FaultChanged(id, kind, targets, phase, remainingMs, evidence), cause);
+  }
+
+  public Facts load(int seconds, RequestCounts counts) {
+    return load(seconds, RequestPriority.NORMAL, counts);
+  }
+
+  /** For so long, each slot of the clients' account has these requests. */
+  public Facts load(int seconds, RequestPriority priority, RequestCounts counts) {
+    for (int slot = 0; slot < seconds * 4; slot++) {
+      pause(249);
+      DueRequests due =
+          new DueRequests(DueRequests.slotMsOf(atMicros), priority, counts, Latencies.NONE);
+      add(
+          new Fact.GatewayFigures(
+              250,
+              List.of(),
+              List.of(),
+              Degradations.breaker(BreakerState.CLOSED),
+              0,
+              0,
+              0,
+              0,
+              List.of(due)));
+    }
+    return this;
   }
 
   public List<FactRecord> records() {

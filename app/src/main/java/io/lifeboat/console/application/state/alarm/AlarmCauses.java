@@ -41,7 +41,7 @@ final class AlarmCauses {
           LEADER_FLAPPING);
 
   private static final Set<AlarmKind> OVERLOAD =
-      Set.of(EMERGENCY, BREAKER_OPEN, DEGRADED, AlarmKind.SHED_RATE);
+      Set.of(EMERGENCY, BREAKER_OPEN, AlarmKind.REQUESTS_FAILING, DEGRADED, AlarmKind.SHED_RATE);
 
   /** A policy degrades the service for as long as a replica is known to be damaged. */
   private static final Set<AlarmKind> DAMAGE =
@@ -83,6 +83,7 @@ final class AlarmCauses {
           SERVICE_UNAVAILABLE,
           EMERGENCY,
           BREAKER_OPEN,
+          AlarmKind.REQUESTS_FAILING,
           DEGRADED,
           AlarmKind.SHED_RATE,
           AlarmKind.FORCE_EXPIRING
@@ -146,11 +147,16 @@ final class AlarmCauses {
     if (kind == AlarmKind.SLOW_DISK && AFTER_SLOW_DISK.contains(of.key().kind())) {
       return hasCommonSubject(of, cause);
     }
+    if (of.key().kind() == AlarmKind.REQUESTS_FAILING
+        && (kind == LINK_DEGRADED || DAMAGE.contains(kind))) {
+      return of.raisedMicros() <= cause.raisedMicros() + AT_ONCE_MICROS;
+    }
     return switch (of.key().kind()) {
       case NO_LEADER,
           SERVICE_UNAVAILABLE,
           EMERGENCY,
           BREAKER_OPEN,
+          REQUESTS_FAILING,
           DEGRADED,
           SHED_RATE,
           FORCE_EXPIRING ->

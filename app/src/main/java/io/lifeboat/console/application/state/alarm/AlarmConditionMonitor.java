@@ -154,6 +154,10 @@ record AlarmConditionMonitor(
                     .ifPresent(title -> found.setTitle(key(subject), title));
               });
     }
+    FailingRequests failing = after.failing();
+    if (failing != null) {
+      failing.addSignalTo(found);
+    }
     after.damage().addSignalsTo(found);
     after.degradation().addSignalsTo(found);
     after.fullDisks().forEach(found::addDiskFull);

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param isOutOfSpace whether the engine refuses writes for lack of space
  * @param storeAlarms the other conditions that it reports
  * @param silent those of {@code down} that may run, but do not answer
+ * @param failing null while clients get their answers
  */
 public record AlarmContext(
     Phase phase,
@@ -49,7 +50,8 @@ public record AlarmContext(
     boolean isOutOfSpace,
     List<Fact.StoreAlarm> storeAlarms,
     Fact.Certificates certificates,
-    Set<NodeId> silent) {
+    Set<NodeId> silent,
+    @Nullable FailingRequests failing) {
 
   /** The phases of a run. */
   public enum Phase {

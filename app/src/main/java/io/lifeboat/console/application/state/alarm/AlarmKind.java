@@ -25,6 +25,7 @@ public enum AlarmKind {
   CANNOT_TELL(AlarmPriority.CRITICAL, AlarmDisplay.DETECTION, 0, 0, 0),
   STORE_CORRUPT(AlarmPriority.CRITICAL, AlarmDisplay.DETECTION, 0, 0, 1_000),
   EMERGENCY(AlarmPriority.CRITICAL, AlarmDisplay.DEGRADATION, 5_000, 0, 1_000),
+  REQUESTS_FAILING(AlarmPriority.HIGH, AlarmDisplay.DEGRADATION, 2_500, 3, 2_000),
   QUORUM_MARGIN_ZERO(AlarmPriority.HIGH, AlarmDisplay.OVERVIEW, 1_000, 0, 1_000),
   STALE_LEADER(AlarmPriority.HIGH, AlarmDisplay.NODE, 1_000, 0, 500),
   REPLICA_NOT_APPLYING(AlarmPriority.HIGH, AlarmDisplay.LOGS, 4_000, 0, 1_000),
@@ -138,6 +139,7 @@ public enum AlarmKind {
   /** Whether the details of such an alarm are a more exact title. */
   public boolean hasDetailsInTitle() {
     return this == NODE_DOWN
+        || this == REQUESTS_FAILING
         || this == LINK_DEGRADED
         || this == CERTIFICATE_REFUSED
         || this == STORE_CORRUPT

@@ -83,7 +83,8 @@ final class AlarmDataExtractor {
         nodes(
             state,
             node ->
-                node.canParticipate() && state.run().surroundings().isUnresponsive(node.node())));
+                node.canParticipate() && state.run().surroundings().isUnresponsive(node.node())),
+        rests ? null : RequestAlarms.extract(state));
   }
 
   /** Members whose processes have ended, except quarantined ones, which have their own alarm. */

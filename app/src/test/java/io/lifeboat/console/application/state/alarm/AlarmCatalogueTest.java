@@ -53,6 +53,7 @@ class AlarmCatalogueTest {
           EMERGENCY,
           DEGRADED,
           SHED_RATE,
+          REQUESTS_FAILING,
           BREAKER_OPEN,
           POLICY_FAULTED ->
           List.of(new AlarmSubject.Cluster());

@@ -91,7 +91,8 @@ class AlarmDataExtractorTest {
             false,
             List.of(),
             SurroundingsView.NONE.certificates(),
-            Set.of());
+            Set.of(),
+            null);
     Fact told = new Fact.ReplicaDigest(NodeId.of(1), 7, "00");
     AlarmEngine desk =
         AlarmEngine.BLANK.next(new FactRecord(1, 1_000, "test", null, told), bad).desk();
