@@ -2,9 +2,12 @@ package io.lifeboat.console.gui;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.MessageKey;
@@ -43,6 +46,7 @@ final class BandClaims {
     BandClaims claims = new BandClaims(texts, state, i18n);
     claims.checkLeader();
     claims.checkQuorum();
+    claims.checkClients();
     claims.checkData();
     claims.checkFaults();
     return claims.wrong;
@@ -52,7 +56,7 @@ final class BandClaims {
     claim(FrameMsg.LEADS, it -> leads(it.get(0)) && node(it.get(0)).term() == number(it, 1));
     claim(HeadlineMsg.ELECTED_UNTIMED, it -> leads(it.get(0)));
     claim(HeadlineMsg.ELECTED, it -> leads(it.get(0)));
-    claim(HeadlineMsg.LEADS_UNSERVED, it -> leads(it.get(0)));
+
     claim(
         HeadlineMsg.NORMAL,
         it ->
@@ -76,7 +80,40 @@ final class BandClaims {
         it -> spare() < 0 && number(it, 0) - number(it, 2) == spare() && number(it, 1) == voters());
   }
 
+  private void checkClients() {
+    long now = state.nowMicros();
+    RequestCounts recent =
+        state.client().account().between(now - 3_000_000, now + 250_000).counts();
+    boolean served = isServing() && recent.answered() > 0 && recent.notServed() == 0;
+    claim(HeadlineMsg.CLIENTS_SERVED, it -> served && recent.fromReplica() == 0);
+    claim(
+        HeadlineMsg.CLIENTS_SERVED_AGAIN,
+        it -> served && state.client().account().total().counts().notServed() > 0);
+    claim(HeadlineMsg.CLIENTS_STALE, it -> served && recent.fromReplica() > 0);
+    claim(
+        HeadlineMsg.CLIENTS_SHARE,
+        it -> recent.notServed() > 0 && number(it, 0) <= recent.answeredPercent());
+    claim(HeadlineMsg.CLIENTS_WAITING, it -> recent.open() > 0);
+    claim(HeadlineMsg.CLIENTS_READS_ONLY, it -> recent.answered() > 0);
+    claim(HeadlineMsg.CLIENTS_NOT_KNOWN, it -> recent.ended() == 0);
+    claim(HeadlineMsg.CLIENTS_IDLE, it -> !state.workload().enabled());
+    for (ToleranceLevel level : ToleranceLevel.values()) {
+      for (MessageKey message :
+          List.<MessageKey>of(HeadlineMsg.LOW_TOLERANCE, HealingMsg.TOLERANCE_STAYS)) {
+        claim(
+            message,
+            it -> state.degradation().tolerance() == level,
+            DegradationFormatter.of(level));
+      }
+    }
+  }
+
   private void checkData() {
+    long intact =
+        members().stream().filter(node -> node.canParticipate() && !state.isDamaged(node)).count();
+    claim(HeadlineMsg.INTACT_COPIES, it -> intact == number(it, 0));
+    claim(HeadlineMsg.INTACT_COPIES, it -> intact == 1, 1);
+    claim(HeadlineMsg.INTACT_COPIES, it -> intact == 0, 0);
     Fact.WritesCounted writes = state.client().writes();
     long lost = writes == null ? 0 : Objects.requireNonNullElse(writes.lost(), 0L);
     claim(

@@ -49,7 +49,9 @@ class StatusBandTest extends GuiTest {
         "the difference",
         () ->
             largeSentence()
-                .matches("n. holds a different value for “price”. n., n., n. and n. agree."));
+                .matches(
+                    "Clients are served.*\\. n. holds a different value for “price”. n., n., n. and"
+                        + " n. agree."));
     await("the offer", () -> textOf("headline-offer").startsWith("Repair n"));
     shots("differs");
     click("headline-offer");
@@ -63,13 +65,47 @@ class StatusBandTest extends GuiTest {
   }
 
   @Test
-  void electionStandsAboveAlarm() throws Exception {
+  void electionStandsAboveAlarmForSeconds() throws Exception {
     openOnServingCluster();
     click("quick-kill-leader");
     hover("status-leader");
     await("the alarm", () -> isThere("alarm-banner") && textOf("banner-news").contains("is down"));
     await("the election", () -> largeSentence().contains("was elected after"));
     shots("failover");
+    await(
+        "what is still wrong",
+        () ->
+            largeSentence().matches("Clients are served.* n. is down, 1 more failure tolerated."));
+    assertThat(state().alarms().find("requests-failing/cluster")).isEmpty();
+    shots("after-failover");
+  }
+
+  @Test
+  void overloadWithoutPolicyRaisesAlarm() throws Exception {
+    openOnServingCluster();
+    assertThat(isThere("status-tolerance")).isFalse();
+    click("quick-overload");
+    await("shedding", () -> isThere("alarm-banner") && largeSentence().startsWith("Refused: "));
+    shots("shedding");
+
+    cluster.submit(new SwitchCommand.SetTolerance(ToleranceLevel.LOW));
+
+    await(
+        "the alarm",
+        () ->
+            largeSentence().startsWith("Timed out: ")
+                && textOf("banner-news").startsWith("Critical requests are failing"));
+    assertThat(textOf("status-tolerance")).isEqualTo("Tolerance level: Low");
+    shots("failing");
+    click("heal-all");
+    await("the report", () -> largeSentence().endsWith("The tolerance level stays at Low."));
+    shots("healed-low");
+
+    cluster.submit(new SwitchCommand.SetTolerance(ToleranceLevel.MEDIUM));
+    await(
+        "its end",
+        () -> largeSentence().startsWith("Clients are served") && !isThere("status-tolerance"));
+    shots("served-again");
   }
 
   @Test
@@ -133,7 +169,7 @@ class StatusBandTest extends GuiTest {
         "the alarm",
         () -> {
           scripted.tell(Degradations.figures(0, 40));
-          return isThere("alarm-banner") && textOf("banner-title").startsWith("Many requests");
+          return isThere("alarm-banner") && textOf("banner-news").startsWith("Many requests");
         });
   }
 

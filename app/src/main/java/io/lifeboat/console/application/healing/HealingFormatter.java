@@ -1,6 +1,9 @@
 package io.lifeboat.console.application.healing;
 
 import io.lifeboat.console.application.healing.Deviation.Kind;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -35,6 +38,18 @@ final class HealingFormatter {
     }
     addIfPresent(Kind.LEVEL, HealingMsg.DO_LEVEL, all, parts);
     return parts;
+  }
+
+  /** Healing keeps the user's tolerance level, so a sentence that says "normal" names a low one. */
+  static Text withTolerance(Text normal, ConsoleState state) {
+    return state
+        .degradation()
+        .lowTolerance()
+        .map(
+            low ->
+                Wording.joinSentences(
+                    normal, Text.of(HealingMsg.TOLERANCE_STAYS, DegradationFormatter.of(low))))
+        .orElse(normal);
   }
 
   /** Describes the remaining problems. */

@@ -205,9 +205,12 @@ public final class HealingProcedure {
     if (all.isEmpty() && !unsettled.isEmpty()) {
       return Text.of(HealingMsg.PLAN_WAIT, unsettled);
     }
-    return all.isEmpty()
-        ? Text.of(HealingMsg.PLAN_NOTHING)
-        : Text.of(HealingMsg.PLAN, HealingFormatter.describeCompleted(all, state.faults().size()));
+    return HealingFormatter.withTolerance(
+        all.isEmpty()
+            ? Text.of(HealingMsg.PLAN_NOTHING)
+            : Text.of(
+                HealingMsg.PLAN, HealingFormatter.describeCompleted(all, state.faults().size())),
+        state);
   }
 
   /** Summarises the completed and the remaining work. */
@@ -216,9 +219,11 @@ public final class HealingProcedure {
     List<Deviation> done =
         given.stream().filter(each -> !contains(left, each) && !hasFailed(each, state)).toList();
     if (isNormal(state)) {
-      return done.isEmpty()
-          ? Text.of(wasNormal ? HealingMsg.DONE_NOTHING : HealingMsg.DONE_BY_ITSELF)
-          : Text.of(HealingMsg.DONE, HealingFormatter.describeCompleted(done, faults));
+      return HealingFormatter.withTolerance(
+          done.isEmpty()
+              ? Text.of(wasNormal ? HealingMsg.DONE_NOTHING : HealingMsg.DONE_BY_ITSELF)
+              : Text.of(HealingMsg.DONE, HealingFormatter.describeCompleted(done, faults)),
+          state);
     }
     List<Text> open = describeRemaining(state);
     return done.isEmpty()

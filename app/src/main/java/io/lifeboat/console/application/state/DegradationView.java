@@ -244,6 +244,11 @@ public record DegradationView(
     return level != null && level.level() != ServiceLevel.NORMAL;
   }
 
+  /** The tolerance level, if it is below Medium. */
+  public Optional<ToleranceLevel> lowTolerance() {
+    return Optional.ofNullable(tolerance).filter(each -> !each.degrades());
+  }
+
   /** How a class of requests is handled, if it is known. */
   public Optional<ClassTreatment> treatment(RequestKind kind, RequestPriority priority) {
     return treatments.stream()

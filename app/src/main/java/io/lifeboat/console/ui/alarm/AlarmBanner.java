@@ -18,7 +18,6 @@ import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Fonts;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.SimpleStringProperty;
@@ -45,6 +44,9 @@ import org.jspecify.annotations.Nullable;
 public final class AlarmBanner extends HBox {
   /** For this long after the alarm changes, a click may have been meant for the previous one. */
   private static final long GRACE_NANOS = 500_000_000L;
+
+  /** The relative size of a long title, as in the style sheet, with room for its rounding. */
+  private static final double LONG_SCALE = 0.84;
 
   private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
   private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.)(?= )|(?<=。)");
@@ -143,21 +145,21 @@ public final class AlarmBanner extends HBox {
       return true;
     }
     boolean isLive = display.isLive();
-    Text alarm = isLive ? model.title() : Text.of(AlarmBoardMsg.BANNER_LIVE, model.title());
-    Text sentence =
-        isLive ? headline.sentence() : Text.of(AlarmBoardMsg.BANNER_PAST, headline.sentence());
-    Optional<Text> related = headline.gistAbove(model.line()).filter(_ -> isLive);
     setTitleLong(false);
-    Optional<Text> gist = related.filter(this::fitsAsTitle);
-    setTitleLong(!fitsAsTitle(gist.orElse(alarm)));
-    title.setText(i18n.text(gist.orElse(alarm)));
-    allNews.set(i18n.text(gist.isPresent() ? alarm : sentence));
+    BannerLines lines =
+        isLive
+            ? BannerLines.of(headline, model, text -> fitsAsTitle(text, LONG_SCALE))
+            : BannerLines.ofPast(headline, model);
+    setTitleLong(!fitsAsTitle(lines.large(), 1));
+    title.setText(i18n.text(lines.large()));
+    Text small = lines.small();
+    allNews.set(small == null ? "" : i18n.text(small));
     whole.setText(title.getText() + "\n" + allNews.get());
     setAccessibleHelp(whole.getText());
     // Good news, such as an election, does not take the colour of the alarm below it.
-    boolean isRed = model.line().priority() == AlarmPriority.CRITICAL && gist.isEmpty();
+    boolean isRed = model.line().priority() == AlarmPriority.CRITICAL && !lines.isNews();
     Labels.setTroubled(this, isRed);
-    return related.isPresent();
+    return isLive && headline.gistAbove(model.line()).isPresent();
   }
 
   /** As many whole sentences as the second line has room for. The tooltip has all of them. */
@@ -173,9 +175,9 @@ public final class AlarmBanner extends HBox {
     }
   }
 
-  private boolean fitsAsTitle(Text sentence) {
+  private boolean fitsAsTitle(Text sentence, double scale) {
     double room = words.getWidth();
-    return room <= 0 || Fonts.width(i18n.text(sentence), title.getFont()) < room;
+    return room <= 0 || Fonts.width(i18n.text(sentence), title.getFont()) * scale < room;
   }
 
   /** Draws the alarms of this state. */

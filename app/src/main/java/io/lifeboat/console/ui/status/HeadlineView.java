@@ -18,7 +18,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextBoundsType;
 
-/** Shows the latest event and its cause. Its height never changes. */
+/** Shows the headline. Its height never changes. */
 final class HeadlineView extends HBox {
   private static final PseudoClass ABNORMAL = PseudoClass.getPseudoClass("abnormal");
   private static final long MICROS_PER_MS = 1_000;

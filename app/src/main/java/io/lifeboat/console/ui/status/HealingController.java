@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.status;
 
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.healing.HealingProcedure;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
@@ -40,6 +41,9 @@ public final class HealingController {
 
   /** The progress that a repeated click has shown as a message. It must not outlast its truth. */
   private @Nullable Text echoed;
+
+  /** The report names a low tolerance level, so it ends with that level. */
+  private @Nullable ToleranceLevel reportedTolerance;
 
   private long lookedNanos;
   private long clearsUntilNanos;
@@ -127,6 +131,7 @@ public final class HealingController {
     if (current != null) {
       current.nextCommands(state, now).forEach(actions::submit);
       report = current.headline(state, state.nowMicros());
+      reportedTolerance = state.degradation().tolerance();
       if (echoed != null && !echoed.equals(report.sentence())) {
         echoed = report.sentence();
         say.accept(echoed);
@@ -146,6 +151,7 @@ public final class HealingController {
       // What remains may end by itself, or through the offered command.
       if (finished.isNormal(state)) {
         report = finished.headline(state, state.nowMicros());
+        reportedTolerance = state.degradation().tolerance();
         clearsUntilNanos = now + CLEARING_NANOS;
         say.accept(report.sentence());
       } else {
@@ -184,7 +190,10 @@ public final class HealingController {
     Long happened = latest.atMicros();
     boolean replaced = reported != null && happened != null && happened > reported;
     boolean outdated =
-        finished != null && reported != null && !mine.abnormal() && !finished.isNormal(shown);
+        finished != null
+            && reported != null
+            && !mine.abnormal()
+            && (!finished.isNormal(shown) || shown.degradation().tolerance() != reportedTolerance);
     if (healing == null && (replaced || outdated)) {
       report = null;
       return latest;

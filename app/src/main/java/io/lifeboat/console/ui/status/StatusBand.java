@@ -61,6 +61,7 @@ public final class StatusBand extends VBox {
   private final Label leader = label("status-leader");
   private final QuorumIndicator pips = new QuorumIndicator();
   private final Label quorum = label("status-quorum");
+  private final Label tolerance = label("status-tolerance");
   private final Label writes = label("status-writes");
   private final ActionButton heal;
   private final ToggleButton freeze;
@@ -98,11 +99,12 @@ public final class StatusBand extends VBox {
     state.setMinWidth(USE_PREF_SIZE);
     leader.setGraphic(new FontIcon(MaterialDesignC.CROWN));
     writes.setTooltip(Tooltips.bound(i18n.bind(FrameMsg.WRITES_MEANS)));
-    Boxes.stretched(quorum);
+    VBox margins = Boxes.column("status-margins", quorum, tolerance);
+    HBox.setHgrow(margins, Priority.ALWAYS);
     heal.setMinWidth(USE_PREF_SIZE);
     freeze.selectedProperty().bindBidirectional(display.frozenProperty());
     freeze.setMinWidth(USE_PREF_SIZE);
-    return Boxes.row("status-answers", state, leader, pips, quorum, writes, freeze, heal);
+    return Boxes.row("status-answers", state, leader, pips, margins, writes, freeze, heal);
   }
 
   private HBox createHeadlineRow() {
@@ -188,6 +190,7 @@ public final class StatusBand extends VBox {
     leader.pseudoClassStateChanged(LED, model.led());
     pips.show(model.pips(), i18n);
     quorum.setText(i18n.text(model.quorum()));
+    Labels.showOrHide(tolerance, i18n, model.tolerance());
     show(writes, model.writes(), model.writesTone());
   }
 

@@ -14,6 +14,7 @@ import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.FrameMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param level the service level with its age and cause, while it is reduced; otherwise null
  * @param led whether a leader is ready
+ * @param tolerance the tolerance level while it is below Medium; otherwise null
  */
 record StatusModel(
     Text state,
@@ -34,6 +36,7 @@ record StatusModel(
     boolean led,
     Pips pips,
     Text quorum,
+    @Nullable Text tolerance,
     Text writes,
     Tone writesTone) {
 
@@ -85,6 +88,11 @@ record StatusModel(
         service.leader() != null && service.leaderReady(),
         new Pips(service.voters(), service.quorum(), known ? (Integer) service.available() : null),
         known ? quorum(service.margin()) : Text.of(FrameMsg.QUORUM_NOT_KNOWN),
+        state
+            .degradation()
+            .lowTolerance()
+            .map(low -> Text.of(HeadlineMsg.LOW_TOLERANCE, DegradationFormatter.of(low)))
+            .orElse(null),
         writes.text,
         writes.tone);
   }

@@ -18,6 +18,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
@@ -292,6 +293,15 @@ class HealingProcedureTest {
         .isEqualTo("Not healed: Election Safety is broken (only a new cluster clears this).");
     assertThat(reportOn(Facts.healthy(3).add(new Fact.DiskLatency(N2, true, 900))))
         .startsWith("Not healed: the alarm");
+  }
+
+  @Test
+  void namesToleranceBelowMedium() {
+    Facts low = Facts.healthy(3).add(new Fact.ToleranceChanged(ToleranceLevel.LOW));
+    assertThat(List.of(reportOn(low), english(HealingProcedure.plan(low.state()))))
+        .allMatch(said -> said.endsWith("to heal. The tolerance level stays at Low."));
+    assertThat(reportOn(low.add(new Fact.ToleranceChanged(ToleranceLevel.MEDIUM))))
+        .endsWith("to heal.");
   }
 
   private static String reportOn(Facts facts) {

@@ -148,6 +148,14 @@ public enum AlarmKind {
         || this == CORRUPTION_FOUND;
   }
 
+  /** Whether it says what clients get, and not why. */
+  public boolean isAboutClients() {
+    return this == SERVICE_UNAVAILABLE
+        || this == REQUESTS_FAILING
+        || this == SHED_RATE
+        || this == DEGRADED;
+  }
+
   /** The condition for the alarm. */
   public Text condition() {
     return CONDITIONS.text(this);

@@ -37,10 +37,7 @@ final class FailoverHeadline {
     Text how = describeCause(failover, state);
     if (winner == null || !winner.equals(state.service().leader())) {
       // A leader that hands over still leads.
-      Text now =
-          state.service().leader() == null
-              ? ServiceHeadline.describeEffect(state)
-              : ServiceHeadline.describeLeader(state);
+      Text now = ServiceHeadline.describeLeader(state);
       return new Headline(Wording.joinSentences(how, now), failover.startedAtMicros(), true, null);
     }
     Double elected = failover.electedMs();
@@ -51,10 +48,7 @@ final class FailoverHeadline {
 
     boolean refused = WriteRefusal.of(state).isPresent();
     return new Headline(
-        Wording.joinSentences(
-            how,
-            won,
-            refused ? ServiceHeadline.describeEffect(state) : describeWrites(failover, state)),
+        Wording.joinSentences(how, won, describeWrites(failover, state)),
         failover.startedAtMicros(),
         refused,
         null,

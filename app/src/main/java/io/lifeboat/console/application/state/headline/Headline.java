@@ -18,9 +18,9 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.InjectedDamage;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
@@ -29,7 +29,6 @@ import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Objects;
@@ -37,19 +36,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last important event and its cause, in one or two short sentences.
+ * What clients get, and then the news or the worst thing that is still wrong.
  *
+ * @param situation the news or the problem
  * @param atMicros when it happened, on the fact clock; null before the first event
  * @param abnormal whether the cluster still has a problem because of it
  * @param offer a command that helps, or null
  * @param gist the part that says more than the alarms of the same moment, or null
+ * @param clients what clients get; null if nothing is known about it
  */
 public record Headline(
-    Text sentence,
+    Text situation,
     @Nullable Long atMicros,
     boolean abnormal,
     @Nullable Command offer,
-    @Nullable Text gist) {
+    @Nullable Text gist,
+    @Nullable Text clients) {
 
   /** Events this soon after a failover are its consequences. */
   private static final long AFTERMATH_MICROS = 2_000_000;
@@ -63,6 +65,8 @@ public record Headline(
   /** For this long, an event is shown instead of a problem that began before it. */
   private static final long NEWS_MICROS = 10_000_000;
 
+  private static final long ELECTION_NEWS_MICROS = 6_000_000;
+
   /**
    * In English characters. A longer title leaves the band no room for the effect on the service.
    */
@@ -75,12 +79,25 @@ public record Headline(
     this(sentence, atMicros, abnormal, offer, null);
   }
 
-  /** The large sentence while this alarm waits; empty if that is the alarm's own title. */
+  public Headline(
+      Text situation,
+      @Nullable Long atMicros,
+      boolean abnormal,
+      @Nullable Command offer,
+      @Nullable Text gist) {
+    this(situation, atMicros, abnormal, offer, gist, null);
+  }
+
+  public Text sentence() {
+    return clients == null ? situation : Wording.joinSentences(clients, situation);
+  }
+
+  /** What says more than the title of this alarm. Good news never covers a critical one. */
   public Optional<Text> gistAbove(AlarmLine alarm) {
     AlarmKind kind = alarm.key().kind();
-    boolean isVague = kind == AlarmKind.DEGRADED || kind == AlarmKind.SHED_RATE;
     boolean isUnrelated = atMicros == null || alarm.raisedMicros() > atMicros + UNRELATED_MICROS;
-    return (isUnrelated && !(isVague && abnormal))
+    return (isUnrelated && !(kind.isAboutClients() && abnormal))
+            || (!abnormal && kind.priority() == AlarmPriority.CRITICAL && !alarm.clearing())
             || kind == AlarmKind.SAFETY_BROKEN
             || kind == AlarmKind.CANNOT_TELL
         ? Optional.empty()
@@ -95,46 +112,68 @@ public record Headline(
     if (state.phase() == Phase.STOPPED) {
       return new Headline(Text.of(FactsMsg.CLUSTER_STOPPED), null, false, null);
     }
-    Headline news = ofPresent(state);
-    if (state.ledger().hidden()) {
-      return news.withSuggestedCommand(null);
-    }
+    Headline now = ofPresent(state);
     boolean refused = !state.run().surroundings().certificates().refused().isEmpty();
-    return refused && news.offer == null
-        ? news.withSuggestedCommand(new RenewCertificates())
-        : news;
-  }
-
-  private Headline withSuggestedCommand(@Nullable Command command) {
-    return new Headline(sentence, atMicros, abnormal, command, gist);
+    Command offer = refused && now.offer == null ? new RenewCertificates() : now.offer;
+    return new Headline(
+        now.situation,
+        now.atMicros,
+        now.abnormal,
+        state.ledger().hidden() ? null : offer,
+        now.gist,
+        ClientsHeadline.isKnown(state) ? ClientsHeadline.describe(state) : null);
   }
 
   private static Headline ofPresent(ConsoleState state) {
     Headline news = ofLatestCause(state);
-    if (state.service().status() == ServiceStatus.DOWN) {
-      return new Headline(news.sentence, news.atMicros, news.abnormal, news.offer);
+    boolean isNews = news.isNews(state);
+    Optional<Text> leaderless = ServiceHeadline.describeMissingLeader(state);
+    if (leaderless.isPresent()) {
+      return new Headline(
+          isNews ? news.situation : leaderless.get(), news.atMicros, true, news.offer);
     }
-    return DifferenceHeadline.of(state)
-        .or(() -> TrafficHeadline.ofOverload(state))
-        .filter(problem -> !news.interrupts(problem, state))
-        .or(() -> TrafficHeadline.ofDegradation(state).filter(less -> news.yieldsTo(less, state)))
-        .orElse(news);
+    return ProblemHeadline.ofFewCopies(state, news)
+        .or(
+            () ->
+                DifferenceHeadline.of(state)
+                    .or(() -> TrafficHeadline.ofOverload(state))
+                    .filter(problem -> !isNews || !news.interrupts(problem)))
+        .orElseGet(() -> isNews ? news : ofWorstProblem(state));
   }
 
-  /** A policy may degrade the service for a moment because of this event, which then says more. */
-  private boolean yieldsTo(Headline degradation, ConsoleState state) {
-    return atMicros == null
-        || (!abnormal
-            && (state.nowMicros() > atMicros + NEWS_MICROS
-                || (degradation.atMicros != null
-                    && degradation.atMicros > atMicros + AFTERMATH_MICROS)));
+  private static Headline ofWorstProblem(ConsoleState state) {
+    return ProblemHeadline.ofAlarm(state, AlarmPriority.HIGH)
+        .or(
+            () ->
+                state.ledger().damage().reversed().stream()
+                    .findFirst()
+                    .map(damage -> ofDamage(damage, state)))
+        .or(() -> ProblemHeadline.ofAlarm(state, AlarmPriority.LOW))
+        .or(
+            () ->
+                state.timeline().faultsWithin(state.nowMicros(), Long.MAX_VALUE).reversed().stream()
+                    .filter(fault -> fault.toMicros() == null)
+                    .findFirst()
+                    .map(fault -> ofFault(fault, state)))
+        .or(() -> TrafficHeadline.ofDegradation(state))
+        .orElseGet(() -> ofNormalState(state));
   }
 
-  private boolean interrupts(Headline problem, ConsoleState state) {
+  /** A failover is dated by its start, but its result is new from the election on. */
+  private boolean isNews(ConsoleState state) {
+    if (atMicros == null) {
+      return false;
+    }
+    Failover last = state.failovers().isEmpty() ? null : state.failovers().getLast();
+    Double electedMs = last != null && last.startedAtMicros() == atMicros ? last.electedMs() : null;
+    return state.nowMicros() - atMicros
+        < (electedMs == null ? NEWS_MICROS : electedMs * 1_000 + ELECTION_NEWS_MICROS);
+  }
+
+  private boolean interrupts(Headline problem) {
     return atMicros != null
         && problem.atMicros != null
         && atMicros > problem.atMicros + AFTERMATH_MICROS
-        && state.nowMicros() < atMicros + NEWS_MICROS
         && !Objects.equals(offer, problem.offer);
   }
 
@@ -171,7 +210,7 @@ public record Headline(
                 ? HeadlineMsg.FAULT_FAILED
                 : HeadlineMsg.FAULT_ENDED;
     return new Headline(
-        Wording.joinSentences(Text.of(phase, name), ServiceHeadline.describeEffect(state)),
+        ServiceHeadline.withEffect(Text.of(phase, name), state),
         ended == null ? fault.fromMicros() : ended,
         ended == null,
         null);
@@ -280,13 +319,10 @@ public record Headline(
   private static Headline ofEvent(ClusterEvent event, ConsoleState state) {
     Long down = state.service().downSinceMicros();
     if (down != null && ServiceHeadline.isUnserved(state) && !mayCauseOutage(event, down)) {
-      return new Headline(
-          ServiceHeadline.describeLeader(state), Math.max(down, event.atMicros()), true, null);
-    }
-    Text what = event.title();
-    if (what.key() == SurroundingsMsg.REFUSED && hasRefusalEnded(event, state)) {
       return ofNormalState(state);
     }
+    Text what = event.title();
+
     if (what.key() == DetectionMsg.BACKUP_RESTORED) {
       what = Text.of(HeadlineMsg.RESTORED);
     } else if (what.key() == FactsMsg.NODE_STARTED) {
@@ -324,8 +360,7 @@ public record Headline(
       what = Text.of(HeadlineMsg.REPAIRED, what.arguments().getFirst());
     } else if (DifferenceHeadline.hasEnded(event, state.detection())) {
       return new Headline(
-          Wording.joinSentences(
-              Text.of(HeadlineMsg.AGREE_AGAIN), ServiceHeadline.describeEffect(state)),
+          ServiceHeadline.withEffect(Text.of(HeadlineMsg.AGREE_AGAIN), state),
           event.atMicros(),
           false,
           null);
@@ -339,7 +374,7 @@ public record Headline(
             ? event.nodes().stream().filter(state.detection()::isDamaged).findFirst().orElse(null)
             : null;
     return new Headline(
-        Wording.joinSentences(what, ServiceHeadline.describeEffect(state)),
+        ServiceHeadline.withEffect(what, state),
         event.atMicros() + event.pausedMs() * 1_000,
         event.weight() == Severity.ABNORMAL,
         damaged == null ? null : new RebuildNode(damaged));
@@ -355,16 +390,6 @@ public record Headline(
     Object[] arguments = title.arguments().toArray();
     arguments[arguments.length - 1] = Text.of(HeadlineMsg.SEE_EVENTS);
     return Text.of(title.key(), arguments);
-  }
-
-  /** No event reports that a refused node is accepted again. */
-  private static boolean hasRefusalEnded(ClusterEvent refusal, ConsoleState state) {
-    return state.nowMicros() > refusal.atMicros() + NEWS_MICROS
-        && state.service().status() == ServiceStatus.UP
-        && state.run().surroundings().certificates().refused().isEmpty()
-        && state.nodes().stream()
-            .filter(node -> refusal.nodes().contains(node.node()))
-            .allMatch(node -> node.isAvailable() && !node.cutOff() && !node.partlyCut());
   }
 
   private static boolean mayCauseOutage(ClusterEvent event, long sinceMicros) {

@@ -5,8 +5,10 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Says how the cluster is doing at this moment. */
@@ -24,15 +26,18 @@ final class ServiceHeadline {
 
   /** Who leads, for a headline without an event. */
   static Text describeLeader(ConsoleState state) {
-    NodeId leader = state.service().leader();
-    if (leader == null
-        || (!isUnserved(state)
-            && (isCutFromClients(leader, state) || WriteRefusal.of(state).isPresent()))) {
-      return describeEffect(state);
-    }
-    return isUnserved(state)
-        ? Text.of(HeadlineMsg.LEADS_UNSERVED, leader)
-        : Text.of(HeadlineMsg.NORMAL, leader, runningCount(state), state.members().all().size());
+    return describeObstacle(state)
+        .orElseGet(
+            () ->
+                Text.of(
+                    HeadlineMsg.NORMAL,
+                    leader(state),
+                    runningCount(state),
+                    state.members().all().size()));
+  }
+
+  private static NodeId leader(ConsoleState state) {
+    return Objects.requireNonNull(state.service().leader());
   }
 
   static boolean isCutFromClients(NodeId leader, ConsoleState state) {
@@ -44,35 +49,46 @@ final class ServiceHeadline {
     return state.service().leaderReady() && state.service().downSinceMicros() != null;
   }
 
-  /** The consequence of an event for the cluster. */
-  static Text describeEffect(ConsoleState state) {
+  /** Why no leader is ready; empty if one is. */
+  static Optional<Text> describeMissingLeader(ConsoleState state) {
     ServiceView service = state.service();
     if (service.marginKnown() && service.margin() < 0) {
-      return Text.of(
-          HeadlineMsg.NO_QUORUM, service.available(), service.voters(), service.quorum());
+      return Optional.of(
+          Text.of(HeadlineMsg.NO_QUORUM, service.available(), service.voters(), service.quorum()));
     }
-    NodeId leader = service.leader();
-    if (leader == null) {
-      return Text.of(HeadlineMsg.ELECTING);
+    if (service.leader() == null) {
+      return Optional.of(Text.of(HeadlineMsg.ELECTING));
     }
-    if (!service.leaderReady()) {
-      return Text.of(HeadlineMsg.NOT_READY, leader);
-    }
-    if (service.status() == ServiceStatus.DOWN) {
-      return Text.of(HeadlineMsg.SERVICE_DOWN);
-    }
-    if (isCutFromClients(leader, state)) {
-      return Text.of(HeadlineMsg.CLIENTS_CUT, leader);
-    }
-    Optional<WriteRefusal> refusal = WriteRefusal.of(state);
-    if (refusal.isPresent()) {
-      return refusal.get().sentence();
-    }
+    return service.leaderReady()
+        ? Optional.empty()
+        : Optional.of(Text.of(HeadlineMsg.NOT_READY, leader(state)));
+  }
+
+  private static Optional<Text> describeObstacle(ConsoleState state) {
+    return describeMissingLeader(state)
+        .or(
+            () ->
+                Optional.of(leader(state))
+                    .filter(leader -> isCutFromClients(leader, state))
+                    .map(leader -> Text.of(HeadlineMsg.CLIENTS_CUT, leader)));
+  }
+
+  /** An event and its consequence, unless the sentence about the clients says that. */
+  static Text withEffect(Text event, ConsoleState state) {
+    return describeObstacle(state)
+        .or(
+            () ->
+                ClientsHeadline.isKnown(state)
+                    ? Optional.empty()
+                    : Optional.of(describeMargin(state)))
+        .map(effect -> Wording.joinSentences(event, effect))
+        .orElse(event);
+  }
+
+  private static Text describeMargin(ConsoleState state) {
+    ServiceView service = state.service();
     if (!service.marginKnown() || service.status() == ServiceStatus.UNKNOWN) {
-      return Text.of(HeadlineMsg.ELECTED_UNTIMED, leader);
-    }
-    if (state.isDegraded()) {
-      return TrafficHeadline.describe(state);
+      return Text.of(HeadlineMsg.ELECTED_UNTIMED, leader(state));
     }
     return service.margin() == 0
         ? Text.of(HeadlineMsg.GOES_ON_NO_MARGIN)

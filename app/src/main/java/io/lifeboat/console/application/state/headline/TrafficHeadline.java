@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
@@ -24,14 +25,15 @@ final class TrafficHeadline {
   /** A smaller share is a straggler, and not worth a sentence. */
   private static final double MIN_SHARE = 0.03;
 
+  private static final int MAX_NAMED_SWITCHES = 2;
+
   private TrafficHeadline() {}
 
-  /** The headline of an overload, while one is injected and a leader serves. */
+  /** The headline of an overload, while one is injected. */
   static Optional<Headline> ofOverload(ConsoleState state) {
     return state
         .ledger()
         .overload()
-        .filter(fault -> isServing(state))
         .map(
             fault -> {
               Text cause =
@@ -39,39 +41,44 @@ final class TrafficHeadline {
                       .overloadFactor()
                       .map(factor -> Text.of(HeadlineMsg.OVERLOAD, factor))
                       .orElse(Text.of(HeadlineMsg.OVERLOAD_LIMITED));
-              Text sentence = Wording.joinSentences(cause, describe(state));
               return new Headline(
-                  sentence,
+                  cause,
                   fault.sinceMicros(),
                   true,
                   new NemesisCommand.RevertFault(fault.id()),
-                  sentence);
+                  cause);
             });
   }
 
-  /** The headline of a service that does less than usual, for whatever reason. */
+  /** The switches or the level by which the service does less than usual. */
   static Optional<Headline> ofDegradation(ConsoleState state) {
-    if (!isServing(state) || !state.isDegraded()) {
+    DegradationView view = state.degradation();
+    if (!view.isDegraded()) {
       return Optional.empty();
     }
-    DegradationView.LevelView level = state.degradation().level();
+    DegradationView.LevelView level = view.level();
     Long since = level == null || level.level() == ServiceLevel.NORMAL ? null : level.sinceMicros();
-    Text sentence = describe(state);
-    return Optional.of(new Headline(sentence, since, true, null, sentence));
+    List<Text> switchesOn =
+        Stream.of(DegradeSwitch.values()).filter(view::isOn).map(DegradationFormatter::of).toList();
+    Text how =
+        level != null && (switchesOn.isEmpty() || switchesOn.size() > MAX_NAMED_SWITCHES)
+            ? Text.of(HeadlineMsg.SERVICE_LEVEL, DegradationFormatter.of(level.level()))
+            : Text.of(HeadlineMsg.SWITCHED_ON, switchesOn);
+    return Optional.of(new Headline(how, since, true, null));
   }
 
-  private static boolean isServing(ConsoleState state) {
-    return state.service().leaderReady() && state.service().margin() >= 0;
+  static boolean isStrained(ConsoleState state) {
+    return state.ledger().overload().isPresent() || state.isDegraded();
   }
 
-  static Text describe(ConsoleState state) {
-    Optional<WriteRefusal> refusal = WriteRefusal.of(state);
-    if (refusal.isPresent()) {
-      return refusal.get().sentence();
-    }
-    TrafficSummary traffic = TrafficSummary.of(state).orElse(null);
+  /**
+   * Who is affected under strain. These are the requests that have just ended, because those that
+   * are due now may wait for seconds before they time out.
+   */
+  static Optional<Text> describeLosses(ConsoleState state, RecentService recent) {
+    TrafficSummary traffic = isStrained(state) ? TrafficSummary.of(state).orElse(null) : null;
     if (traffic == null || traffic.total().ended() == 0) {
-      return Text.of(HeadlineMsg.TRAFFIC_NONE);
+      return Optional.empty();
     }
     RequestRates all = traffic.total();
     List<Text> losses = new ArrayList<>();
@@ -83,35 +90,23 @@ final class TrafficHeadline {
     }
     describeLoss(traffic, RequestRates::timedOut, HeadlineMsg.TRAFFIC_TIMED_OUT)
         .ifPresent(losses::add);
+    if (losses.isEmpty()) {
+      return all.offered() > 1.2 * all.ended() || traffic.isCongested()
+          ? Optional.of(Text.of(HeadlineMsg.TRAFFIC_QUEUED))
+          : Optional.empty();
+    }
     if (all.stale() >= MIN_SHARE * all.ended()) {
       losses.add(Text.of(HeadlineMsg.TRAFFIC_STALE));
     }
-    if (losses.isEmpty()) {
-      if (all.offered() > 1.2 * all.ended() || traffic.isCongested()) {
-        return Text.of(HeadlineMsg.TRAFFIC_QUEUED);
-      }
-      return all.served() == all.ended()
-          ? describeServed(state.degradation())
-          : Text.of(HeadlineMsg.TRAFFIC_NEARLY_SERVED);
-    }
     RequestRates critical = traffic.of(RequestPriority.CRITICAL);
     boolean hasRoom = losses.size() == 1;
-    if (hasRoom && critical.ended() > 0 && critical.refused() + critical.timedOut() == 0) {
+    if (hasRoom
+        && critical.ended() > 0
+        && critical.refused() + critical.timedOut() == 0
+        && recent.only(RequestPriority.CRITICAL).missed() == 0) {
       losses.add(Text.of(HeadlineMsg.TRAFFIC_CRITICAL_ANSWERED));
     }
-    return losses.stream().reduce(Wording::joinSentences).orElseThrow();
-  }
-
-  /** A switch that affects no current request still explains why the service is degraded. */
-  private static Text describeServed(DegradationView degradation) {
-    List<Text> switchesOn =
-        Stream.of(DegradeSwitch.values())
-            .filter(degradation::isOn)
-            .map(DegradationFormatter::of)
-            .toList();
-    return switchesOn.isEmpty()
-        ? Text.of(HeadlineMsg.TRAFFIC_SERVED)
-        : Text.of(HeadlineMsg.TRAFFIC_SERVED_DESPITE, switchesOn);
+    return losses.stream().reduce(Wording::joinSentences);
   }
 
   /** "Refused: all batch and some normal requests." */

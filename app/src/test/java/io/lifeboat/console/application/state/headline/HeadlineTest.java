@@ -170,9 +170,10 @@ class HeadlineTest {
   }
 
   @Test
-  void keepsLeaderLossHeadlineUntilNextEvent() {
+  void followsLeaderLossToItsReturn() {
     assertThat(said(leaderKilled()))
-        .isEqualTo("n1 died. There is no leader; the nodes are electing one.");
+        .isEqualTo(
+            "Clients are not served. n1 died. There is no leader; the nodes are electing one.");
     Facts elected =
         leaderKilled()
             .pause(600)
@@ -267,7 +268,9 @@ class HeadlineTest {
   @Test
   void leaderLosingMajorityIsNotReportedDead() {
     assertThat(said(Facts.healthy(3).pause(5_000).killed(2).pause(5_000).killed(3)))
-        .startsWith("n3 is killed. The leader n1 lost its majority. No leader can be elected");
+        .startsWith(
+            "Clients are not served. n3 is killed. The leader n1 lost its majority. No leader can"
+                + " be elected");
   }
 
   @Test
@@ -276,7 +279,8 @@ class HeadlineTest {
 
     facts.pause(-100).silent(1, 2, MessageKind.CONFIGURE, 1);
 
-    assertThat(said(facts)).startsWith("n3 is killed. The leader n1 lost its majority.");
+    assertThat(said(facts))
+        .startsWith("Clients are not served. n3 is killed. The leader n1 lost its majority.");
   }
 
   @Test
@@ -287,10 +291,10 @@ class HeadlineTest {
             .add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "", null))
             .pause(1_000)
             .add(new Fact.ServiceUnavailable(5_500_000));
-    assertThat(said(facts)).isEqualTo("n1 leads, but clients are not served.");
+    assertThat(said(facts)).isEqualTo("Clients are not served. n1 leads. 5 of 5 nodes up.");
 
     facts.fault("f1", FaultKind.LOAD_BURST, 1, FaultPhase.INJECTING, null);
-    assertThat(said(facts)).isEqualTo("Fault injected: load burst. Clients are not served.");
+    assertThat(said(facts)).isEqualTo("Clients are not served. Fault injected: load burst.");
   }
 
   @Test

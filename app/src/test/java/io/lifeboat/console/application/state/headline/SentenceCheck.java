@@ -8,6 +8,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.console.application.command.QuorumForecast;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -67,7 +68,9 @@ public final class SentenceCheck {
     reducer = reducer.next(record);
     truth.accept(record);
     ConsoleState state = reducer.state();
-    if (state.phase() != ConsoleState.Phase.RUNNING || record.fact() instanceof Fact.Level) {
+    if (state.phase() != ConsoleState.Phase.RUNNING
+        || (record.fact() instanceof Fact.Level
+            && !(record.fact() instanceof Fact.GatewayFigures))) {
       return;
     }
     headline(Headline.of(state));
@@ -100,7 +103,7 @@ public final class SentenceCheck {
     Object first = part.arguments().isEmpty() ? "" : part.arguments().getFirst();
     return switch (claim) {
       case NORMAL -> leads(first) && (int) part.arguments().get(1) <= truth.answering.size();
-      case ELECTED, ELECTED_UNTIMED, LEADS_UNSERVED, CLIENTS_CUT, NOT_READY -> leads(first);
+      case ELECTED, ELECTED_UNTIMED, CLIENTS_CUT, NOT_READY -> leads(first);
       case GOES_ON -> first.equals(truth.margin());
       case GOES_ON_NO_MARGIN -> Objects.equals(truth.margin(), 0);
       case NO_QUORUM -> Objects.requireNonNullElse(truth.margin(), -1) < 0;
@@ -111,6 +114,29 @@ public final class SentenceCheck {
           wasLost(first, Fact.NodeStopped.class, atMicros)
               || wasLost(first, Fact.NodeKilled.class, atMicros);
       case LOST_UNKNOWN -> !truth.wasFaultActive(atMicros);
+      case INTACT_COPIES ->
+          (int) first < reducer.state().service().quorum()
+              && reducer.state().nodes().stream().anyMatch(reducer.state()::isDamaged);
+      case CLIENTS_IDLE -> !truth.hasLoad;
+      default -> !truth.knowsDueTimes || isTrueOfClients(claim, first);
+    };
+  }
+
+  private boolean isTrueOfClients(HeadlineMsg claim, Object first) {
+    long now = reducer.state().nowMicros();
+    RequestCounts recent = truth.requests(now - 3_000_000, now + 250_000);
+    boolean served = recent.answered() > 0 && recent.notServed() == 0;
+    return switch (claim) {
+      case CLIENTS_SERVED -> served && recent.fromReplica() == 0;
+      case CLIENTS_SERVED_AGAIN -> served && (long) first * 1_000_000 <= truth.failingMicros();
+      case CLIENTS_STALE -> served && recent.fromReplica() > 0;
+      case CLIENTS_SHARE ->
+          recent.notServed() > 0
+              && (int) first >= 100 * recent.answered() / (recent.ended() + recent.open())
+              && (int) first <= recent.answeredPercent();
+      case CLIENTS_WAITING -> truth.requests(now - 3_000_000, now - 1_000_000).open() > 0;
+      case CLIENTS_READS_ONLY -> recent.answered() > 0;
+      case CLIENTS_NOT_KNOWN -> recent.ended() == 0;
       default -> true;
     };
   }

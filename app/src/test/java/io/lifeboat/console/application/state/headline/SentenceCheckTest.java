@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.Served;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -28,7 +29,8 @@ class SentenceCheckTest {
       Facts.healthy(5)
           .pause(5_000)
           .fault("f1", FaultKind.KILL, 2, FaultPhase.INJECTING, null)
-          .killed(2);
+          .killed(2)
+          .load(4, Served.REFUSED);
 
   private final SentenceCheck check = SentenceCheck.after(facts.records());
 
@@ -37,6 +39,15 @@ class SentenceCheckTest {
         Text.of(HeadlineMsg.NORMAL, N1, 5, 5),
         Text.of(HeadlineMsg.ELECTED_UNTIMED, N2),
         Text.of(HeadlineMsg.GOES_ON, 2),
+        Text.of(HeadlineMsg.CLIENTS_SERVED),
+        Text.of(HeadlineMsg.CLIENTS_SERVED_AGAIN, 2L),
+        Text.of(HeadlineMsg.CLIENTS_STALE),
+        Text.of(HeadlineMsg.CLIENTS_SHARE, 50),
+        Text.of(HeadlineMsg.CLIENTS_WAITING),
+        Text.of(HeadlineMsg.CLIENTS_READS_ONLY),
+        Text.of(HeadlineMsg.CLIENTS_NOT_KNOWN),
+        Text.of(HeadlineMsg.CLIENTS_IDLE),
+        Text.of(HeadlineMsg.INTACT_COPIES, 1),
         Text.of(HeadlineMsg.GOES_ON_NO_MARGIN),
         Text.of(HeadlineMsg.NO_QUORUM, 2, 5, 3),
         Text.of(HeadlineMsg.LOST_KILL, N1),

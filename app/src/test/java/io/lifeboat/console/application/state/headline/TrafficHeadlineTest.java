@@ -51,7 +51,9 @@ class TrafficHeadlineTest {
   @Test
   void saysWhatIsRefusedAndWhatWorks() {
     assertThat(sentenceAfter(new int[] {90, 0, 0}, new int[] {30, 300, 0}))
-        .isEqualTo("Refused: most batch requests. All critical requests are answered.");
+        .isEqualTo(
+            "Refused: most batch requests. All critical requests are answered. Service level:"
+                + " Reduced.");
     assertThat(sentenceAfter(new int[] {90, 0, 0}, new int[] {0, 300, 0}))
         .startsWith("Refused: all batch requests.");
   }
@@ -59,25 +61,25 @@ class TrafficHeadlineTest {
   @Test
   void oneLostCriticalRequestEndsPromise() {
     assertThat(sentenceAfter(new int[] {89, 0, 1}, new int[] {30, 300, 0}))
-        .isEqualTo("Refused: most batch requests.");
+        .isEqualTo("Refused: most batch requests. Service level: Reduced.");
   }
 
   @Test
   void givesEachPriorityItsOwnAmount() {
     assertThat(sentenceAfter(new int[] {60, 30, 0}, new int[] {0, 300, 0}))
-        .isEqualTo("Refused: all batch and some critical requests.");
+        .isEqualTo("Refused: all batch and some critical requests. Service level: Reduced.");
   }
 
   @Test
   void namesTimeouts() {
     assertThat(sentenceAfter(new int[] {45, 0, 45}, new int[] {150, 0, 150}))
-        .isEqualTo("Timed out: some batch and some critical requests.");
+        .isEqualTo("Timed out: some batch and some critical requests. Service level: Reduced.");
   }
 
   @Test
   void claimsNoRefusalThatPolicyOnlyIntends() {
     assertThat(sentenceAfter(new int[] {90, 0, 0}, new int[] {300, 0, 0}))
-        .isEqualTo("Every request is served.");
+        .isEqualTo("Clients are served. Service level: Reduced.");
   }
 
   @Test
@@ -85,6 +87,6 @@ class TrafficHeadlineTest {
     Fact paused = Degradations.turned(DegradeSwitch.PAUSE_SCANS, SwitchPosition.FORCED_ON);
 
     assertThat(sentenceAfter(new int[] {90, 0, 0}, new int[] {300, 0, 0}, paused))
-        .isEqualTo("Every request is served. Switched on: pause key scans.");
+        .isEqualTo("Clients are served. Switched on: pause key scans.");
   }
 }

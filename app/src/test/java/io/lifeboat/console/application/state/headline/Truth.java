@@ -3,10 +3,12 @@ package io.lifeboat.console.application.state.headline;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.Role;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,9 @@ final class Truth {
   private List<Link> refused = List.of();
   private Set<NodeId> first = Set.of();
   private final Map<NodeId, Boolean> recovering = new HashMap<>();
+  private final TreeMap<Long, RequestCounts> requests = new TreeMap<>();
+  boolean knowsDueTimes = true;
+  boolean hasLoad = true;
   private boolean paxos;
   private long term;
   @Nullable NodeId leader;
@@ -41,6 +47,18 @@ final class Truth {
       case Fact.ClusterStarting f -> {
         first = Set.copyOf(f.nodes());
         paxos = f.algorithm() == Algorithm.PAXOS;
+      }
+      case Fact.WorkloadChanged(var load) -> hasLoad = load.enabled();
+      case Fact.GatewayFigures f -> {
+        List<DueRequests> reports = f.requests();
+        if (reports == null) {
+          knowsDueTimes = false;
+        } else {
+          reports.forEach(
+              due ->
+                  requests.merge(
+                      due.slotMs() * 1_000 + 125_000, due.counts(), RequestCounts::plus));
+        }
       }
       case Fact.NodeStarted f -> runs(f.node());
       case Fact.RoleChanged f when f.role() != Role.INACTIVE -> {
@@ -104,6 +122,22 @@ final class Truth {
     pauses(record, node);
     paused.remove(node);
     leader = node.equals(leader) ? null : leader;
+  }
+
+  /** The requests of the slots whose middle is in this time. */
+  RequestCounts requests(long fromMicros, long toMicros) {
+    return requests.subMap(fromMicros, toMicros).values().stream()
+        .reduce(RequestCounts.NONE, RequestCounts::plus);
+  }
+
+  /** From the first slot with a failure to the end of the last one. */
+  long failingMicros() {
+    List<Long> times =
+        requests.entrySet().stream()
+            .filter(each -> each.getValue().notServed() > 0)
+            .map(Map.Entry::getKey)
+            .toList();
+    return times.isEmpty() ? 0 : times.getLast() - times.getFirst() + 250_000;
   }
 
   boolean wasFaultActive(long atMicros) {

@@ -53,7 +53,7 @@ class UnfinishedChangeHeadlineTest {
   }
 
   private void assertEffect(Text expected) {
-    assertThat(ServiceHeadline.describeEffect(facts.state())).isEqualTo(expected);
+    assertThat(ServiceHeadline.describeMissingLeader(facts.state())).contains(expected);
     assertThat(SentenceCheck.after(facts.records()).untrue()).isEmpty();
   }
 

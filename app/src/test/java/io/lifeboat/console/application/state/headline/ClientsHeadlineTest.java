@@ -1,0 +1,86 @@
+package io.lifeboat.console.application.state.headline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.Served;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import org.junit.jupiter.api.Test;
+
+/** The band says what clients get, and then the worst thing that is still wrong. */
+class ClientsHeadlineTest {
+  private final Facts facts = Facts.healthy(5).load(5, Served.ALL);
+
+  private static String said(Facts facts) {
+    assertThat(SentenceCheck.after(facts.records()).untrue()).isEmpty();
+    return Messages.strict(Language.ENGLISH).format(Headline.of(facts.state()).sentence());
+  }
+
+  @Test
+  void followsFailuresToTheirEnd() {
+    assertThat(said(facts)).isEqualTo("Clients are served. n1 leads. 5 of 5 nodes up.");
+    assertThat(said(facts.load(37, Served.HALF))).startsWith("50 % of recent requests");
+    assertThat(said(facts.load(4, Served.NOT_SENT))).startsWith("0 % of recent requests");
+    assertThat(said(facts.load(4, Served.ALL)))
+        .startsWith("Clients are served again, after 41 s with failures.");
+    assertThat(said(facts.load(30, Served.ALL))).startsWith("Clients are served. ");
+  }
+
+  @Test
+  void sleepIsNoTimeWithFailures() {
+    facts.load(2, Served.HALF).add(new Fact.MachinePaused(60_000)).pause(60_000);
+    assertThat(said(facts.load(2, Served.HALF).load(4, Served.ALL))).contains("after 4 s with");
+  }
+
+  @Test
+  void openRequestsAreNeitherServedNorFailed() {
+    assertThat(said(facts.load(2, Served.WAITING))).startsWith("Some requests wait");
+  }
+
+  @Test
+  void stoppedLoadIsNotCalledServed() {
+    facts.pause(4_000).add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT.withEnabled(false)));
+    assertThat(said(facts)).startsWith("The load is off.");
+  }
+
+  @Test
+  void readsWithoutQuorumAreNamed() {
+    assertThat(said(facts.killed(1).killed(2).killed(3).load(11, Served.STALE)))
+        .startsWith("Clients can only read from replicas. No leader can be elected");
+  }
+
+  @Test
+  void electionGivesWayToWhatIsStillWrong() {
+    facts.killed(1).pause(600).ready(2, 2);
+    assertThat(said(facts.load(2, Served.ALL)))
+        .startsWith("Clients are served. n1 died. n2 was elected");
+    assertThat(said(facts.load(5, Served.ALL)))
+        .isEqualTo("Clients are served. n1 is down, 1 more failure tolerated.");
+  }
+
+  @Test
+  void worseProblemOutlastsLaterOne() {
+    facts.add(new Fact.DiskLatency(NodeId.of(2), true, 900)).load(20, Served.ALL).killed(3);
+    assertThat(said(facts.load(11, Served.ALL))).endsWith("The disk of n2 is slow.");
+  }
+
+  @Test
+  void lastIntactCopyOutranksElection() {
+    facts
+        .fault("f1", FaultKind.STATE, 3, FaultPhase.COMPLETED, null, "1 bit", "c1")
+        .fault("f2", FaultKind.STATE, 4, FaultPhase.COMPLETED, null, "1 bit", "c2")
+        .killed(5)
+        .killed(1)
+        .ready(2, 2);
+    assertThat(said(facts))
+        .isEqualTo(
+            "Clients are served. Only one intact copy is running. The data of n3 and n4 is"
+                + " damaged.");
+  }
+}
