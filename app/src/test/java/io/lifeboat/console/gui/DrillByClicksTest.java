@@ -155,6 +155,7 @@ class DrillByClicksTest extends GuiTest {
     restore(killed);
     until("the debrief, by itself", () -> isThere("debrief-total"));
     shot("drill-by-clicks");
+    assertThat(onFx(() -> textOf("debrief-account"))).contains("of the requests were served");
     assertThat(textOf("debrief-end"))
         .isEqualTo("The drill ended because all assigned tasks have finished.");
     Matcher total = TOTAL.matcher(textOf("debrief-total"));

@@ -100,7 +100,7 @@ abstract class GuiTest {
             .withTheme(ThemeChoice.LIGHT)
             .withReduceMotion(false)
             .withTourSeen(!firstStart)
-            .withSelectedTab("dock", firstStart ? "timeline" : "occurrences")
+            .withSelectedTab("dock", firstStart ? "clients" : "occurrences")
             .withSelectedTab("more-node", firstStart ? "hidden" : "shown");
     onFx(
         () -> {

@@ -57,12 +57,12 @@ class TimelineTest extends GuiTest {
 
   @Test
   void showsOnlySelectedPanelAndPaletteOpensOthers() {
-    assertThat(isThere("trends")).isFalse();
+    assertThat(isThere("clients")).isFalse();
     press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
-    type("trends");
+    type("clients");
     press(KeyCode.ENTER);
-    await("the trends", () -> isThere("trends"));
+    await("the clients", () -> isThere("clients"));
     assertThat(isThere("timeline")).isFalse();
     press(KeyCode.TAB);
     click("show-timeline");
@@ -129,15 +129,5 @@ class TimelineTest extends GuiTest {
   @Test
   void remembersSelectedPanel() {
     assertThat(console().window().layout().selectedPanels()).containsEntry("dock", "timeline");
-  }
-
-  @Test
-  void drawsLabeledFaultsBehindTrends() throws Exception {
-    click("show-trends");
-    awaitFrames(); // the chart answers the pointer only once it has a state
-    hoverAt("trends", 0.95, 0.2);
-    await(
-        "the fault's name",
-        () -> String.valueOf(find("trends").getAccessibleHelp()).contains("Fault f1, kill of n1"));
   }
 }

@@ -24,6 +24,11 @@ public record AccountSummary(Row all, Row critical, Row normal, Row batch) {
     if (!account.knowsDueTimes() || total.counts().ended() == 0) {
       return null;
     }
+    return of(total);
+  }
+
+  /** The summary of a part of a run. */
+  public static AccountSummary of(Requests total) {
     return new AccountSummary(
         Row.of(total),
         Row.of(total.only(RequestPriority.CRITICAL)),

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,25 @@ public record CommandView(
       case LogbookCommand _ -> false;
       case RearmFaults _ -> outcome != null && !(outcome instanceof Outcome.Ok);
       case null, default -> true;
+    };
+  }
+
+  /** Whether it changes the cluster, unlike a note, a client's request, a check or a copy. */
+  public static boolean isMutating(Command command) {
+    return switch (command) {
+      case LogbookCommand _,
+          OperatorCommand.ClientRead _,
+          OperatorCommand.ClientWrite _,
+          OperatorCommand.LocalRead _,
+          OperatorCommand.FindKeys _,
+          OperatorCommand.InspectLog _,
+          OperatorCommand.InspectRecords _,
+          OperatorCommand.ScrubNode _,
+          OperatorCommand.CompareReplicas _,
+          OperatorCommand.BackUp _,
+          OperatorCommand.VerifyBackup _ ->
+          false;
+      default -> true;
     };
   }
 }

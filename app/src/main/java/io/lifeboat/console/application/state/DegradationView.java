@@ -17,7 +17,6 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
-import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -141,10 +140,14 @@ public record DegradationView(
   /**
    * A change of a switch, the policy, the chosen level or the tolerance level.
    *
+   * @param turnedOn the switch, if one was turned on
    * @param before the traffic until then, if an operator made the change
    */
   public record Flip(
-      long atMicros, Text label, boolean isByOperator, @Nullable TrafficSummary before) {}
+      long atMicros,
+      boolean isByOperator,
+      @Nullable DegradeSwitch turnedOn,
+      @Nullable TrafficSummary before) {}
 
   /**
    * The gateway's own reports.

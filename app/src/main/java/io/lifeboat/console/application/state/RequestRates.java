@@ -1,20 +1,22 @@
 package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.model.ClassFigures;
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestKind;
 
 /**
  * What happened to requests, per second.
  *
- * @param offered the requests that began; the others are requests that ended
+ * @param offered the requests that became due; the others are requests that ended
  * @param served answered in full. A local read asks for a replica's answer, so it counts here
  * @param stale answered by a replica in place of the leader
  * @param refused refused with a reason
  * @param timedOut not answered in time, or failed
+ * @param notSent skipped, because the clients were still waiting
  */
 public record RequestRates(
-    double offered, double served, double stale, double refused, double timedOut) {
-  public static final RequestRates NONE = new RequestRates(0, 0, 0, 0, 0);
+    double offered, double served, double stale, double refused, double timedOut, double notSent) {
+  public static final RequestRates NONE = new RequestRates(0, 0, 0, 0, 0, 0);
 
   /** The share of one period in the rates of a time of this length. */
   public static RequestRates of(ClassFigures counted, double seconds) {
@@ -25,11 +27,23 @@ public record RequestRates(
         (counted.full() + local) / seconds,
         (counted.stale() - local) / seconds,
         counted.refused() / seconds,
-        (counted.failed() + counted.notKnown()) / seconds);
+        (counted.failed() + counted.notKnown()) / seconds,
+        0);
+  }
+
+  /** The rates of these requests in a time of this length. */
+  public static RequestRates of(RequestCounts counts, double seconds) {
+    return new RequestRates(
+        counts.due() / seconds,
+        counts.served() / seconds,
+        counts.fromReplica() / seconds,
+        counts.refused() / seconds,
+        (counts.failed() + counts.notKnown()) / seconds,
+        counts.notSent() / seconds);
   }
 
   public double ended() {
-    return served + stale + refused + timedOut;
+    return served + stale + refused + timedOut + notSent;
   }
 
   public RequestRates plus(RequestRates other) {
@@ -38,6 +52,7 @@ public record RequestRates(
         served + other.served,
         stale + other.stale,
         refused + other.refused,
-        timedOut + other.timedOut);
+        timedOut + other.timedOut,
+        notSent + other.notSent);
   }
 }

@@ -3,6 +3,8 @@ package io.lifeboat.console.application.state;
 import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.ClassFigures;
+import io.lifeboat.cluster.model.DueRequests;
+import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.PriorityFigures;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
@@ -10,17 +12,20 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.DegradationView.GatewaySample;
 import io.lifeboat.console.application.state.DegradationView.GatewayView;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What happened to the clients' requests in a time.
  *
- * @param classes the classes that had requests
+ * @param classes the requests that were sent, by class
+ * @param priorities all requests, as they entered the account
  * @param criticalP99Ms an upper bound for 99 % of the answers to critical requests; null without
  *     any
  * @param waiting the requests in the queue at the end
@@ -28,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TrafficSummary(
     Map<RequestClass, RequestRates> classes,
+    Map<RequestPriority, RequestRates> priorities,
     @Nullable Double criticalP99Ms,
     double retriesPerSecond,
     int waiting,
@@ -37,6 +43,7 @@ public record TrafficSummary(
 
   public TrafficSummary {
     classes = Map.copyOf(classes);
+    priorities = Map.copyOf(priorities);
   }
 
   public static Optional<TrafficSummary> of(ConsoleState state) {
@@ -76,24 +83,62 @@ public record TrafficSummary(
     Fact.GatewayFigures last = periods.getLast();
     return new TrafficSummary(
         classes,
-        periods.stream()
-            .flatMap(period -> period.priorities().stream())
-            .filter(each -> each.priority() == RequestPriority.CRITICAL && each.answered() > 0)
-            .map(each -> each.p99Micros() / 1_000.0)
-            .max(Comparator.naturalOrder())
-            .orElse(null),
+        byPriority(periods, seconds),
+        criticalP99Ms(periods),
         periods.stream().mapToLong(Fact.GatewayFigures::retries).sum() / seconds,
         last.priorities().stream().mapToInt(PriorityFigures::waiting).sum()
             + (last.hasLimits() ? 0 : last.inFlight()),
         last.hasLimits());
   }
 
+  private static Map<RequestPriority, RequestRates> byPriority(
+      List<Fact.GatewayFigures> periods, double seconds) {
+    Map<RequestPriority, RequestRates> rates = new EnumMap<>(RequestPriority.class);
+    for (Fact.GatewayFigures period : periods) {
+      List<DueRequests> due = period.requests();
+      if (due != null) {
+        due.forEach(
+            each ->
+                rates.merge(
+                    each.priority(), RequestRates.of(each.counts(), seconds), RequestRates::plus));
+      } else {
+        period.classes().stream()
+            .filter(each -> each.kind() != RequestKind.ADMIN)
+            .forEach(
+                each ->
+                    rates.merge(
+                        each.priority(), RequestRates.of(each, seconds), RequestRates::plus));
+      }
+    }
+    return rates;
+  }
+
+  /** Older recordings have only a percentile for each period, so the highest one counts. */
+  private static @Nullable Double criticalP99Ms(List<Fact.GatewayFigures> periods) {
+    OptionalLong sinceDue =
+        periods.stream()
+            .flatMap(period -> Optional.ofNullable(period.requests()).orElse(List.of()).stream())
+            .filter(each -> each.priority() == RequestPriority.CRITICAL)
+            .map(DueRequests::latencies)
+            .reduce(Latencies.NONE, Latencies::plus)
+            .percentileMs(99);
+    if (sinceDue.isPresent()) {
+      return (double) sinceDue.getAsLong();
+    }
+    return periods.stream()
+        .flatMap(period -> period.priorities().stream())
+        .filter(each -> each.priority() == RequestPriority.CRITICAL && each.answered() > 0)
+        .map(each -> each.p99Micros() / 1_000.0)
+        .max(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
   public RequestRates total() {
-    return sum(request -> true);
+    return priorities.values().stream().reduce(RequestRates.NONE, RequestRates::plus);
   }
 
   public RequestRates of(RequestPriority priority) {
-    return sum(request -> request.priority() == priority);
+    return priorities.getOrDefault(priority, RequestRates.NONE);
   }
 
   public RequestRates sum(Predicate<RequestClass> which) {

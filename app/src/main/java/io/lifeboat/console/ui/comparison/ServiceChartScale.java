@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.comparison;
 
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.RequestSample;
-import io.lifeboat.console.application.state.trend.AxisScale;
+import io.lifeboat.console.application.state.timeline.AxisScale;
 
 /**
  * The scales that all charts of a comparison share.

@@ -9,6 +9,7 @@ import io.lifeboat.console.application.training.drill.Debrief.Lane;
 import io.lifeboat.console.application.training.drill.Debrief.Mark;
 import io.lifeboat.console.application.training.drill.Debrief.Seen;
 import io.lifeboat.console.application.training.drill.Debrief.Span;
+import io.lifeboat.console.ui.clients.ServicePlot;
 import io.lifeboat.console.ui.control.HoverCard;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Appearance;
@@ -29,13 +30,14 @@ import javafx.scene.text.TextAlignment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws the trainee's observations and actions above the actual faults, on one time axis. Items
- * have hover texts and accessible descriptions.
+ * Draws what clients got, the trainee's observations and actions, and the actual faults, on one
+ * time axis. Items have hover texts and accessible descriptions.
  */
 final class DebriefCanvas extends Pane {
   private static final double LABELS = 120;
   private static final double EDGE = 14;
-  private static final double ROW = 24;
+  private static final double ROW = 22;
+  private static final double CLIENTS = 108;
   private static final double AXIS = 22;
   private static final double GAP = 12;
   private static final double NEAR = 7;
@@ -71,6 +73,7 @@ final class DebriefCanvas extends Pane {
   private final HoverCard card = new HoverCard();
   private final List<HoverArea> spots = new ArrayList<>();
   private @Nullable Debrief shown;
+  private @Nullable ServicePlot plot;
 
   /** An area with a hover text. */
   private record HoverArea(double x0, double x1, double y0, double y1, String words) {}
@@ -104,6 +107,10 @@ final class DebriefCanvas extends Pane {
     return ROW * scale();
   }
 
+  private double clientsHeight() {
+    return shown == null || shown.clients().bars().isEmpty() ? 0 : CLIENTS * scale();
+  }
+
   /** Overlapping malfunctions are drawn below each other. */
   private static int malfunctionRowCount(Debrief debrief) {
     return (int)
@@ -116,7 +123,8 @@ final class DebriefCanvas extends Pane {
       return;
     }
     int rows = SEEN.size() + malfunctionRowCount(debrief) + 2;
-    double height = rows * rowHeight() + GAP + AXIS * scale() + 2 * rowHeight() * 0.8;
+    double height =
+        clientsHeight() + rows * rowHeight() + GAP + AXIS * scale() + 2 * rowHeight() * 0.8;
     setMinHeight(height);
     setPrefHeight(height);
     canvas.setWidth(getWidth());
@@ -129,7 +137,8 @@ final class DebriefCanvas extends Pane {
     g.setFont(Fonts.of(PX * 0.86 * scale()));
     g.setTextBaseline(VPos.CENTER);
     PaintPass painting = new PaintPass(g, palette, debrief);
-    double y = painting.drawHeading(0, DrillMsg.BAND_SEEN);
+    plot = clientsHeight() > 0 ? painting.drawClients() : null;
+    double y = painting.drawHeading(clientsHeight(), DrillMsg.BAND_SEEN);
     for (Seen kind : Seen.values()) {
       y = SEEN.containsKey(kind) ? painting.drawMarks(y, kind) : y;
     }
@@ -164,6 +173,9 @@ final class DebriefCanvas extends Pane {
     spots.stream()
         .filter(spot -> x >= spot.x0 && x <= spot.x1 && y >= spot.y0 && y <= spot.y1)
         .forEach(spot -> words.add(spot.words));
+    if (plot != null && y < clientsHeight()) {
+      plot.describeAt(x).lines().forEach(words::add);
+    }
     if (words.length() == 0) {
       card.hide();
     } else {
@@ -194,6 +206,14 @@ final class DebriefCanvas extends Pane {
           + (right - left) * elapsedMicros / Math.max(1, debrief.elapsedMicros(debrief.toMicros()));
     }
 
+    ServicePlot drawClients() {
+      ServicePlot clients = new ServicePlot(debrief.clients(), this::x, i18n, palette, g.getFont());
+      double top = drawHeading(0, DrillMsg.BAND_CLIENTS);
+      clients.draw(g, top, clientsHeight() - GAP);
+      clients.drawLegend(g, left, right, top / 2);
+      return clients;
+    }
+
     /** A hold takes no time on the drill's clock, so it is a line. */
     void drawHolds(double bottom) {
       g.setStroke(palette.text());
@@ -202,8 +222,8 @@ final class DebriefCanvas extends Pane {
       for (Mark hold : debrief.seen()) {
         if (hold.kind() == Seen.HOLD) {
           double x = x(hold.atMicros());
-          g.strokeLine(x, rowHeight() * 0.8, x, bottom);
-          g.fillText(i18n.text(DrillMsg.MARK_HOLD), x, rowHeight() * 0.4);
+          g.strokeLine(x, clientsHeight() + rowHeight() * 0.8, x, bottom);
+          g.fillText(i18n.text(DrillMsg.MARK_HOLD), x, clientsHeight() + rowHeight() * 0.4);
           spots.add(new HoverArea(x - NEAR, x + NEAR, 0, bottom, i18n.text(hold.words())));
         }
       }
@@ -332,7 +352,7 @@ final class DebriefCanvas extends Pane {
         double x = xOnClock(at * SECOND);
         g.setStroke(palette.faint());
         g.setLineWidth(1);
-        g.strokeLine(snap(x), rowHeight() * 0.8, snap(x), y + 4);
+        g.strokeLine(snap(x), clientsHeight() + rowHeight() * 0.8, snap(x), y + 4);
         g.fillText(ElapsedTimeFormatter.minutes(at * SECOND), x, y + 13 * scale());
       }
     }

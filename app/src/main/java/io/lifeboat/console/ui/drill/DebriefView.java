@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.drill;
 
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.MessageKey;
@@ -54,6 +55,7 @@ public final class DebriefView extends BorderPane {
   private final Label verdict = Labels.wrapping("drill-state");
   private final VBox incident = Boxes.column("drill-tasks");
   private final Label total = Labels.wrapping("drill-total");
+  private final Label account = Labels.wrapping();
   private final GridPane score = new GridPane();
   private final VBox times = new VBox();
   private final VBox tasks = Boxes.column("drill-tasks");
@@ -83,6 +85,7 @@ public final class DebriefView extends BorderPane {
     verdict.setId("debrief-verdict");
     incident.setId("debrief-story");
     total.setId("debrief-total");
+    account.setId("debrief-account");
     score.setId("debrief-score");
     score.getStyleClass().add("debrief-score");
     tasks.setId("debrief-tasks");
@@ -108,7 +111,9 @@ public final class DebriefView extends BorderPane {
     head.setMinHeight(USE_PREF_SIZE);
     lessons.setMinHeight(USE_PREF_SIZE);
     details.add(
-        "debrief-timeline", i18n.bind(DrillMsg.TAB_TIMELINE), wrapInScrollPane(picture, times));
+        "debrief-timeline",
+        i18n.bind(DrillMsg.TAB_TIMELINE),
+        wrapInScrollPane(account, picture, times));
     details.add("debrief-score", i18n.bind(DrillMsg.TAB_SCORE), wrapInScrollPane(score));
     details.add("debrief-tasks", i18n.bind(DrillMsg.TAB_TASKS), wrapInScrollPane(tasks));
     details.add("debrief-effects", i18n.bind(DrillMsg.TAB_EFFECTS), wrapInScrollPane(effects));
@@ -160,6 +165,8 @@ public final class DebriefView extends BorderPane {
     verdict.setText(i18n.text(DrillFormatter.verdict(sum)));
     Labels.setTroubled(verdict, !sum.passed());
     total.setText(i18n.text(DrillMsg.DEBRIEF_TOTAL, sum.points(), sum.of(), sum.percent()));
+    Labels.showOrHide(
+        account, i18n, debrief.account().stream().reduce(Wording::joinSentences).orElse(null));
     picture.show(debrief);
     showScore(sum, debrief.drill());
     tasks

@@ -163,9 +163,16 @@ public final class Panels {
         (name, id) -> {
           Deck deck = decks.get(name);
           if (deck != null) {
-            deck.select(name.equals(WindowLayout.PAGES) ? enter(id) : id);
+            deck.select(name.equals(WindowLayout.PAGES) ? enter(id) : idIn(deck, id));
           }
         });
+  }
+
+  /** A place stands for its panel in that panel's deck. */
+  private String idIn(Deck deck, String name) {
+    Place place = places.get(name);
+    Panel panel = place == null ? null : panels.get(place.panel());
+    return panel != null && panel.deck().equals(deck) ? panel.id() : name;
   }
 
   /** The descriptions of the visible panels. */
@@ -190,7 +197,7 @@ public final class Panels {
           case "links" -> GlossaryMsg.ABOUT_LINKS;
           case "degradation" -> GlossaryMsg.ABOUT_DEGRADATION;
           case "comparison" -> GlossaryMsg.ABOUT_COMPARISON;
-          case "trends" -> GlossaryMsg.ABOUT_TRENDS;
+          case "clients" -> GlossaryMsg.ABOUT_CLIENTS;
           case "timeline" -> GlossaryMsg.ABOUT_TIMELINE;
           case "occurrences" -> GlossaryMsg.ABOUT_OCCURRENCES;
           case "failovers" -> GlossaryMsg.ABOUT_FAILOVERS;

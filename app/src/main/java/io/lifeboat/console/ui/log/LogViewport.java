@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.log;
 
-import io.lifeboat.console.application.state.trend.AxisScale;
+import io.lifeboat.console.application.state.timeline.AxisScale;
 
 /**
  * The viewport on the logs. It stays within the given bounds, with room for one more entry at the

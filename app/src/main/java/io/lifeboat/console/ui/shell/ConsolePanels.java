@@ -4,10 +4,12 @@ import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.failover.FailoverRow;
+import io.lifeboat.console.application.text.ClientsMsg;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.alarm.AlarmListView;
+import io.lifeboat.console.ui.clients.ClientsPanel;
 import io.lifeboat.console.ui.comparison.ComparisonPanel;
 import io.lifeboat.console.ui.control.Deck;
 import io.lifeboat.console.ui.control.Lazy;
@@ -42,7 +44,6 @@ import io.lifeboat.console.ui.policy.PolicyPanel;
 import io.lifeboat.console.ui.safety.SafetyPanel;
 import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.timeline.TimelineChart;
-import io.lifeboat.console.ui.trend.TrendChart;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -60,6 +61,7 @@ final class ConsolePanels {
   /** The panels in which most of the picture changes with every drawing. */
   private static final Set<String> COSTLY = Set.of(DATA, WindowLayout.LINKS, "timeline");
 
+  private static final String CLIENTS = "clients";
   private static final String DEGRADATION = "degradation";
   private static final String TIMELINE = "timeline";
 
@@ -72,7 +74,7 @@ final class ConsolePanels {
   private final TabGroup degradationTabs;
   private final OverviewView overview;
   private final EventLogView events;
-  private final TrendChart trends;
+  private final ClientsPanel clients;
   private final Lazy<TimelineChart> timeline;
   private final Lazy<AlarmListView> alarmList;
   private final PolicyController policyDesk;
@@ -146,12 +148,13 @@ final class ConsolePanels {
     panels.add(
         centre, "security", SurroundingsMsg.SECURITY, security, (s, now) -> security.get().show(s));
 
-    trends = new TrendChart(i18n, look);
+    clients = new ClientsPanel(i18n, look);
+    panels.add(dock, CLIENTS, ClientsMsg.PANEL, clients, clients::show);
+    panels.addPlace("trends", CLIENTS, () -> {}); // its name in 1.0.0
     timeline = new Lazy<>(() -> new TimelineChart(display, i18n, look, this::openEvent));
     panels.add(
         dock, TIMELINE, TimelineMsg.PANEL_TIMELINE, timeline, (s, now) -> timeline.get().show(s));
 
-    panels.add(dock, "trends", UiMsg.PANEL_TRENDS, trends, trends::show);
     events = new EventLogView(display, i18n);
     Lazy<FailoverView> failovers =
         new Lazy<>(() -> new FailoverView(i18n, look, this::openFailover));
@@ -237,7 +240,7 @@ final class ConsolePanels {
         DEGRADATION,
         latest.run().isStarting() ? 0 : DegradationPage.countActiveSwitches(latest));
     policyDesk.recordActivePolicy();
-    trends.setFastRefresh(eventful);
+    clients.setFastRefresh(eventful);
     panels.show(shown, nowNanos, skipsCostly ? COSTLY : Set.of());
   }
 

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.clients.ServiceFormatter;
 import io.lifeboat.console.ui.control.Figure;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
@@ -14,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** How critical requests fare, next to how they did before the operator's last flip. */
 final class CriticalFigures extends HBox {
-  private static final double SLOW_MS = 1_000;
-
   private final I18n i18n;
   private final Figure served = new Figure("critical-served");
   private final Figure latency = new Figure("critical-latency");
@@ -49,30 +48,21 @@ final class CriticalFigures extends HBox {
     served.setTroubled(critical.served() < 0.99 * critical.ended());
     latency.show(latency(now), i18n.text(DegradationPanelMsg.CRITICAL_LATENCY));
     Double p99 = now == null ? null : now.criticalP99Ms();
-    latency.setTroubled(p99 != null && p99 >= SLOW_MS);
+    latency.setTroubled(p99 != null && p99 >= ServiceFormatter.SLOW_MS);
     TrafficSummary before = model.before();
     boolean compares = before != null && before.of(RequestPriority.CRITICAL).ended() > 0;
     servedBefore.setText(compares ? i18n.text(DegradationPanelMsg.BEFORE, share(before)) : "");
     latencyBefore.setText(compares ? i18n.text(DegradationPanelMsg.BEFORE, latency(before)) : "");
   }
 
-  /** Rounded down, so that 100 % means all. */
   private String share(@Nullable TrafficSummary traffic) {
     RequestRates critical =
         traffic == null ? RequestRates.NONE : traffic.of(RequestPriority.CRITICAL);
-    return critical.ended() == 0
-        ? "–"
-        : i18n.text(
-            DegradationPanelMsg.PERCENT, Math.floor(100 * (critical.served() / critical.ended())));
+    return ServiceFormatter.percent(100 * (critical.served() / critical.ended()), i18n);
   }
 
   private String latency(@Nullable TrafficSummary traffic) {
     Double ms = traffic == null ? null : traffic.criticalP99Ms();
-    if (ms == null) {
-      return "–";
-    }
-    return ms < SLOW_MS
-        ? i18n.text(DegradationPanelMsg.MS, Math.ceil(ms))
-        : i18n.text(DegradationPanelMsg.SECONDS, Math.ceil(ms / 100) / 10);
+    return ServiceFormatter.latency(ms == null ? Double.NaN : ms, i18n);
   }
 }

@@ -53,7 +53,8 @@ record FlowLayout(double scale, List<Double> left, List<Double> right) {
 
   /** Whether the other one differs so little that the labels need not move. */
   boolean isCloseTo(FlowLayout other, double pixels) {
-    return Math.abs(scale - other.scale) < 0.1 * scale
+    return right.size() == other.right.size()
+        && Math.abs(scale - other.scale) < 0.1 * scale
         && IntStream.range(0, left.size())
             .allMatch(i -> Math.abs(left.get(i) - other.left.get(i)) < pixels)
         && IntStream.range(0, right.size())

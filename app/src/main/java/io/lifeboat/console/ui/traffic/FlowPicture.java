@@ -5,6 +5,7 @@ import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.clients.RequestOutcome;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Figure;
 import io.lifeboat.console.ui.control.FillBar;
@@ -34,10 +35,11 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** Streams from the three priorities through the gateway to the four outcomes. */
+/** Streams from the three priorities through the gateway to the outcomes. */
 final class FlowPicture extends Region {
   private static final PseudoClass EMPTY = PseudoClass.getPseudoClass("empty");
   private static final PseudoClass LOW = PseudoClass.getPseudoClass("low");
+  private static final PseudoClass CROWDED = PseudoClass.getPseudoClass("crowded");
   private static final double BAR = 8;
 
   private final I18n i18n;
@@ -102,6 +104,7 @@ final class FlowPicture extends Region {
     }
     for (RequestOutcome each : RequestOutcome.values()) {
       Figure figure = sinks.get(each.ordinal());
+      figure.setVisible(next.outcomes().contains(each));
       double rate = each.of(next.total());
       double was = before == null ? rate : each.of(before.total());
       figure.show(
@@ -144,7 +147,9 @@ final class FlowPicture extends Region {
       return;
     }
     double em = offered.getFont().getSize();
-    pseudoClassStateChanged(LOW, getHeight() < 22 * em);
+    pseudoClassStateChanged(LOW, getHeight() < 5.5 * em * shown.outcomes().size());
+    pseudoClassStateChanged(
+        CROWDED, shown.outcomes().contains(RequestOutcome.NOT_SENT) && getHeight() < 23 * em);
     double left = Math.rint(7 * em);
     double right = Math.rint(getWidth() - 15.5 * em);
     double top = Math.rint(gateway.prefHeight(-1) + 0.4 * em);
@@ -158,7 +163,7 @@ final class FlowPicture extends Region {
     FlowLayout wanted =
         FlowLayout.of(
             Arrays.stream(RequestPriority.values()).map(shown::of).map(FlowPicture::width).toList(),
-            Arrays.stream(RequestOutcome.values()).map(each -> each.of(shown.total())).toList(),
+            shown.outcomes().stream().map(each -> each.of(shown.total())).toList(),
             getHeight() - top,
             sinks.getFirst().prefHeight(-1));
     FlowLayout layout = places != null && places.isCloseTo(wanted, em) ? places : wanted;
@@ -180,7 +185,7 @@ final class FlowPicture extends Region {
 
   private static void placeFigures(
       List<Figure> figures, List<Double> centres, double x, double width, double top) {
-    for (int i = 0; i < figures.size(); i++) {
+    for (int i = 0; i < centres.size(); i++) {
       double height = figures.get(i).prefHeight(width);
       figures.get(i).resizeRelocate(x, Math.rint(top + centres.get(i) - height / 2), width, height);
     }
@@ -195,7 +200,7 @@ final class FlowPicture extends Region {
     g.setFill(palette.text().deriveColor(0, 1, 1, 0.06));
     g.fillRoundRect(end / 2 - gatewayWidth / 2, 0, gatewayWidth, canvas.getHeight(), 10, 10);
     double[] sinkTops = new double[RequestOutcome.values().length];
-    for (RequestOutcome each : RequestOutcome.values()) {
+    for (RequestOutcome each : shown.outcomes()) {
       double height = each.of(shown.total()) * layout.scale();
       sinkTops[each.ordinal()] = layout.right().get(each.ordinal()) - height / 2;
       g.setFill(each == RequestOutcome.SERVED ? palette.text() : each.colour(palette));
@@ -207,7 +212,7 @@ final class FlowPicture extends Region {
       double from = layout.left().get(priority.ordinal()) - width(rates) * layout.scale() / 2;
       g.setFill(palette.text());
       g.fillRect(0, from, BAR, width(rates) * layout.scale());
-      for (RequestOutcome each : RequestOutcome.values()) {
+      for (RequestOutcome each : shown.outcomes()) {
         double height = each.of(rates) * layout.scale();
         double to = sinkTops[each.ordinal()];
         if (height > 0) {

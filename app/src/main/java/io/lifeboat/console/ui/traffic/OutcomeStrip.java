@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.traffic;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.ui.clients.RequestOutcome;
 import io.lifeboat.console.ui.control.Figure;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.scene.layout.HBox;
 
-/** The four outcomes in one line, for a tab without room for the picture. */
+/** The outcomes in one line, for a tab without room for the picture. */
 public final class OutcomeStrip extends HBox {
   private final I18n i18n;
   private final List<Figure> figures = new ArrayList<>();

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.clients.RequestOutcome;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,11 +34,18 @@ import org.jspecify.annotations.Nullable;
  * @param now null while the gateway reports nothing
  * @param lastFlip the operator's last flip, or null if something else has changed since
  * @param note what the gateway is doing, in one line
+ * @param outcomes those that get a place in the picture
  */
 record TrafficModel(
-    @Nullable TrafficSummary now, @Nullable Flip lastFlip, List<Chip> chips, Text note) {
+    @Nullable TrafficSummary now,
+    @Nullable Flip lastFlip,
+    List<Chip> chips,
+    Text note,
+    List<RequestOutcome> outcomes) {
   /** Figures are compared only while the offered load differs by less than this. */
   private static final double SAME_LOAD = 0.25;
+
+  private static final long UNSENT_MICROS = 60_000_000;
 
   /** The requests of one priority that ended in one way. */
   record Stream(RequestPriority priority, RequestOutcome outcome) {}
@@ -56,7 +64,24 @@ record TrafficModel(
         now,
         now == null ? null : findComparableFlip(state, now.total().offered()),
         now == null ? List.of() : findChips(state.degradation(), now),
-        describeGateway(state, now));
+        describeGateway(state, now),
+        findOutcomes(state));
+  }
+
+  /**
+   * Unsent requests are rare. They keep their place for a while, so that the others do not jump.
+   */
+  private static List<RequestOutcome> findOutcomes(ConsoleState state) {
+    boolean hasUnsent =
+        state
+            .client()
+            .account()
+            .slotsBetween(state.nowMicros() - UNSENT_MICROS, Long.MAX_VALUE)
+            .stream()
+            .anyMatch(slot -> slot.requests().counts().notSent() > 0);
+    return Arrays.stream(RequestOutcome.values())
+        .filter(each -> hasUnsent || each != RequestOutcome.NOT_SENT)
+        .toList();
   }
 
   RequestRates total() {

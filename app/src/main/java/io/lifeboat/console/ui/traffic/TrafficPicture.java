@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.traffic;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.ui.clients.ClientsChart;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -14,11 +15,13 @@ import javafx.scene.layout.VBox;
 
 /** The picture of the traffic above its last minute. */
 public final class TrafficPicture extends VBox {
+  private static final long MINUTE_MICROS = 60_000_000;
+
   private final I18n i18n;
   private final FlowPicture flow;
   private final Label note = Labels.wrapping("muted");
   private final CriticalFigures critical;
-  private final MinuteChart minute;
+  private final ClientsChart minute;
   private List<Object> drawn = List.of();
 
   public TrafficPicture(I18n i18n, Appearance look) {
@@ -26,7 +29,7 @@ public final class TrafficPicture extends VBox {
     getStyleClass().add("traffic-view");
     flow = new FlowPicture(i18n, look);
     critical = new CriticalFigures(i18n);
-    minute = new MinuteChart(i18n, look);
+    minute = new ClientsChart("last-minute", MINUTE_MICROS, i18n, look);
     note.setId("flow-note");
     Card above = new Card(flow, note);
     setVgrow(flow, Priority.ALWAYS);

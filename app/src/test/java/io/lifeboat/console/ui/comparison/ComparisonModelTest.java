@@ -8,7 +8,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.RequestSample;
-import io.lifeboat.console.application.state.trend.AxisScale;
+import io.lifeboat.console.application.state.timeline.AxisScale;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;

@@ -177,14 +177,4 @@ class DegradationModelsTest {
     assertThat(figures.retriesPerSecond()).isEqualTo(8);
     assertThat(figures.inFlightShare()).isEqualTo(17 / 64.0);
   }
-
-  @Test
-  void trendsShowRequestOutcomesPerSecond() {
-    Facts facts = Facts.healthy(3);
-    assertThat(facts.state().trends().admission().full().size()).isZero();
-    facts.add(Degradations.figures(25, 3));
-    assertThat(facts.state().trends().admission().full().value(0)).isEqualTo(100);
-    assertThat(facts.state().trends().admission().refused().value(0)).isEqualTo(12);
-    assertThat(facts.state().trends().admission().stale().value(0)).isZero();
-  }
 }

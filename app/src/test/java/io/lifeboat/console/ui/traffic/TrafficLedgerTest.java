@@ -25,6 +25,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.ui.clients.RequestOutcome;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.scenario.Spread;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.failover.Reading.Known;
-import io.lifeboat.console.application.state.trend.AxisScale;
+import io.lifeboat.console.application.state.timeline.AxisScale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -22,9 +22,6 @@ import io.lifeboat.console.application.state.DegradationView.PolicyView;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
 import io.lifeboat.console.application.state.DegradationView.TraceEntry;
 import io.lifeboat.console.application.state.TrafficSummary;
-import io.lifeboat.console.application.state.narration.DegradationFormatter;
-import io.lifeboat.console.application.text.DegradationMsg;
-import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -44,7 +41,7 @@ final class DegradationReducer {
         before,
         draft -> {
           if (draft.tolerance != null && draft.tolerance != level) {
-            draft.addFlip(at, DegradationMsg.FLIP_TOLERANCE, DegradationFormatter.of(level), true);
+            draft.addFlip(at, true, null);
           }
           draft.tolerance = level;
           if (!level.degrades()) {
@@ -62,17 +59,7 @@ final class DegradationReducer {
           SwitchView was = draft.switches.get(f.name());
           boolean isOn = f.on() || f.position() == SwitchPosition.FORCED_ON;
           if (was != null && was.isTurnedOn() != isOn) {
-            boolean byOperator = was.position() != f.position();
-            Text name = DegradationFormatter.of(f.name());
-            draft.addFlip(
-                at,
-                !byOperator
-                    ? DegradationMsg.FLIP_AUTOMATIC
-                    : f.position() == SwitchPosition.AUTO
-                        ? DegradationMsg.FLIP_RELEASED
-                        : DegradationMsg.FLIP_BY_HAND,
-                Text.of(isOn ? DegradationMsg.FLIP_ON : DegradationMsg.FLIP_OFF, name),
-                byOperator);
+            draft.addFlip(at, was.position() != f.position(), isOn ? f.name() : null);
           }
           draft.switches.put(
               f.name(),
@@ -97,7 +84,7 @@ final class DegradationReducer {
         before,
         draft -> {
           if (was != null && was.chosen() != f.chosen()) {
-            draft.addFlip(at, DegradationMsg.FLIP_LEVEL, DegradationFormatter.of(f.level()), true);
+            draft.addFlip(at, true, null);
           }
           draft.level =
               new LevelView(
@@ -171,8 +158,7 @@ final class DegradationReducer {
         draft -> {
           draft.refineEpoch(f.sinceMillis(), at);
           if (draft.policy.source() != null) {
-            draft.addFlip(
-                at, DegradationMsg.FLIP_POLICY, DegradationFormatter.of(f.policy()), true);
+            draft.addFlip(at, true, null);
           }
           draft.policy = new PolicyView(f.policy(), f.by(), f.sinceMillis(), null);
         });
@@ -227,10 +213,9 @@ final class DegradationReducer {
       gateway = new GatewayView(breaker, gateway.recent(), gateway.flips());
     }
 
-    void addFlip(long at, DegradationMsg label, Text what, boolean byOperator) {
+    void addFlip(long at, boolean byOperator, @Nullable DegradeSwitch turnedOn) {
       TrafficSummary before = byOperator ? TrafficSummary.of(gateway, at).orElse(null) : null;
-      DegradationView.Flip flip =
-          new DegradationView.Flip(at, Text.of(label, what), byOperator, before);
+      DegradationView.Flip flip = new DegradationView.Flip(at, byOperator, turnedOn, before);
       gateway = new GatewayView(gateway.breaker(), gateway.recent(), gateway.flips().plus(flip));
     }
 

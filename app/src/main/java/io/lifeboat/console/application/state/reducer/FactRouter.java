@@ -242,17 +242,15 @@ record FactRouter(StateBuilder draft) {
   private void onGatewayFigures(Fact.GatewayFigures f) {
     draft.client = draft.client.with(draft.client.account().next(f, draft.at));
     draft.degradation = DegradationReducer.onGatewayFigures(draft.degradation, f, draft.at);
-    draft.setTrends(draft.buffers.plusFigures(f, draft.at));
   }
 
-  /** A sleep is a gap in the trends, and no part of an outage. */
+  /** A sleep is no part of an outage. */
   private void onMachinePaused(Fact.MachinePaused f) {
     draft.run = draft.run.withPause(draft.at, f);
     if (f.pausedMs() >= Fact.MachinePaused.SLEEP_MS) {
       long micros = f.pausedMs() * 1_000;
       draft.timeline =
           TimelineReducer.markPaused(draft.timeline, draft.at, draft.at + micros, draft.sequence);
-      draft.buffers = draft.buffers.plusGap(draft.at + micros / 2);
       if (draft.downSinceMicros != null) {
         draft.downSinceMicros += micros;
       }
@@ -266,7 +264,6 @@ record FactRouter(StateBuilder draft) {
       draft.run = draft.run.withClientsServed();
       draft.structureChanged = true;
     }
-    draft.setTrends(draft.buffers.plusOperations(draft.client, draft.at));
     draft.timeline = TimelineReducer.onOperations(draft.timeline, f, draft.at, draft.sequence);
   }
 
@@ -281,7 +278,6 @@ record FactRouter(StateBuilder draft) {
         draft.addMark(TimelineMark.Kind.SUSPECTED, node);
       }
     }
-    draft.setTrends(draft.buffers.suspicion(f, draft.at));
     if (draft.ledger.hidden()) {
       new DerivedState(draft).updateReachability(f);
     }

@@ -1,7 +1,6 @@
 package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.NodeView;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,21 +83,5 @@ final class NodeViewBuilders {
       nodes = List.copyOf(more);
     }
     return nodes.get(place);
-  }
-
-  /** The difference between the highest and the lowest commit index of running nodes, or NaN. */
-  double commitSpread() {
-    long least = Long.MAX_VALUE;
-    long most = Long.MIN_VALUE;
-    for (int i = nodes.size() - 1; i >= 0; i--) {
-      NodeView view = nodes.get(i);
-      NodeViewBuilder card = existingBuilder(view.node());
-      if ((card == null ? view.status() : card.status) == NodeStatus.RUNNING) {
-        long index = card == null ? view.commitIndex() : card.commitIndex;
-        least = Math.min(least, index);
-        most = Math.max(most, index);
-      }
-    }
-    return least > most ? Double.NaN : most - least;
   }
 }

@@ -85,7 +85,6 @@ final class RaftReducer {
     card.commitIndex = f.commitIndex();
     card.appliedIndex = f.appliedIndex();
     card.lastLogIndex = f.lastLogIndex();
-    draft.setTrends(draft.buffers.plusSpread(draft.nodes.commitSpread(), draft.at));
   }
 
   static void onLogCompacted(StateBuilder draft, Fact.LogCompacted f) {

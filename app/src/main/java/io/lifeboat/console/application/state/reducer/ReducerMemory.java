@@ -4,7 +4,6 @@ import io.lifeboat.cluster.checker.SafetyChecker;
 import io.lifeboat.cluster.fact.FailoverTracker;
 import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
-import io.lifeboat.console.application.state.reducer.ClientsReducer.Buffers;
 import io.lifeboat.console.application.state.reducer.LeaderResolver.ElectionWinner;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +18,6 @@ record ReducerMemory(
     @Nullable ElectionWinner elected,
     @Nullable Long downSinceMicros,
     DigestTracker digests,
-    Buffers buffers,
     AlarmEngine alarms,
     SafetyChecker checker,
     Reachability reachability,
@@ -33,7 +31,6 @@ record ReducerMemory(
         null,
         null,
         DigestTracker.EMPTY,
-        Buffers.BLANK,
         AlarmEngine.BLANK,
         checker,
         Reachability.NONE,
@@ -46,14 +43,6 @@ record ReducerMemory(
     return engine == alarms && history == story
         ? this
         : new ReducerMemory(
-            failovers,
-            elected,
-            downSinceMicros,
-            digests,
-            buffers,
-            engine,
-            checker,
-            reachability,
-            history);
+            failovers, elected, downSinceMicros, digests, engine, checker, reachability, history);
   }
 }

@@ -24,10 +24,8 @@ import io.lifeboat.console.application.state.RunView;
 import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.state.SurroundingsView;
-import io.lifeboat.console.application.state.TrendView;
 import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
-import io.lifeboat.console.application.state.reducer.ClientsReducer.Buffers;
 import io.lifeboat.console.application.state.reducer.LeaderResolver.ElectionWinner;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import io.lifeboat.console.application.state.timeline.TimelineView;
@@ -54,7 +52,6 @@ final class StateBuilder {
   Set<SwitchName> switchesOn;
   WorkloadSettings workload;
   ClientView client;
-  TrendView trends;
   TimelineView timeline;
   SafetyView safety;
   DetectionView detection;
@@ -68,7 +65,6 @@ final class StateBuilder {
   @Nullable ElectionWinner elected;
   @Nullable Long downSinceMicros;
   DigestTracker digests;
-  Buffers buffers;
   final AlarmEngine alarms;
   SafetyChecker checker;
   Reachability reachability;
@@ -93,7 +89,6 @@ final class StateBuilder {
     switchesOn = state.switchesOn();
     workload = state.workload();
     client = state.client();
-    trends = state.trends();
     timeline = state.timeline();
     safety = state.safety();
     detection = state.detection();
@@ -105,7 +100,6 @@ final class StateBuilder {
     elected = memory.elected();
     downSinceMicros = memory.downSinceMicros();
     digests = memory.digests();
-    buffers = memory.buffers();
     alarms = memory.alarms();
     checker = memory.checker();
     reachability = memory.reachability();
@@ -129,13 +123,6 @@ final class StateBuilder {
     return elected == null || elected.over() ? null : elected.node();
   }
 
-  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
-  void setTrends(Buffers next) {
-    boolean isSameAdmission = next.admission() == buffers.admission();
-    trends = next.view(isSameAdmission ? trends.admission() : next.admission().trends());
-    buffers = next;
-  }
-
   ConsoleReducer result() {
     ConsoleState state =
         new ConsoleState(
@@ -152,7 +139,6 @@ final class StateBuilder {
             switchesOn,
             workload,
             client,
-            trends,
             timeline,
             safety,
             detection,
@@ -162,14 +148,6 @@ final class StateBuilder {
     return new ConsoleReducer(
         state,
         new ReducerMemory(
-            tracker,
-            elected,
-            downSinceMicros,
-            digests,
-            buffers,
-            alarms,
-            checker,
-            reachability,
-            story));
+            tracker, elected, downSinceMicros, digests, alarms, checker, reachability, story));
   }
 }

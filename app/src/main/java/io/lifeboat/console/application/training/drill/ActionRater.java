@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.TraineeAction.Rating;
@@ -53,7 +54,7 @@ final class ActionRater {
     if (drill.isDataDestroyedBy(command) || (drill.isAboutOverload() && stopsWrites(command))) {
       return Rating.UNNECESSARY;
     }
-    if (!CommandNames.isMutating(command)) {
+    if (!CommandView.isMutating(command)) {
       return Rating.LOOKED;
     }
     boolean fillsGap =

@@ -5,7 +5,6 @@ import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description.Targets;
-import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
@@ -13,26 +12,11 @@ import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 
 /** The stable names of commands, as stored in recordings. */
 final class CommandNames {
   /** It has no {@linkplain #targets targets}, because it changes the whole cluster. */
   static final String RECOVER_QUORUM = "recover-quorum";
-
-  /** Commands that only read data or make a copy, and so do not change the cluster. */
-  private static final Set<String> LOOKING =
-      Set.of(
-          "client-read",
-          "client-write",
-          "local-read",
-          "find-keys",
-          "inspect-log",
-          "inspect-records",
-          "scrub",
-          "compare-replicas",
-          "back-up",
-          "verify-backup");
 
   /** Every command of an operator, except entries of the logbook. */
   static final List<String> ALL = all();
@@ -63,11 +47,6 @@ final class CommandNames {
   /** The name, such as "start". */
   static String of(Command command) {
     return nameOf(command.getClass());
-  }
-
-  /** Whether it changes the cluster. */
-  static boolean isMutating(Command command) {
-    return !(command instanceof LogbookCommand) && !LOOKING.contains(of(command));
   }
 
   /** The affected nodes; empty for the whole cluster. */

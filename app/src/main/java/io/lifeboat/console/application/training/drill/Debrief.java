@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.cluster.account.AccountSummary;
+import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.engine.EngineAdapter;
@@ -8,6 +10,8 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.alarm.Pauses;
+import io.lifeboat.console.application.state.clients.ServiceHistory;
+import io.lifeboat.console.application.state.narration.AccountFormatter;
 import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.timeline.Interval;
@@ -31,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param seen alarms, tasks and the trainee's actions, sorted by time
  * @param truth what really happened, in three lanes
+ * @param clients what the clients got over time
+ * @param account the same in sentences; empty without requests
  * @param observed the changes that were seen in a cluster with its own tools
  * @param solution the drill's solution, for the version of those tools that ran
  */
@@ -42,6 +48,8 @@ public record Debrief(
     Holds holds,
     List<Mark> seen,
     List<Span> truth,
+    ServiceHistory clients,
+    List<Text> account,
     List<TaskState> tasks,
     List<Effect> effects,
     List<Text> observed,
@@ -58,6 +66,7 @@ public record Debrief(
   public Debrief {
     seen = List.copyOf(seen);
     truth = List.copyOf(truth);
+    account = List.copyOf(account);
     tasks = List.copyOf(tasks);
     effects = List.copyOf(effects);
     observed = List.copyOf(observed);
@@ -116,6 +125,7 @@ public record Debrief(
   public static Debrief of(DrillReducer fold, DrillProgress course) {
     Long ended = course.endMicros();
     long to = ended == null ? course.nowMicros() : ended;
+    Requests due = fold.actualState().client().account().between(course.begunMicros(), to);
     return new Debrief(
         course.drill(),
         ScoreCalculator.of(course),
@@ -124,6 +134,8 @@ public record Debrief(
         course.holds(),
         seen(fold, course, to),
         truth(fold, course, to),
+        ServiceHistory.between(fold.traineeState(), course.begunMicros(), to),
+        due.counts().ended() == 0 ? List.of() : AccountFormatter.sentences(AccountSummary.of(due)),
         course.tasks(),
         effects(fold.actualState(), course),
         course.store().changes().stream().map(change -> describe(change, course)).toList(),

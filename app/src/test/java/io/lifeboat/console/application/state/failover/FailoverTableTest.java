@@ -10,7 +10,7 @@ import io.lifeboat.console.application.state.failover.Reading.Known;
 import io.lifeboat.console.application.state.failover.Reading.Pending;
 import io.lifeboat.console.application.state.failover.Reading.Unknown;
 import io.lifeboat.console.application.state.failover.Reading.UnknownReason;
-import io.lifeboat.console.application.state.trend.AxisScale;
+import io.lifeboat.console.application.state.timeline.AxisScale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

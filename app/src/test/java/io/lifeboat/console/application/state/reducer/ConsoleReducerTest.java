@@ -31,7 +31,6 @@ import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import io.lifeboat.console.application.state.timeline.Interval;
-import io.lifeboat.console.application.state.trend.Series;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -337,7 +336,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void countsOperationsAndRecordsTrends() {
+  void countsOperations() {
     Facts facts =
         Facts.healthy(3)
             .add(new Fact.ClientOperations(500, 10, 15, 1, 0, 2, 3, 1_500, 4_000, 9_000))
@@ -349,25 +348,6 @@ class ConsoleReducerTest {
     assertThat(client.totalAcknowledged()).isEqualTo(25);
     assertThat(client.totalNotKnown()).isEqualTo(2);
     assertThat(client.totalFailed()).isEqualTo(1);
-    Series throughput = facts.state().trends().throughput();
-    assertThat(throughput.size()).isEqualTo(2);
-    assertThat(throughput.value(0)).isEqualTo(50.0);
-    assertThat(throughput.value(1)).isZero();
-    assertThat(facts.state().trends().p99Ms().value(0)).isEqualTo(4.0);
-    assertThat(facts.state().trends().p99Ms().value(1)).isNaN();
-  }
-
-  @Test
-  void measuresSpreadAcrossRunningNodesOnly() {
-    Facts facts = Facts.healthy(3).levels(1, 1, 1, 100).levels(2, 1, 1, 90).levels(3, 1, 1, 40);
-    assertThat(lastSpread(facts)).isEqualTo(60);
-    facts.killed(3).pause(1_000).levels(1, 1, 1, 110);
-    assertThat(lastSpread(facts)).isEqualTo(20);
-  }
-
-  private static double lastSpread(Facts facts) {
-    Series spread = facts.state().trends().commitSpread();
-    return spread.value(spread.size() - 1);
   }
 
   @Test
@@ -423,15 +403,13 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void sleepIsNoPartOfAnOutageAndLeavesGapInTrends() {
+  void sleepIsNoPartOfAnOutage() {
     Facts facts = Facts.healthy(3).killed(1);
     long since = facts.state().nowMicros();
     facts.add(new Fact.ServiceUnavailable(since)).pause(300);
     facts.add(new Fact.MachinePaused(60_000)).pause(60_000).add(new Fact.Suspicions(List.of()));
     ConsoleState awake = facts.state();
     assertThat(awake.service().downSinceMicros()).isEqualTo(since + 60_000_000);
-    assertThat(awake.trends().suspicion().value(0)).isNaN();
-    assertThat(awake.trends().suspicion().atMicros(0)).isLessThan(awake.nowMicros() - 20_000_000);
 
     assertThat(awake.awakeMicrosSince(since) / 100_000).isEqualTo(3);
     assertThat(awake.timeline().afterAwakeFor(since, 100_000)).isEqualTo(since + 100_000);

@@ -190,11 +190,11 @@ class DegradationReducerTest {
     facts.pause(250).add(Degradations.figures(0, 25));
 
     assertThat(TrafficSummary.of(facts.state()).orElseThrow().total())
-        .isEqualTo(new RequestRates(100, 0, 0, 100, 0));
+        .isEqualTo(new RequestRates(100, 0, 0, 100, 0, 0));
     assertThat(
             Objects.requireNonNull(of(facts).gateway().lastOperatorFlip().orElseThrow().before())
                 .total())
-        .isEqualTo(new RequestRates(100, 100, 0, 0, 0));
+        .isEqualTo(new RequestRates(100, 100, 0, 0, 0, 0));
     assertThat(TrafficSummary.of(facts.pause(2_500).levels(1, 1, 1, 5).state())).isEmpty();
   }
 

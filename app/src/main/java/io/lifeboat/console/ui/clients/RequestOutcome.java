@@ -1,4 +1,4 @@
-package io.lifeboat.console.ui.traffic;
+package io.lifeboat.console.ui.clients;
 
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
@@ -9,12 +9,13 @@ import javafx.scene.paint.LinearGradient;
 import javafx.scene.paint.Paint;
 import javafx.scene.paint.Stop;
 
-/** The four ways in which a request ends, in the order of the picture. */
-enum RequestOutcome {
+/** The ways in which a request ends, in the order of the picture. */
+public enum RequestOutcome {
   SERVED(DegradationPanelMsg.OUTCOME_SERVED),
   STALE(DegradationPanelMsg.OUTCOME_STALE),
   REFUSED(DegradationPanelMsg.OUTCOME_REFUSED),
-  TIMED_OUT(DegradationPanelMsg.OUTCOME_TIMED_OUT);
+  TIMED_OUT(DegradationPanelMsg.OUTCOME_TIMED_OUT),
+  NOT_SENT(DegradationPanelMsg.OUTCOME_NOT_SENT);
 
   private final DegradationPanelMsg caption;
 
@@ -22,38 +23,40 @@ enum RequestOutcome {
     this.caption = caption;
   }
 
-  DegradationPanelMsg caption() {
+  public DegradationPanelMsg caption() {
     return caption;
   }
 
-  String id() {
+  public String id() {
     return caption.key();
   }
 
-  double of(RequestRates rates) {
+  public double of(RequestRates rates) {
     return switch (this) {
       case SERVED -> rates.served();
       case STALE -> rates.stale();
       case REFUSED -> rates.refused();
       case TIMED_OUT -> rates.timedOut();
+      case NOT_SENT -> rates.notSent();
     };
   }
 
-  Color colour(Palette palette) {
+  public Color colour(Palette palette) {
     return switch (this) {
       case SERVED -> palette.muted();
       case STALE -> palette.risk();
-      case REFUSED, TIMED_OUT -> palette.alarm();
+      case REFUSED, TIMED_OUT, NOT_SENT -> palette.alarm();
     };
   }
 
-  /** The four differ in grey too: each is denser than the one before, and the last is hatched. */
-  Paint fill(Palette palette) {
+  /** They differ in grey too, by their density or by hatching. */
+  public Paint fill(Palette palette) {
     Color colour = colour(palette);
     return switch (this) {
       case SERVED -> colour.deriveColor(0, 1, 1, 0.32);
       case STALE -> colour.deriveColor(0, 1, 1, 0.55);
       case REFUSED -> colour.deriveColor(0, 1, 1, 0.62);
+      case NOT_SENT -> colour;
       case TIMED_OUT -> {
         Color pale = colour.deriveColor(0, 1, 1, 0.2);
         Color dense = colour.deriveColor(0, 1, 1, 0.75);

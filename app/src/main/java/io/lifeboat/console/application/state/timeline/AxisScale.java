@@ -1,4 +1,4 @@
-package io.lifeboat.console.application.state.trend;
+package io.lifeboat.console.application.state.timeline;
 
 /** Chooses round numbers for the ends and ticks of axes. */
 public final class AxisScale {

@@ -1,0 +1,84 @@
+package io.lifeboat.console.application.state.clients;
+
+import io.lifeboat.cluster.account.ServiceAccount;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.alarm.AlarmTransition;
+import io.lifeboat.console.application.state.narration.CommandText;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.text.ClientsMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A moment that may explain a change in what clients get. What was done by hand comes only from the
+ * commands, because a trainee's state lacks those that caused the malfunction.
+ */
+public record ServiceMark(long atMicros, Kind kind, Text label) {
+  /** An alarm that follows another one this soon belongs to the same trouble. */
+  private static final long BURST_MICROS = 30_000_000;
+
+  /** The most important kind comes first. */
+  public enum Kind {
+    COMMAND,
+    ALARM,
+    POLICY
+  }
+
+  /** The marks in this time, by kind and then the newest first. */
+  static List<ServiceMark> between(ConsoleState state, long fromMicros, long toMicros) {
+    return Stream.concat(commands(state, fromMicros), Stream.concat(alarms(state), flips(state)))
+        .filter(mark -> mark.atMicros >= fromMicros && mark.atMicros <= toMicros)
+        .sorted(Comparator.comparing(ServiceMark::kind).thenComparingLong(mark -> -mark.atMicros))
+        .toList();
+  }
+
+  private static Stream<ServiceMark> commands(ConsoleState state, long fromMicros) {
+    return state.commands().stream()
+        .filter(each -> each.requestedAtMicros() >= fromMicros)
+        .filter(each -> !(each.outcome() instanceof Outcome.Fail))
+        .filter(each -> CommandView.isMutating(each.command()))
+        .filter(each -> CommandView.isWorthShowing(each.command(), each.outcome()))
+        .map(
+            each ->
+                new ServiceMark(
+                    each.requestedAtMicros(), Kind.COMMAND, CommandText.of(each.command()).name()));
+  }
+
+  private static Stream<ServiceMark> alarms(ConsoleState state) {
+    Text label = Text.of(state.ledger().hidden() ? ClientsMsg.MARK_PAGED : ClientsMsg.MARK_ALARM);
+    List<ServiceMark> marks = new ArrayList<>();
+    long burstEnd = Long.MIN_VALUE;
+    for (AlarmTransition each : state.alarms().history()) {
+      if (each.reason() == AlarmTransition.Reason.RAISED) {
+        if (each.atMicros() > burstEnd) {
+          marks.add(new ServiceMark(each.atMicros(), Kind.ALARM, label));
+        }
+        burstEnd = each.atMicros() + BURST_MICROS;
+      }
+    }
+    return marks.stream();
+  }
+
+  /** Until the first answers, the policy turns switches that need no attention. */
+  private static Stream<ServiceMark> flips(ConsoleState state) {
+    long started =
+        state.client().account().slots().stream()
+            .filter(slot -> slot.requests().counts().served() > 0)
+            .mapToLong(slot -> slot.fromMicros() + ServiceAccount.SLOT_MICROS)
+            .findFirst()
+            .orElse(Long.MAX_VALUE);
+    return state.degradation().gateway().flips().stream()
+        .filter(flip -> !flip.isByOperator() && flip.atMicros() > started)
+        .flatMap(
+            flip ->
+                Optional.ofNullable(flip.turnedOn()).stream()
+                    .map(name -> Text.of(ClientsMsg.MARK_POLICY, DegradationFormatter.of(name)))
+                    .map(label -> new ServiceMark(flip.atMicros(), Kind.POLICY, label)));
+  }
+}
