@@ -153,8 +153,7 @@ class PresentationTest extends GuiTest {
     for (Language language : Language.values()) {
       language(language);
       awaitFrames();
-      for (String id :
-          new String[] {"caption-title", "stage-leaderless", "stage-logs", "node-n1"}) {
+      for (String id : new String[] {"caption-title", "stage-unserved", "stage-logs", "node-n1"}) {
         assertThat(onFx(() -> isInside(find(id)))).as(id + " in " + language).isTrue();
       }
       Labeled title = (Labeled) find("caption-title");
@@ -216,7 +215,9 @@ class PresentationTest extends GuiTest {
     press(KeyCode.PAGE_DOWN);
     await("the leader killed", () -> cluster.asked().contains(new KillNode(N1, 0)));
     awaitLeader(NodeId.of(2));
-    await("the measured time", () -> textOf("stage-leaderless").endsWith("ms"));
+    cluster.tell(new Fact.ServiceUnavailable(state().nowMicros() - 600_000));
+    cluster.tell(new Fact.ServiceAvailable(600));
+    await("the measured time", () -> textOf("stage-unserved").endsWith("ms"));
     press(KeyCode.RIGHT);
     await("the third part", () -> textOf("caption-title").startsWith("n2 has taken over"));
     press(KeyCode.PAGE_DOWN);

@@ -119,8 +119,7 @@ class TalkTest extends GuiTest {
       awaitPart(" · " + number + " of " + parts, name);
       assertThat(onFx(() -> find("caption").isDisabled())).as("a dialog is open").isFalse();
       if (number == 1) {
-        assertThat(
-                onFx(() -> !isThere("stage-leaderless") || textOf("stage-leaderless").equals("–")))
+        assertThat(onFx(() -> !isThere("stage-unserved") || textOf("stage-unserved").equals("–")))
             .as("a handover is no failover")
             .isTrue();
       }

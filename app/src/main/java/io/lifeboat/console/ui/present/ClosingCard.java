@@ -3,11 +3,13 @@ package io.lifeboat.console.ui.present;
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoTally;
+import io.lifeboat.console.ui.clients.ServiceFormatter;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.DurationFormatter;
 import io.lifeboat.console.ui.control.Labels;
-import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
+import io.lifeboat.console.ui.i18n.TimelineMsg;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -23,11 +25,12 @@ final class ClosingCard extends VBox {
     setVisible(false);
   }
 
-  /** Shows one figure for each mechanism that the demonstration has used. */
+  /** Shows what clients got, and one figure for each mechanism that the demonstration has used. */
   void show(Demo demo, @Nullable WriteCount count, DemoTally tally) {
     Label title = Labels.of(demo.title().in(i18n.language()));
     title.setId("closing-title");
     HBox mechanisms = Boxes.row("closing-figures");
+    mechanisms.setId("closing-mechanisms");
     Long found = tally.foundAfterMicros();
     if (found != null) {
       add(mechanisms, "closing-found", PresentMsg.SELF_DETECTION)
@@ -39,19 +42,28 @@ final class ClosingCard extends VBox {
     }
     Double share = tally.criticalShare();
     if (share != null) {
-      // Rounded down, so that 100 % means all.
       add(mechanisms, "closing-critical", PresentMsg.DEGRADATION)
-          .show(
-              i18n.text(DegradationPanelMsg.PERCENT, Math.floor(100 * share)),
-              i18n.text(PresentMsg.FIGURE_CRITICAL));
+          .show(ServiceFormatter.percent(100 * share, i18n), i18n.text(PresentMsg.FIGURE_CRITICAL));
     }
     Label writes = Labels.of(describe(count));
     writes.setId("closing-writes");
     Label line =
         Labels.of(
             i18n.text(demo.isAuto() ? PresentMsg.CLOSING_AUTO : PresentMsg.CLOSING_LINE), "muted");
-    getChildren().setAll(title, mechanisms, writes, line);
+    getChildren().setAll(title, createServiceRow(tally), mechanisms, writes, line);
     setVisible(true);
+  }
+
+  private HBox createServiceRow(DemoTally tally) {
+    StageFigure time = new StageFigure("closing-unserved", i18n);
+    long micros = tally.unservedMicros();
+    time.show(
+        micros == 0 ? i18n.text(TimelineMsg.SECONDS, 0) : DurationFormatter.of(micros, i18n),
+        i18n.text(PresentMsg.FIGURE_UNSERVED));
+    StageFigure share = new StageFigure("closing-served", i18n);
+    share.show(
+        ServiceFormatter.percent(tally.servedPercent(), i18n), i18n.text(PresentMsg.FIGURE_SERVED));
+    return Boxes.row("closing-figures", time, share);
   }
 
   private StageFigure add(HBox row, String id, PresentMsg mechanism) {

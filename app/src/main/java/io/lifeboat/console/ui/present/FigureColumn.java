@@ -17,18 +17,18 @@ final class FigureColumn extends VBox {
 
   private static final PseudoClass LOW = PseudoClass.getPseudoClass("low");
 
-  private final StageFigure leaderless;
+  private final StageFigure unserved;
   private final StageFigure written;
   private final StageFigure lost;
   private final LogTailsView logs;
 
   FigureColumn(I18n i18n, Appearance look) {
     setId("stage-figures");
-    leaderless = new StageFigure("stage-leaderless", i18n);
+    unserved = new StageFigure("stage-unserved", i18n);
     written = new StageFigure("stage-written", i18n);
     lost = new StageFigure("stage-lost", i18n);
     logs = new LogTailsView("stage-logs", i18n, look);
-    getChildren().addAll(leaderless, written, lost, logs);
+    getChildren().addAll(unserved, written, lost, logs);
     setMinHeight(0);
     heightProperty()
         .subscribe(
@@ -38,7 +38,13 @@ final class FigureColumn extends VBox {
   }
 
   void show(DemoMetrics figures, ConsoleState state) {
-    leaderless.showTime(figures.leaderlessMicros(), PresentMsg.DEMO_MEASURED);
+    PresentMsg over =
+        figures.unservedMicros() == null
+            ? PresentMsg.FIGURE_UNSERVED
+            : PresentMsg.FIGURE_UNSERVED_LAST;
+    unserved.showTime(
+        figures.unservedMicros(), figures.isOngoing() ? PresentMsg.FIGURE_UNSERVED_SO_FAR : over);
+    unserved.setTroubled(figures.isOngoing());
     written.showWritten(figures.writes());
     lost.showLost(figures.writes());
     logs.show(state);

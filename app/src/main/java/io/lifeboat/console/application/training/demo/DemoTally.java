@@ -1,22 +1,23 @@
 package io.lifeboat.console.application.training.demo;
 
+import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.model.FailoverCause;
-import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageProgress;
-import io.lifeboat.console.application.state.DegradationView.GatewaySample;
-import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
+import io.lifeboat.console.application.state.timeline.FaultSpan;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What a demonstration has measured of each mechanism, for its closing card. */
+/** What a demonstration has measured of the service and of each mechanism, for its closing card. */
 public final class DemoTally {
   private @Nullable Long foundAfterMicros;
   private @Nullable Long electedAfterMicros;
   private long noQuorumMicros;
-  private RequestRates critical = RequestRates.NONE;
-  private long countedMicros;
+  private ConsoleState latest = ConsoleState.BLANK;
 
   void observe(ConsoleState state) {
     DamageProgress progress = state.detection().replicas().damage();
@@ -34,20 +35,17 @@ public final class DemoTally {
                   each.startedAtMicros() > noQuorumMicros && each.cause() != FailoverCause.TRANSFER)
           .ifPresent(each -> electedAfterMicros = RecentFacts.durationMicros(each));
     }
-    for (GatewaySample sample : state.degradation().gateway().since(countedMicros)) {
-      countedMicros = sample.atMicros();
-      if (state
-          .ledger()
-          .overload()
-          .filter(fault -> fault.sinceMicros() <= sample.fromMicros())
-          .isPresent()) {
-        sample.figures().classes().stream()
-            .filter(
-                each ->
-                    each.priority() == RequestPriority.CRITICAL && each.kind() != RequestKind.ADMIN)
-            .forEach(each -> critical = critical.plus(RequestRates.of(each, 1)));
-      }
-    }
+    latest = state;
+  }
+
+  /** The sum of all times without service. */
+  public long unservedMicros() {
+    return TimeWithoutService.of(latest).totalMicros();
+  }
+
+  /** NaN without requests. */
+  public double servedPercent() {
+    return latest.client().account().total().counts().answeredPercent();
   }
 
   /** How long the cluster took to find the last wrong value; null if it found none. */
@@ -62,6 +60,14 @@ public final class DemoTally {
 
   /** The share of critical requests that were served in full during overloads; null without any. */
   public @Nullable Double criticalShare() {
-    return critical.ended() == 0 ? null : critical.served() / critical.ended();
+    RequestCounts critical = RequestCounts.NONE;
+    for (FaultSpan fault : latest.timeline().faultsWithin(0, Long.MAX_VALUE)) {
+      if (fault.kind() == FaultKind.OVERLOAD) {
+        long to = Objects.requireNonNullElse(fault.toMicros(), latest.nowMicros());
+        Requests due = latest.client().account().between(fault.fromMicros(), to);
+        critical = critical.plus(due.only(RequestPriority.CRITICAL).counts());
+      }
+    }
+    return critical.ended() == 0 ? null : (double) critical.served() / critical.ended();
   }
 }

@@ -44,13 +44,15 @@ class DemoPresenterTest {
   }
 
   private static Facts killed(Facts facts) {
+    long since = facts.add(new Fact.ServiceAvailable(0)).killed(1).state().nowMicros();
     return facts
-        .killed(1)
         .pause(SILENCE_MS)
+        .add(new Fact.ServiceUnavailable(since))
         .asks(2, 3, MessageKind.POLL, 1)
         .answers(2, 3, MessageKind.POLL, 1, true)
         .pause(100)
         .ready(2, 2)
+        .add(new Fact.ServiceAvailable(600))
         .pause(2_000)
         .elected(2, 2);
   }
@@ -61,7 +63,7 @@ class DemoPresenterTest {
   }
 
   @Test
-  void replayMatchesCaptionAndCountsLeaderlessTime() {
+  void replayMatchesCaptionAndCountsTimeWithoutService() {
     Facts facts = Facts.healthy(5).pause(1_500);
     ConsoleReducer before = recent.fold(facts);
     goTo(1, before.state());
@@ -73,7 +75,7 @@ class DemoPresenterTest {
     assertThat(run.part().again()).isEqualTo(Demo.ReplayPoint.SILENCE);
     ConsoleState silent = Objects.requireNonNull(pictures.stateAt(after, now));
     assertThat(first(silent)).as("the caption says that it is dead").isEqualTo(NodeStatus.KILLED);
-    assertThat(DemoMetrics.of(silent).leaderlessMicros()).isZero();
+    assertThat(DemoMetrics.of(silent).unservedMicros()).as("not reported yet").isNull();
     ConsoleState later = look(after, 4.5);
     assertThat(first(later)).isEqualTo(NodeStatus.KILLED);
     assertThat(pictures.slowdownFactor()).isGreaterThanOrEqualTo(4);
@@ -84,7 +86,7 @@ class DemoPresenterTest {
     ConsoleState won = look(after, 12);
     assertThat(won).isNotNull();
     assertThat(won.service().leader()).isEqualTo(NodeId.of(2));
-    assertThat(DemoMetrics.of(won).leaderlessMicros()).isBetween(600_000L, 620_000L);
+    assertThat(DemoMetrics.of(won).unservedMicros()).isBetween(600_000L, 620_000L);
     assertThat(pictures.playbackSpeed()).as("it stays at its end").isZero();
 
     run.goBack();

@@ -1,0 +1,40 @@
+package io.lifeboat.console.application.training.demo;
+
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.timeline.ClientAvailability;
+import io.lifeboat.console.application.state.timeline.Interval;
+
+/**
+ * How long clients sent requests and none was served. The cluster's start and the sleeps of the
+ * machine do not count.
+ *
+ * @param lastMicros the length of the latest such time; 0 if there was none
+ * @param isOngoing whether that time still lasts
+ */
+public record TimeWithoutService(long totalMicros, long lastMicros, boolean isOngoing) {
+  static TimeWithoutService of(ConsoleState state) {
+    long total = 0;
+    long last = 0;
+    boolean isOngoing = false;
+    boolean hasStarted = false;
+    for (Interval<ClientAvailability> each : state.timeline().clients().within(0, Long.MAX_VALUE)) {
+      switch (each.value()) {
+        case UNAVAILABLE, REFUSED -> {
+          if (hasStarted) {
+            long length = each.endMicros(state.nowMicros()) - each.fromMicros();
+            total += length;
+            last = isOngoing ? last + length : length;
+            isOngoing = true;
+          }
+        }
+        case SERVED -> {
+          hasStarted = true;
+          isOngoing = false;
+        }
+        case IDLE -> isOngoing = false;
+        case PAUSED -> {}
+      }
+    }
+    return new TimeWithoutService(total, last, isOngoing);
+  }
+}

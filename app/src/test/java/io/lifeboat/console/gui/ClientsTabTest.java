@@ -1,0 +1,127 @@
+package io.lifeboat.console.gui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.clients.ClientSamples;
+import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.demo.SampleDemo;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What clients get, in the tab Clients, on the traffic page and on the stage. */
+class ClientsTabTest extends GuiTest {
+  private final ScriptedCluster cluster = new ScriptedCluster(3, true);
+  private final AtomicLong micros = new AtomicLong();
+
+  @BeforeEach
+  void openWindow() throws Exception {
+    cluster.subscribe(record -> micros.set(record.atMicros()));
+    open(cluster, 1280, 640);
+    awaitLeader(NodeId.of(1));
+    load(40, ClientSamples.SERVED);
+  }
+
+  private void load(int seconds, RequestCounts counts) {
+    for (int i = 0; i < seconds; i++) {
+      cluster.calm(1);
+      cluster.tell(ClientSamples.second(micros.get() - 1_000_000, counts));
+    }
+  }
+
+  private void assertNothingIsCut(String picture) throws Exception {
+    awaitFrames();
+    shot(picture);
+    assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
+  }
+
+  @Test
+  void tabAndTrafficPageAgreeWithAccount() throws Exception {
+    click("show-clients");
+    await("full service", () -> textOf("clients-served").equals("100 %"));
+    cluster.submit(new NemesisCommand.KillNode(NodeId.of(3), 0));
+    load(20, ClientSamples.TROUBLED);
+
+    await("the losses", () -> textOf("clients-missed").equals("1,500"));
+    assertThat(textOf("clients-served")).isEqualTo("25 %");
+    assertThat(textOf("clients-latency")).isEqualTo("9 ms");
+    assertThat(find("clients-chart").getAccessibleText()).contains("Kill n3");
+    assertNothingIsCut("clients-outcomes");
+    hoverAt("clients-chart", 0.95, 0.6);
+    await(
+        "one second",
+        () -> String.valueOf(find("clients-chart").getAccessibleHelp()).contains("40 not sent"));
+
+    click("show-degradation");
+    await("the stream", () -> textOf("outcome-not-sent").equals("40 / s"));
+    assertThat(textOf("critical-served")).isEqualTo("20 %");
+    assertNothingIsCut("clients-streams");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dock", "bottom-right"})
+  void savedTrendsOpenClients(String deck) throws Exception {
+    onFx(
+        () -> {
+          console().window().layout().selectPanels(Map.of(deck, "trends"));
+          return null;
+        });
+    assertThat(console().window().layout().selectedPanels()).containsEntry("dock", "clients");
+  }
+
+  @Test
+  void earlierStateShowsEarlierFigures() throws Exception {
+    click("show-clients");
+    await("all facts", () -> state().nowMicros() == micros.get());
+    ConsoleState earlier = state();
+    load(4, ClientSamples.TROUBLED);
+    await("the losses", () -> textOf("clients-missed").equals("300"));
+
+    onFx(
+        () -> {
+          console().display().overrideShownState(earlier);
+          return null;
+        });
+
+    await("no losses", () -> textOf("clients-missed").equals("0"));
+    assertThat(find("clients-chart").getAccessibleText()).doesNotContain("not sent");
+  }
+
+  private String stageCaption() {
+    return ((Label) find("stage-unserved").getParent().lookup(".muted")).getText();
+  }
+
+  @Test
+  void stageAndClosingCardGiveTimeWithoutService() throws Exception {
+    Demo demo = SampleDemo.parse("{\"title\": \"One\", \"parts\": [{\"say\": \"One part.\"}]}");
+    onFx(
+        () -> {
+          console().window().startDemo(demo, () -> {}, () -> {});
+          return null;
+        });
+    await("its part", () -> textOf("caption-title").equals("One part."));
+    cluster.tell(new Fact.ServiceUnavailable(micros.get()));
+    cluster.submit(new NemesisCommand.KillNode(NodeId.of(1), 0));
+    load(42, new RequestCounts(100, 0, 0, 0, 0, 100, 0));
+    await("the outage", () -> textOf("stage-unserved").equals("43 s"));
+    assertThat(onFx(this::stageCaption)).isEqualTo("without service so far");
+
+    cluster.tell(new Fact.ServiceAvailable(43_000));
+    await("its end", () -> stageCaption().equals("without service, last time"));
+    press(KeyCode.RIGHT);
+    await("the card", () -> isThere("closing-card"));
+    assertThat(textOf("closing-unserved")).isEqualTo("43 s");
+    assertThat(textOf("closing-served")).isEqualTo("48 %");
+    assertNothingIsCut("clients-closing");
+  }
+}
