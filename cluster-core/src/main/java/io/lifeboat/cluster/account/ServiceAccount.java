@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.RequestPriority;
 import java.util.List;
 
 /**
@@ -17,36 +18,63 @@ import java.util.List;
  *
  * @param total all requests of the run
  * @param slots the last slots of time that had requests, oldest first
- * @param knowsDueTimes false for older recordings. They lack latencies and unsent requests, and a
- *     request belongs to the time at which it ended
  */
-public record ServiceAccount(Requests total, Chronicle<Slot> slots, boolean knowsDueTimes) {
+public record ServiceAccount(Requests total, Chronicle<Slot> slots, Source source) {
   /** 68 minutes, which covers the longest scenario. */
   private static final int MAX_SLOTS = 16_384;
 
   public static final long SLOT_MICROS = DueRequests.SLOT_MS * 1_000;
   public static final ServiceAccount EMPTY =
-      new ServiceAccount(Requests.NONE, Chronicle.ofCapacity(MAX_SLOTS), true);
+      new ServiceAccount(Requests.NONE, Chronicle.ofCapacity(MAX_SLOTS), Source.TOTALS);
 
   /** The requests that were due in {@link #SLOT_MICROS} from this time on. */
   public record Slot(long fromMicros, Requests requests) {}
 
-  public ServiceAccount next(FactRecord record) {
-    return record.fact() instanceof Fact.GatewayFigures figures
-        ? next(figures, record.atMicros())
-        : this;
+  /** The kind of figures that came last. */
+  public enum Source {
+    DUE_TIMES,
+    /** Those of each request class, in an older recording. The totals of the same period follow. */
+    CLASSES,
+    /** Early versions recorded only totals, unless the gateway had limits. */
+    TOTALS
   }
 
-  public ServiceAccount next(Fact.GatewayFigures figures, long atMicros) {
-    List<DueRequests> reports = figures.requests();
+  /**
+   * False for older recordings. They lack latencies and unsent requests, and a request belongs to
+   * the time at which it ended.
+   */
+  public boolean knowsDueTimes() {
+    return source == Source.DUE_TIMES;
+  }
+
+  public ServiceAccount next(FactRecord record) {
+    return next(record.fact(), record.atMicros());
+  }
+
+  public ServiceAccount next(Fact fact, long atMicros) {
+    if (fact instanceof Fact.GatewayFigures figures) {
+      List<DueRequests> reports = figures.requests();
+      return reports == null
+          ? plus(byEndTime(figures.classes(), atMicros), Source.CLASSES)
+          : plus(reports, Source.DUE_TIMES);
+    }
+    if (fact instanceof Fact.ClientOperations totals && !knowsDueTimes()) {
+      return plus(
+          source == Source.CLASSES ? List.of() : byEndTime(List.of(asOneClass(totals)), atMicros),
+          Source.TOTALS);
+    }
+    return this;
+  }
+
+  private ServiceAccount plus(List<DueRequests> reports, Source from) {
     Requests added = Requests.NONE;
     Chronicle<Slot> next = slots;
-    for (DueRequests report : reports == null ? byEndTime(figures, atMicros) : reports) {
+    for (DueRequests report : reports) {
       Requests requests = Requests.of(report);
       added = added.plus(requests);
       next = add(next, new Slot(report.slotMs() * 1_000, requests));
     }
-    return new ServiceAccount(total.plus(added), next, knowsDueTimes && reports != null);
+    return new ServiceAccount(total.plus(added), next, from);
   }
 
   /** If a slot is first reported after a later one, its requests go to that one. */
@@ -63,9 +91,22 @@ public record ServiceAccount(Requests total, Chronicle<Slot> slots, boolean know
     return BinarySearch.first(0, slots.size(), place -> slots.get(place).fromMicros >= micros);
   }
 
-  private static List<DueRequests> byEndTime(Fact.GatewayFigures figures, long atMicros) {
+  private static ClassFigures asOneClass(Fact.ClientOperations totals) {
+    long answered = totals.acknowledgedReads() + totals.acknowledgedWrites();
+    return new ClassFigures(
+        RequestKind.WRITE,
+        RequestPriority.NORMAL,
+        answered,
+        0,
+        0,
+        totals.refused(),
+        totals.failed(),
+        totals.notKnown());
+  }
+
+  private static List<DueRequests> byEndTime(List<ClassFigures> classes, long atMicros) {
     long slotMs = DueRequests.slotMsOf(atMicros - SLOT_MICROS / 2);
-    return figures.classes().stream()
+    return classes.stream()
         .filter(each -> each.kind() != RequestKind.ADMIN && each.ended() > 0)
         .map(each -> new DueRequests(slotMs, each.priority(), counts(each), Latencies.NONE))
         .toList();

@@ -80,7 +80,7 @@ final class AlarmOracle {
         .anyMatch(
             record ->
                 record.fact() instanceof Fact.MachinePaused pause
-                    && record.atMicros() > from
-                    && record.atMicros() - pause.pausedMs() * 1_000 < to);
+                    && record.atMicros() < to
+                    && record.atMicros() + pause.pausedMs() * 1_000 > from);
   }
 }

@@ -78,6 +78,31 @@ class ServiceAccountTest {
     assertThat(AccountSummary.of(account)).isNull();
   }
 
+  @Test
+  void totalsCountOnlyInPeriodsWithoutOtherFigures() {
+    Fact totals = new Fact.ClientOperations(250, 2, 3, 1, 0, 0, 0, 0, 0, 0);
+    Fact classes =
+        new Fact.GatewayFigures(
+            250,
+            List.of(new ClassFigures(RequestKind.WRITE, NORMAL, 5, 0, 0, 1, 0, 0)),
+            List.of(),
+            AccountSamples.BREAKER,
+            0,
+            0,
+            0,
+            0);
+
+    ServiceAccount early =
+        ServiceAccount.EMPTY
+            .next(totals, 250_000)
+            .next(classes, 500_000)
+            .next(totals, 500_000)
+            .next(totals, 750_000);
+
+    assertThat(early.total().counts()).isEqualTo(new RequestCounts(18, 15, 0, 3, 0, 0, 0));
+    assertThat(accountOf(List.of(served(0))).next(totals, 0).total().counts().due()).isEqualTo(1);
+  }
+
   @Property
   void bucketIsCloseUpperBound(@ForAll @LongRange(max = 100_000_000) long micros) {
     assertThat(Latencies.bucketMs(micros) * 1_000).isBetween(micros, micros + micros / 10 + 1_000);

@@ -13,22 +13,26 @@ import java.util.OptionalLong;
  *
  * @param requests those that were due in the last three seconds
  * @param aged those of them that have had a second for their answer
+ * @param ended what entered the account in the same time, whenever it was due
  */
-public record RecentService(Requests requests, Requests aged) {
+public record RecentService(Requests requests, Requests aged, Requests ended) {
   public static final long WINDOW_MICROS = 3_000_000;
   public static final long OVERDUE_MICROS = 1_000_000;
 
   public static RecentService of(ConsoleState state) {
-    return of(state.client().account(), state.nowMicros());
-  }
-
-  public static RecentService of(ServiceAccount account, long nowMicros) {
+    ServiceAccount account = state.client().account();
+    long nowMicros = state.nowMicros();
     long from = nowMicros - WINDOW_MICROS;
+    ServiceAccount news = ServiceAccount.EMPTY;
+    for (DegradationView.GatewaySample each : state.degradation().gateway().since(from)) {
+      news = news.next(each.figures(), each.atMicros());
+    }
     // Age counts up to the newest slot, so that a late report makes no request overdue.
     long reported = account.slots().isEmpty() ? from : account.slots().getLast().fromMicros();
     return new RecentService(
         account.between(from, nowMicros + ServiceAccount.SLOT_MICROS),
-        account.between(from, Math.min(nowMicros, reported) - OVERDUE_MICROS));
+        account.between(from, Math.min(nowMicros, reported) - OVERDUE_MICROS),
+        news.total());
   }
 
   /**
@@ -42,7 +46,7 @@ public record RecentService(Requests requests, Requests aged) {
   }
 
   public RecentService only(RequestPriority priority) {
-    return new RecentService(requests.only(priority), aged.only(priority));
+    return new RecentService(requests.only(priority), aged.only(priority), ended.only(priority));
   }
 
   public RequestCounts counts() {
@@ -64,13 +68,16 @@ public record RecentService(Requests requests, Requests aged) {
     return counts().notServed() + overdue();
   }
 
-  /** The answered share of {@link #judged}, rounded down; NaN without any. */
+  /** The answered share, rounded down; NaN without requests. */
   public double servedPercent() {
-    return Math.floor(100.0 * counts().answered() / judged());
+    // Behind a long queue, all recent requests are overdue although older ones are answered.
+    boolean isBehind = p99Ms().orElse(0) * 1_000 > OVERDUE_MICROS && overdue() > 0;
+    return Math.floor(
+        isBehind ? ended.counts().answeredPercent() : 100.0 * counts().answered() / judged());
   }
 
   /** Empty without answers, and in older recordings. */
   public OptionalLong p99Ms() {
-    return requests.latencies().percentileMs(99);
+    return ended.latencies().percentileMs(99);
   }
 }

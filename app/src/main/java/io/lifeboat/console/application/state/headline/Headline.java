@@ -324,7 +324,7 @@ public record Headline(
     Text what = event.title();
 
     if (what.key() == DetectionMsg.BACKUP_RESTORED) {
-      what = Text.of(HeadlineMsg.RESTORED);
+      what = Text.of(HeadlineMsg.RESTORED, what.arguments().getLast());
     } else if (what.key() == FactsMsg.NODE_STARTED) {
       if (isFirstStart(event, state)) {
         return ofNormalState(state);

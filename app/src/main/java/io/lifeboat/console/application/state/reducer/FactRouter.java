@@ -259,7 +259,8 @@ record FactRouter(StateBuilder draft) {
 
   private void onClientOperations(Fact.ClientOperations f) {
     draft.structureChanged |= draft.downSinceMicros != null && !draft.workload.enabled();
-    draft.client = ClientsReducer.onOperations(draft.client, f);
+    draft.client =
+        ClientsReducer.onOperations(draft.client, f).with(draft.client.account().next(f, draft.at));
     if (draft.run.unserved() && f.acknowledgedReads() + f.acknowledgedWrites() > 0) {
       draft.run = draft.run.withClientsServed();
       draft.structureChanged = true;
