@@ -137,6 +137,7 @@ class StatusModelTest {
     Facts facts =
         serving(3)
             .pause(5_000)
+            .add(new Fact.ClientOperations(500, 5, 5, 0, 0, 0, 0, 1, 1, 1))
             .add(new Fact.WritesCounted(10, 0L))
             .fault("f1", FaultKind.STATE, 3, FaultPhase.VERIFIED, null)
             .digest(1, 9, "aaaa")
@@ -151,12 +152,13 @@ class StatusModelTest {
                 new DigestGroup("bbbb", List.of(wrong))),
             List.of(wrong)));
     Headline headline = Headline.of(seenByTrainee(facts));
-    assertThat(english(headline.sentence())).isEqualTo("n3 holds different data. n1 and n2 agree.");
+    assertThat(english(headline.sentence()))
+        .isEqualTo("Clients are served. n3 holds different data. n1 and n2 agree.");
     assertThat(headline.offer()).isNull();
 
     facts.add(new Fact.ReplicasAgree(12, "cccc", List.of(NodeId.of(1), NodeId.of(2), wrong)));
     assertThat(english(Headline.of(seenByTrainee(facts)).sentence()))
-        .startsWith("The replicas agree again.");
+        .startsWith("Clients are served. The replicas agree again.");
     StatusModel repaired = StatusModel.of(seenByTrainee(facts));
     assertThat(english(repaired.state())).isEqualTo("Up");
     assertThat(english(repaired.writes())).isEqualTo("10 written · 0 lost");

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.RecentService;
@@ -83,6 +84,7 @@ final class RequestAlarms {
     DegradationView.LevelView level = state.degradation().level();
     return level != null
         && level.level() != ServiceLevel.NORMAL
+        && level.cause() != TreatmentCause.NO_QUORUM
         && state.service().status() != ServiceStatus.DOWN;
   }
 

@@ -90,6 +90,15 @@ class RequestsFailingTest {
   }
 
   @Test
+  void refusalsOfClientsWithMinorityAreNotDeliberate() {
+    facts
+        .add(Degradations.level(ServiceLevel.READ_ONLY, TreatmentCause.NO_QUORUM))
+        .load(8, Served.REFUSED);
+
+    assertThat(history(facts.state())).hasSize(1);
+  }
+
+  @Test
   void sleepNeitherRaisesNorClearsIt() {
     facts.load(3, Served.HALF).add(new Fact.MachinePaused(60_000)).pause(60_000);
     assertThat(history(facts.load(1, Served.HALF).state())).isEmpty();
