@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 public record AccountSummary(Row all, Row critical, Row normal, Row batch) {
 
   /**
+   * The requests of one priority, or of all.
+   *
    * @param p99Ms counted from the time at which a request was due; null without answers
    */
   public record Row(RequestCounts counts, @Nullable Long p99Ms) {
