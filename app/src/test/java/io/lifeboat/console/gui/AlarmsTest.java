@@ -48,7 +48,9 @@ class AlarmsTest extends GuiTest {
     assertThat(isThere("alarm-banner")).isFalse();
     loseTwo();
     await("the banner", () -> isThere("alarm-banner"));
-    await("its words", () -> textOf("banner-title").equals("No further failure tolerated"));
+    await(
+        "its words",
+        () -> textOf("banner-title").equals("Clients are served. No further failure tolerated."));
     assertThat(textOf("banner-priority")).isEqualTo("High");
 
     click("banner-acknowledge");
@@ -102,7 +104,9 @@ class AlarmsTest extends GuiTest {
     click("show-load");
     await(
         "its banner",
-        () -> textOf("banner-title").equals("n1 still believes it leads an old term"));
+        () ->
+            textOf("banner-title")
+                .equals("Clients are served. n1 still believes it leads an old term."));
 
     click("banner-what-to-do");
     await("guidance", () -> textOf("banner-guidance").startsWith("Do not read from this node."));

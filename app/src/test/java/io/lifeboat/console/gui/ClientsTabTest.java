@@ -121,7 +121,9 @@ class ClientsTabTest extends GuiTest {
     press(KeyCode.RIGHT);
     await("the card", () -> isThere("closing-card"));
     assertThat(textOf("closing-unserved")).isEqualTo("43 s");
-    assertThat(textOf("closing-served")).isEqualTo("48 %");
+    // The scripted cluster has served requests before those of this test.
+    assertThat(state().client().account().total().counts().notServed()).isEqualTo(4_200);
+    assertThat(textOf("closing-served")).isEqualTo("62 %");
     assertNothingIsCut("clients-closing");
   }
 }

@@ -129,9 +129,7 @@ class FixedPlacesTest extends GuiTest {
     await("an alarm", () -> isThere("alarm-banner"));
     clickAt(isolate, MouseButton.PRIMARY);
     await("the node is isolated", () -> cluster.asked().contains(new IsolateNode(N3, 0)));
-    await(
-        "it says so",
-        () -> textOf("headline").startsWith("No recent request has a result yet. n3 is cut off"));
+    await("it says so", () -> textOf("headline").startsWith("Clients are served. n3 is cut off"));
     assertThat(changesOnAllPages(before)).as("during faults").isEmpty();
     click("banner-what-to-do");
     assertThat(changes(before.get(Page.CLUSTER), places())).as("under the guidance").isEmpty();

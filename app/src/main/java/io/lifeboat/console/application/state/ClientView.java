@@ -29,6 +29,11 @@ public record ClientView(
   public static final ClientView NONE =
       new ClientView(0, 0, 0, 0, 0, Double.NaN, Double.NaN, 0, 0, 0, 0, null, ServiceAccount.EMPTY);
 
+  public boolean hasUnsentSince(long fromMicros) {
+    return account.slotsBetween(fromMicros, Long.MAX_VALUE).stream()
+        .anyMatch(slot -> slot.requests().counts().notSent() > 0);
+  }
+
   public ClientView with(Fact.WritesCounted counted) {
     return with(counted, account);
   }

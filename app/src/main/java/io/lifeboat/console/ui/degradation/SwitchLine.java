@@ -99,7 +99,8 @@ final class SwitchLine {
 
   /** The inputs of the last decision that turned this switch on, if the policy's answer changed. */
   private static Optional<DecisionBasis> findBasis(DegradeSwitch name, DegradationView view) {
-    return view.trace().reversed().stream()
+    List<DegradationView.TraceEntry> trace = view.trace();
+    return trace.reversed().stream()
         .filter(
             entry ->
                 entry.changes().stream()

@@ -72,13 +72,7 @@ record TrafficModel(
    * Unsent requests are rare. They keep their place for a while, so that the others do not jump.
    */
   private static List<RequestOutcome> findOutcomes(ConsoleState state) {
-    boolean hasUnsent =
-        state
-            .client()
-            .account()
-            .slotsBetween(state.nowMicros() - UNSENT_MICROS, Long.MAX_VALUE)
-            .stream()
-            .anyMatch(slot -> slot.requests().counts().notSent() > 0);
+    boolean hasUnsent = state.client().hasUnsentSince(state.nowMicros() - UNSENT_MICROS);
     return Arrays.stream(RequestOutcome.values())
         .filter(each -> hasUnsent || each != RequestOutcome.NOT_SENT)
         .toList();

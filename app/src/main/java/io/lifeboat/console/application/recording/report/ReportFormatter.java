@@ -135,8 +135,10 @@ final class ReportFormatter {
     return said;
   }
 
-  /** This comes first, because a service that refuses most requests still answers all the time. */
-  /** An older recording has no account, and knows only the requests that were sent. */
+  /**
+   * This comes first, because a service that refuses most requests still answers all the time. An
+   * older recording has no account, and knows only the requests that were sent.
+   */
   private Stream<String> describeRequests(
       ServiceStatistics service, @Nullable AccountSummary account) {
     if (account != null) {

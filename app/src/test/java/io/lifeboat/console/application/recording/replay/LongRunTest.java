@@ -42,7 +42,8 @@ class LongRunTest {
   @Test
   void stateStopsGrowing() {
     // After this many failovers, every bounded part of the state is full.
-    int saturated = 13_000;
+    int saturated = 17_000;
+    int allowedGrowth = 13_000;
     List<FactRecord> facts = failovers(2 * saturated);
     List<FactRecord> first = facts.subList(0, facts.size() / 2);
     ConsoleReducer half = fold(ConsoleReducer.initial(), first);
@@ -51,7 +52,7 @@ class LongRunTest {
     assertThat(whole.state().failovers().getLast().number()).isEqualTo(2 * saturated);
     assertThat(whole.state().safety().hasViolation()).isTrue();
     // Chunks are dropped as a whole, so the size varies by less than one object for a failover.
-    assertThat(Reachable.count(whole) - Reachable.count(half)).isLessThan(saturated);
+    assertThat(Reachable.count(whole) - Reachable.count(half)).isLessThan(allowedGrowth);
     assertThat(Reachable.count(List.of(whole, facts)) - Reachable.count(List.of(half, first)))
         .as("a state that keeps its facts")
         .isGreaterThan(saturated);
