@@ -68,12 +68,15 @@ public record RecentService(Requests requests, Requests aged, Requests ended) {
     return counts().notServed() + overdue();
   }
 
+  /** Behind a long queue, all recent requests are overdue although older ones are answered. */
+  public boolean isBehind() {
+    return overdue() > 0 && p99Ms().orElse(0) * 1_000 > OVERDUE_MICROS;
+  }
+
   /** The answered share, rounded down; NaN without requests. */
   public double servedPercent() {
-    // Behind a long queue, all recent requests are overdue although older ones are answered.
-    boolean isBehind = p99Ms().orElse(0) * 1_000 > OVERDUE_MICROS && overdue() > 0;
     return Math.floor(
-        isBehind ? ended.counts().answeredPercent() : 100.0 * counts().answered() / judged());
+        isBehind() ? ended.counts().answeredPercent() : 100.0 * counts().answered() / judged());
   }
 
   /** Empty without answers, and in older recordings. */

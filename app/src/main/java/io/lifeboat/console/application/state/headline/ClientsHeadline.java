@@ -43,7 +43,7 @@ final class ClientsHeadline {
       boolean isIdle = !state.workload().enabled() && recent.counts().due() == 0;
       return Text.of(isIdle ? HeadlineMsg.CLIENTS_IDLE : HeadlineMsg.CLIENTS_NOT_KNOWN);
     }
-    if (recent.overdue() > recent.counts().notServed()) {
+    if (recent.isBehind() || recent.overdue() > recent.counts().notServed()) {
       return Text.of(HeadlineMsg.CLIENTS_WAITING);
     }
     if (recent.missed() > 0) {
