@@ -43,7 +43,7 @@ public final class Gateway {
 
   private final FactSink facts;
   private final long timeoutMs;
-  private final long unavailableAfterMicros;
+  private final AvailabilityMonitor availability;
 
   private final Recorder latencies = new Recorder(1, HIGHEST_MICROS, 2);
   private @Nullable Histogram reused;
@@ -83,10 +83,6 @@ public final class Gateway {
   private long wokeMicros;
   private long awakeMicros;
   private long leaderSinceMicros;
-  private long unservedSinceMicros = -1;
-  private long unavailableSinceMicros = -1;
-  private long askingSinceMicros = -1;
-  private long askedInVainMicros;
 
   /** Sends an operation to the leader; see {@code SessionPool.submit}. */
   @FunctionalInterface
@@ -148,7 +144,8 @@ public final class Gateway {
     this.facts = facts;
     this.dueRequests = new DueRequestCounter(facts);
     this.timeoutMs = timeoutMs;
-    this.unavailableAfterMicros = unavailableAfterMs * 1_000;
+    this.availability =
+        new AvailabilityMonitor(fact -> facts.offer(OBSERVER, fact), unavailableAfterMs * 1_000);
   }
 
   /**
@@ -180,13 +177,7 @@ public final class Gateway {
       lastReportMicros = Math.min(now, lastReportMicros + now - awakeMicros);
       recent.clear();
       breaker.ignoreOpenRequests();
-      if (unservedSinceMicros >= 0) {
-        unservedSinceMicros = now;
-      }
-      if (askingSinceMicros >= 0) {
-        askedInVainMicros += Math.max(0, awakeMicros - askingSinceMicros);
-        askingSinceMicros = now;
-      }
+      availability.onWoke(awakeMicros, now);
     }
     awakeMicros = now;
   }
@@ -226,11 +217,6 @@ public final class Gateway {
   /** Whether requests wait here in the order of their priority. */
   public boolean isPrioritizing() {
     return prioritizes;
-  }
-
-  /** Submits an operation as {@link #submit(RequestClass, Operation)}, with normal priority. */
-  public CompletableFuture<OperationResult> submit(Operation operation) {
-    return submit(operation, RequestPriority.NORMAL);
   }
 
   public CompletableFuture<OperationResult> submit(Operation operation, RequestPriority priority) {
@@ -274,12 +260,7 @@ public final class Gateway {
         counts.recordQueued(request);
       }
       inFlight++;
-      if (unservedSinceMicros < 0) {
-        unservedSinceMicros = startMicros;
-      }
-      if (unavailableSinceMicros >= 0 && askingSinceMicros < 0) {
-        askingSinceMicros = startMicros;
-      }
+      availability.onRequest(startMicros);
     }
     CompletableFuture<OperationResult> answer =
         decision.treatment() == Treatment.QUEUED
@@ -404,19 +385,10 @@ public final class Gateway {
     boolean served =
         result instanceof OperationResult.Ok || result instanceof OperationResult.Stale;
     if (inFlight == 0 && !served) {
-      onIdle();
+      availability.onIdle(now);
     } else if (result.isRefusedByStore()) {
-      unservedSinceMicros = now; // a refusal is an answer
+      availability.onRefusedByStore(now);
     }
-  }
-
-  /** Stops counting unavailable time while there are no requests. */
-  private void onIdle() {
-    if (unavailableSinceMicros >= 0) {
-      askedInVainMicros += facts.nowMicros() - askingSinceMicros;
-      askingSinceMicros = -1;
-    }
-    unservedSinceMicros = -1;
   }
 
   /** Forgets the last term, because the next leader may have a lower one. */
@@ -445,14 +417,7 @@ public final class Gateway {
 
   private void recordResponse(long startMicros, long now) {
     latencies.recordValue(Math.clamp(now - startMicros, 1, HIGHEST_MICROS));
-    if (unavailableSinceMicros >= 0) {
-      long inVain = askedInVainMicros + (askingSinceMicros < 0 ? 0 : now - askingSinceMicros);
-      facts.offer(OBSERVER, new Fact.ServiceAvailable(inVain / 1_000));
-      unavailableSinceMicros = -1;
-      askingSinceMicros = -1;
-      askedInVainMicros = 0;
-    }
-    unservedSinceMicros = inFlight > 0 ? now : -1;
+    availability.onServed(now, inFlight > 0);
   }
 
   /** Ends requests that waited too long. Call it every few tens of milliseconds. */
@@ -510,14 +475,7 @@ public final class Gateway {
   /** Checks whether requests are still acknowledged. Call it every few tens of milliseconds. */
   public synchronized void checkAvailability() {
     noteWaking();
-    long now = facts.nowMicros();
-    if (unavailableSinceMicros < 0
-        && unservedSinceMicros >= 0
-        && now - unservedSinceMicros > unavailableAfterMicros) {
-      unavailableSinceMicros = unservedSinceMicros;
-      askingSinceMicros = unservedSinceMicros;
-      facts.offer(OBSERVER, new Fact.ServiceUnavailable(unavailableSinceMicros));
-    }
+    availability.check(facts.nowMicros());
   }
 
   /** Reports how all operations ended so far, for a count that starts or ends at this moment. */

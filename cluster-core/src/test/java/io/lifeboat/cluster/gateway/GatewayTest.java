@@ -12,6 +12,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.SwitchPosition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -141,7 +142,7 @@ class GatewayTest {
   /** Each operation is started a microsecond after the one before. */
   private void submit(Operation operation) {
     facts.now++;
-    assertThat(gateway.submit(operation)).isNotNull();
+    assertThat(gateway.submit(operation, RequestPriority.NORMAL)).isNotNull();
   }
 
   private CompletableFuture<OperationResult> begun() {
