@@ -22,6 +22,14 @@ public final class SafetyFloor {
     return applyQuorum(next, health.hasQuorum());
   }
 
+  /** Lets the reads wait that replicas would answer because the quorum is missing. */
+  public static DecisionTable holdStaleReads(DecisionTable table) {
+    Decision stale = new Decision(Treatment.STALE_READ, TreatmentCause.NO_QUORUM);
+    return table.withTreatments(
+        TreatmentCause.NO_QUORUM,
+        (request, now) -> table.decision(request).equals(stale) ? Treatment.QUEUED : now);
+  }
+
   static DecisionTable applyQuorum(DecisionTable table, boolean hasQuorum) {
     return hasQuorum
         ? table

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.degradation.Decisions;
 import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.degradation.Hysteresis;
 import io.lifeboat.cluster.degradation.OperatorOverride;
+import io.lifeboat.cluster.degradation.SafetyFloor;
 import io.lifeboat.cluster.degradation.Setting;
 import io.lifeboat.cluster.degradation.SwitchOverride;
 import io.lifeboat.cluster.degradation.policy.Policy;
@@ -151,9 +152,14 @@ public final class DegradationController implements AutoCloseable {
       bases = given.inputs()::basisOf;
       steady = steadying.next(given.answer().table(), context.facts.nowMicros());
       byPolicy = Decisions.decide(steady, null, Map.of(), health);
+      DecisionTable table = Decisions.decide(steady, level, positions, health);
+      if (level == null && host.assumesQuorum()) {
+        // Its answer comes a tick later, and may forbid stale reads.
+        table = SafetyFloor.holdStaleReads(table);
+      }
       rules =
           GatewayRules.of(
-              Decisions.decide(steady, level, positions, health),
+              table,
               Decisions.decide(given.answer().withoutLoad(), level, positions, health),
               health);
       if (context.facts.nowMicros() - reportedMicros >= HEALTH_MICROS) {

@@ -200,6 +200,13 @@ public final class PolicyHost implements AutoCloseable {
     return new Tick(answer.result, answer.inputs, stateChange(good != null, now));
   }
 
+  /** Whether a working policy has yet to answer for a cluster without a quorum. */
+  boolean assumesQuorum() {
+    return policy != null
+        && fault == null
+        && (lastGood == null || lastGood.inputs.health().hasQuorum());
+  }
+
   private Answer askBuiltIn(Health health) {
     PolicyResult result = PolicyResult.builtIn(health);
     return new Answer(

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.degradation.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.FailReason;
@@ -16,6 +17,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.keyvalue.TestReplica;
+import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.NodeId;
@@ -128,6 +130,30 @@ class DegradationControllerTest {
     tick();
     assertThat(loads.getQueueLength()).as("nobody loads anything more").isZero();
     awaitActivated("first", "third");
+  }
+
+  @Test
+  void noReadIsStaleBeforePolicyHasAnswered() throws Exception {
+    replicate("sheds", 1);
+    tick();
+    loads.release();
+    awaitActivated("sheds");
+    tick();
+    assertThat(treatments()).contains(Treatment.QUEUED).doesNotContain(Treatment.STALE_READ);
+    Awaitility.await()
+        .untilAsserted(
+            () -> {
+              tick();
+              assertThat(treatments()).containsOnly(Treatment.SHED, Treatment.FULL);
+            });
+  }
+
+  private List<Treatment> treatments() {
+    return Iterables.getLast(Iterables.filter(told, Fact.TreatmentsChanged.class))
+        .classes()
+        .stream()
+        .map(ClassTreatment::treatment)
+        .toList();
   }
 
   @Test

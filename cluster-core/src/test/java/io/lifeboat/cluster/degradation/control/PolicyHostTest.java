@@ -60,6 +60,23 @@ class PolicyHostTest {
   }
 
   @Test
+  void assumesQuorumUntilPolicyAnswersOrFailsWithoutOne() throws Exception {
+    Health lost =
+        new Health(false, false, -1, 0, 0, 0, true, 5, 0, 100, 0, 0.5, ServiceLevel.NORMAL, 1_000);
+    Scripted policy = takeUp("p");
+    for (boolean fails : List.of(false, true)) {
+      tick();
+      policy.failing = fails;
+      host.tick(lost);
+      assertThat(host.assumesQuorum()).isTrue();
+      waitForThread();
+      host.tick(lost);
+      assertThat(host.assumesQuorum()).isFalse();
+      waitForThread();
+    }
+  }
+
+  @Test
   void faultFallsBackToLastGoodTableThenBuiltIn() throws Exception {
     Scripted policy = takeUp("p");
     tick();
