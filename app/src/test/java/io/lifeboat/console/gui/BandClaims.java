@@ -94,6 +94,9 @@ final class BandClaims {
         HeadlineMsg.CLIENTS_SHARE,
         it -> recent.notServed() > 0 && number(it, 0) <= recent.answeredPercent());
     claim(HeadlineMsg.CLIENTS_WAITING, it -> recent.open() > 0);
+    claim(
+        HeadlineMsg.CLIENTS_WAITING_AND_MISSED,
+        it -> recent.open() > 0 && state.client().account().total().counts().notServed() > 0);
     claim(HeadlineMsg.CLIENTS_READS_ONLY, it -> recent.answered() > 0);
     claim(HeadlineMsg.CLIENTS_NOT_KNOWN, it -> recent.ended() == 0);
     claim(HeadlineMsg.CLIENTS_IDLE, it -> !state.workload().enabled());

@@ -29,6 +29,7 @@ class BandClaimsTest {
             i18n.text(HeadlineMsg.CLIENTS_STALE),
             i18n.text(HeadlineMsg.CLIENTS_SHARE, 50),
             i18n.text(HeadlineMsg.CLIENTS_WAITING),
+            i18n.text(HeadlineMsg.CLIENTS_WAITING_AND_MISSED),
             i18n.text(HeadlineMsg.CLIENTS_READS_ONLY),
             i18n.text(HeadlineMsg.CLIENTS_NOT_KNOWN),
             i18n.text(HeadlineMsg.CLIENTS_IDLE),

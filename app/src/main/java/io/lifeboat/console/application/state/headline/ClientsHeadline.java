@@ -44,7 +44,10 @@ final class ClientsHeadline {
       return Text.of(isIdle ? HeadlineMsg.CLIENTS_IDLE : HeadlineMsg.CLIENTS_NOT_KNOWN);
     }
     if (recent.isBehind() || recent.overdue() > recent.counts().notServed()) {
-      return Text.of(HeadlineMsg.CLIENTS_WAITING);
+      return Text.of(
+          recent.ended().counts().notServed() > 0
+              ? HeadlineMsg.CLIENTS_WAITING_AND_MISSED
+              : HeadlineMsg.CLIENTS_WAITING);
     }
     if (recent.missed() > 0) {
       return Text.of(HeadlineMsg.CLIENTS_SHARE, (int) recent.servedPercent());

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.Served;
@@ -41,6 +42,12 @@ class ClientsHeadlineTest {
   @Test
   void openRequestsAreNeitherServedNorFailed() {
     assertThat(said(facts.load(2, Served.WAITING))).startsWith("Some requests wait");
+  }
+
+  @Test
+  void waitingRequestsDoNotHideFailures() {
+    assertThat(said(facts.load(3, new RequestCounts(10, 0, 0, 0, 1, 0, 0))))
+        .startsWith("Some requests wait, and some are not served.");
   }
 
   @Test

@@ -44,6 +44,7 @@ class SentenceCheckTest {
         Text.of(HeadlineMsg.CLIENTS_STALE),
         Text.of(HeadlineMsg.CLIENTS_SHARE, 50),
         Text.of(HeadlineMsg.CLIENTS_WAITING),
+        Text.of(HeadlineMsg.CLIENTS_WAITING_AND_MISSED),
         Text.of(HeadlineMsg.CLIENTS_READS_ONLY),
         Text.of(HeadlineMsg.CLIENTS_NOT_KNOWN),
         Text.of(HeadlineMsg.CLIENTS_IDLE),
