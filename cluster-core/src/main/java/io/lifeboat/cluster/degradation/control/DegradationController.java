@@ -156,6 +156,7 @@ public final class DegradationController implements AutoCloseable {
       if (level == null && host.assumesQuorum()) {
         // Its answer comes a tick later, and may forbid stale reads.
         table = SafetyFloor.holdStaleReads(table);
+        byPolicy = SafetyFloor.holdStaleReads(byPolicy);
       }
       rules =
           GatewayRules.of(

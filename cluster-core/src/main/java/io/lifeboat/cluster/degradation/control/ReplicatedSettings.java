@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -83,6 +84,8 @@ public final class ReplicatedSettings {
     private final String key;
     private final Class<T> type;
     private final Setting<T> setting;
+    private final AtomicInteger openWrites = new AtomicInteger();
+    private CompletableFuture<?> replicating = CompletableFuture.completedFuture(null);
     private long revision = -1;
     private @Nullable Versioned unreadable;
 
@@ -149,27 +152,38 @@ public final class ReplicatedSettings {
     entries.forEach(Entry::resetRevision);
   }
 
-  /** Writes a setting through Raft. It applies once it is acknowledged. */
+  /**
+   * Writes a setting through Raft. It applies once it is acknowledged. It never overlaps with the
+   * replication of an older local value, which could overtake it.
+   */
   <T extends OperatorOverride> CompletableFuture<OperationResult> write(
       Setting<T> setting, T value) {
     for (Entry<?> entry : entries) {
       if (entry.setting.equals(setting)) {
-        String text = JsonMappers.ONE_LINE.writeValueAsString(value);
-        long known = entry.revision();
-        return sessions
-            .submit(new Operation.Put(entry.key, text), WRITE_LIMIT_MS)
-            .thenApply(
-                result -> {
-                  // The answer has the leader's copy of the value, which may be wrong.
-                  if (result instanceof OperationResult.Ok ok && ok.entry() != null) {
-                    entry.onAcknowledged(
-                        new Versioned(text, ok.entry().version(), ok.entry().revision()), known);
-                  }
-                  return result;
-                });
+        entry.openWrites.incrementAndGet();
+        return entry
+            .replicating
+            .thenCompose(_ -> send(entry, value))
+            .whenComplete((_, _) -> entry.openWrites.decrementAndGet());
       }
     }
     throw new IllegalArgumentException("No such setting");
+  }
+
+  private CompletableFuture<OperationResult> send(Entry<?> entry, OperatorOverride value) {
+    String text = JsonMappers.ONE_LINE.writeValueAsString(value);
+    long known = entry.revision();
+    return sessions
+        .submit(new Operation.Put(entry.key, text), WRITE_LIMIT_MS)
+        .thenApply(
+            result -> {
+              // The answer has the leader's copy of the value, which may be wrong.
+              if (result instanceof OperationResult.Ok ok && ok.entry() != null) {
+                entry.onAcknowledged(
+                    new Versioned(text, ok.entry().version(), ok.entry().revision()), known);
+              }
+              return result;
+            });
   }
 
   /** Reads the settings from the replicas. */
@@ -214,10 +228,11 @@ public final class ReplicatedSettings {
       return;
     }
     for (Entry<?> entry : entries) {
-      if (entry.setting.isLocal()) {
+      if (entry.openWrites.get() == 0 && entry.setting.isLocal()) {
         writing = true;
         lastTryMicros = now;
-        replicate(entry).whenComplete((result, error) -> thread.accept(() -> writing = false));
+        entry.replicating =
+            replicate(entry).whenComplete((result, error) -> thread.accept(() -> writing = false));
         return;
       }
     }
@@ -225,6 +240,6 @@ public final class ReplicatedSettings {
 
   private <T extends OperatorOverride> CompletableFuture<?> replicate(Entry<T> entry) {
     T here = entry.setting.unreplicatedValue();
-    return here == null ? CompletableFuture.completedFuture(null) : write(entry.setting, here);
+    return here == null ? CompletableFuture.completedFuture(null) : send(entry, here);
   }
 }

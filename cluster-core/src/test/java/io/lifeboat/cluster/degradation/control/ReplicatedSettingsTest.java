@@ -74,6 +74,23 @@ class ReplicatedSettingsTest {
         .complete(new OperationResult.Ok(new Versioned(put.value(), index, revision), N1, 1));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void localValueCannotOvertakeLaterChange(boolean isReplicating) {
+    scans().setLocally(force(SwitchPosition.FORCED_ON, 5));
+    if (isReplicating) {
+      settings.reconcile();
+    }
+    settings.write(scans(), force(SwitchPosition.AUTO, 6));
+    for (long index = 10; !underWay.isEmpty(); index++) {
+      micros += 1_000_000;
+      settings.reconcile();
+      assertThat(underWay).hasSize(1);
+      acknowledge(index);
+    }
+    assertThat(scans().current()).isEqualTo(force(SwitchPosition.AUTO, 6));
+  }
+
   @Test
   void settingsRoundTripThroughReplica() {
     settings.write(scans(), force(SwitchPosition.FORCED_ON, 5));
