@@ -217,7 +217,8 @@ public sealed interface Check
                   ? ""
                   : " For about "
                       + totals.onlyRefusedMs()
-                      + " ms every request was refused, which does not count.");
+                      + " ms every new request was refused, which counts only while an earlier one"
+                      + " was waiting.");
       if (unavailableMs - run.threadsLateMs() > ms) {
         return new CheckResult(NAME, Verdict.BROKEN, seen);
       }

@@ -46,8 +46,9 @@ class ComparisonSummaryTest {
                 column("none", VERDICT_BROKEN, Map.of(UNAVAILABLE, 8_972, P99, 4_849.7)),
                 column("medium", VERDICT_HOLDS, Map.of(LOST, 0, UNAVAILABLE, 1_451, P99, 737.3))))
         .isEqualTo(
-            "“low” lost one acknowledged write, and “medium” lost 0. “none” was unavailable for 9.0"
-                + " s, and “medium” for 1.5 s. The scenario’s checks were broken only on “none”.");
+            "“low” lost one acknowledged write, and “medium” lost 0. Not counting refusals, “none”"
+                + " left clients waiting for 9.0 s, and “medium” for 1.5 s. The scenario’s checks"
+                + " were broken only on “none”.");
   }
 
   @Test
