@@ -374,7 +374,7 @@ class ConsoleWindowTest extends GuiTest {
     assertThat(state().ledger().damage()).hasSize(1);
 
     press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.H);
-    await("the report", () -> textOf("headline").startsWith("Back to normal: one fault reverted"));
+    await("the report", () -> textOf("headline").contains("Back to normal: one fault reverted"));
     assertThat(textOf("headline")).contains("n3 repaired");
     assertThat(cluster.asked())
         .contains(new HealAll(""), new RearmFaults(), new RebuildNode(NodeId.of(3)));

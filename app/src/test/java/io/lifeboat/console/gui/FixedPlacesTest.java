@@ -139,7 +139,7 @@ class FixedPlacesTest extends GuiTest {
     await("the repair", () -> cluster.asked().contains(new RebuildNode(N4)));
     cluster.tell(Degradations.level(ServiceLevel.NORMAL, null));
     cluster.calm(3);
-    await("the report", () -> textOf("headline").startsWith("Back to normal"));
+    await("the report", () -> textOf("headline").contains("Back to normal"));
     assertThat(changesOnAllPages(before)).as("after healing").isEmpty();
   }
 

@@ -92,7 +92,7 @@ class ManualPictures extends GuiTest {
 
   private void heal() {
     click("heal-all");
-    await("normal", () -> textOf("headline").startsWith("Back to normal"));
+    await("normal", () -> textOf("headline").contains("Back to normal"));
   }
 
   @Test

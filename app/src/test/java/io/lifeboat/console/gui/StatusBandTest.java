@@ -202,11 +202,13 @@ class StatusBandTest extends GuiTest {
             PolicySource.of("closed", PolicyLanguage.LUA, script), "Ada"));
     await("the alarm", () -> isThere("alarm-banner") && textOf("status-state").equals("No writes"));
     press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.H);
-    await("the report", () -> largeSentence().equals("Not healed: the policy refuses all writes."));
+    await(
+        "the report",
+        () -> largeSentence().endsWith(". Not healed: the policy refuses all writes."));
     shots("policy");
     click("headline-offer");
     awaitUp();
-    await("the end", () -> largeSentence().equals("Back to normal."));
+    await("the end", () -> largeSentence().matches("Clients are served.*\\. Back to normal\\."));
   }
 
   @Test
@@ -223,7 +225,7 @@ class StatusBandTest extends GuiTest {
 
     scripted.calm(61);
 
-    await("the end", () -> largeSentence().equals("Back to normal."));
+    await("the end", () -> largeSentence().matches("Clients are served.*\\. Back to normal\\."));
     assertThat(textOf("headline-when")).doesNotContain("min").doesNotMatch("[3-9]\\d s ago");
   }
 

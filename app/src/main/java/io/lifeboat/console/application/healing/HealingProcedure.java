@@ -248,17 +248,18 @@ public final class HealingProcedure {
   /** The current step, or the result with the way back. */
   public Headline headline(ConsoleState state, long atMicros) {
     if (!isFinished()) {
-      return new Headline(progress(state), atMicros, false, null);
+      return new Headline(progress(state), atMicros, false, null).withClients(state);
     }
     if (isNormal(state)) {
-      return new Headline(report(state), atMicros, false, null);
+      return new Headline(report(state), atMicros, false, null).withClients(state);
     }
     return new Headline(
-        report(state),
-        atMicros,
-        true,
-        suggestedCommand(state),
-        Text.of(HealingMsg.LEFT_ONLY, describeRemaining(state)));
+            report(state),
+            atMicros,
+            true,
+            suggestedCommand(state),
+            Text.of(HealingMsg.LEFT_ONLY, describeRemaining(state)))
+        .withClients(state);
   }
 
   private List<Text> describeRemaining(ConsoleState state) {

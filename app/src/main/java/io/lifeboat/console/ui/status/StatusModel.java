@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
 import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.RunView;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.ServiceView;
@@ -128,6 +129,10 @@ record StatusModel(
     WriteRefusal refusal = WriteRefusal.of(state).orElse(null);
     if (refusal != null) {
       return new StateLabel(refusal.label(), Tone.DOWN);
+    }
+    RecentService recent = RecentService.of(state);
+    if (state.isDegraded() && recent.counts().refused() > 0 && recent.servedPercent() == 0) {
+      return new StateLabel(Tone.DOWN, FrameMsg.STATE_DEGRADED);
     }
     // Damage comes first, because a policy may degrade the service in response to it.
     Fact.ReplicasDiffer difference = state.detection().difference();

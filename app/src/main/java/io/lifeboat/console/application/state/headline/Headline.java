@@ -116,11 +116,22 @@ public record Headline(
     boolean refused = !state.run().surroundings().certificates().refused().isEmpty();
     Command offer = refused && now.offer == null ? new RenewCertificates() : now.offer;
     return new Headline(
-        now.situation,
-        now.atMicros,
-        now.abnormal,
-        state.ledger().hidden() ? null : offer,
-        now.gist,
+            now.situation,
+            now.atMicros,
+            now.abnormal,
+            state.ledger().hidden() ? null : offer,
+            now.gist)
+        .withClients(state);
+  }
+
+  /** Starts the sentence with what clients get, if that is known. */
+  public Headline withClients(ConsoleState state) {
+    return new Headline(
+        situation,
+        atMicros,
+        abnormal,
+        offer,
+        gist,
         ClientsHeadline.isKnown(state) ? ClientsHeadline.describe(state) : null);
   }
 
