@@ -17,6 +17,7 @@ public record ClientView(
     double writesPerSecond,
     double refusedPerSecond,
     double notKnownPerSecond,
+    double failedPerSecond,
     int inFlight,
     double p50Ms,
     double p99Ms,
@@ -27,7 +28,8 @@ public record ClientView(
     Fact.@Nullable WritesCounted writes,
     ServiceAccount account) {
   public static final ClientView NONE =
-      new ClientView(0, 0, 0, 0, 0, Double.NaN, Double.NaN, 0, 0, 0, 0, null, ServiceAccount.EMPTY);
+      new ClientView(
+          0, 0, 0, 0, 0, 0, Double.NaN, Double.NaN, 0, 0, 0, 0, null, ServiceAccount.EMPTY);
 
   public boolean hasUnsentSince(long fromMicros) {
     return account.slotsBetween(fromMicros, Long.MAX_VALUE).stream()
@@ -48,6 +50,7 @@ public record ClientView(
         writesPerSecond,
         refusedPerSecond,
         notKnownPerSecond,
+        failedPerSecond,
         inFlight,
         p50Ms,
         p99Ms,

@@ -144,6 +144,8 @@ final class SwitchLine {
     }
     Treatment refusal = name == DegradeSwitch.READ_ONLY ? Treatment.READ_ONLY : Treatment.SHED;
     RequestRates rates = traffic.sum(each -> SwitchForecast.explains(name, each, refusal));
-    return Math.min(rates.offered(), rates.ended() - rates.refused());
+    return rates.refused() == 0
+        ? rates.offered()
+        : Math.min(rates.offered(), rates.ended() - rates.refused());
   }
 }

@@ -6,8 +6,6 @@ import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
-import io.lifeboat.console.application.text.HeadlineMsg;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.FillBar;
 import io.lifeboat.console.ui.control.Labels;
@@ -86,10 +84,7 @@ final class ClientGauge {
               on -> {
                 Label chip = Labels.plain("switch-chip", on.isForced() ? "by-hand" : "automatic");
                 chip.setId("ring-" + DegradationFormatter.of(name).key().key());
-                // A lost quorum also turns it on, and may refuse the reads that its name promises.
-                boolean isImplied = name == DegradeSwitch.READ_ONLY && !on.isForced();
-                Text label = DegradationFormatter.of(name).capitalised();
-                chip.setText(i18n.text(isImplied ? Text.of(HeadlineMsg.STATE_NO_WRITES) : label));
+                chip.setText(i18n.text(DegradationFormatter.chipLabel(name, on.isForced())));
                 chips.getChildren().add(chip);
               });
     }

@@ -130,7 +130,7 @@ record TrafficModel(
                   chips.add(
                       new Chip(
                           "chip-" + DegradationFormatter.of(name).key().key(),
-                          DegradationFormatter.of(name).capitalised(),
+                          DegradationFormatter.chipLabel(name, turned.isForced()),
                           findDivertedStream(name, view, now),
                           turned.isForced() ? "by-hand" : "automatic")));
     }

@@ -215,7 +215,8 @@ public final class WorkloadView extends VBox {
     addFigure(0, 0, UiMsg.FIGURE_OK, formatCount(Math.round(c.acknowledgedPerSecond())), false);
     addFigure(1, 0, UiMsg.FIGURE_REFUSED, formatCount(Math.round(c.refusedPerSecond())), false);
     addFigure(2, 0, UiMsg.FIGURE_NOT_KNOWN, formatCount(Math.round(c.notKnownPerSecond())), false);
-    addFigure(3, 0, UiMsg.FIGURE_IN_FLIGHT, formatCount(c.inFlight()), false);
+    addFigure(3, 0, UiMsg.FIGURE_FAILED, formatCount(Math.round(c.failedPerSecond())), false);
+    addFigure(2, 1, UiMsg.FIGURE_IN_FLIGHT, formatCount(c.inFlight()), false);
     addFigure(0, 1, UiMsg.FIGURE_P50, formatLatency(c.p50Ms()), false);
     addFigure(1, 1, UiMsg.FIGURE_P99, formatLatency(c.p99Ms()), false);
     addFigure(0, 2, UiMsg.FIGURE_TOTAL_OK, formatCount(c.totalAcknowledged()), false);

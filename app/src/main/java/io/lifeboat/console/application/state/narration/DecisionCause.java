@@ -19,7 +19,7 @@ public final class DecisionCause {
 
   private DecisionCause() {}
 
-  /** One sentence. */
+  /** One or two sentences. */
   public static Text of(TraceEntry entry) {
     if (entry.isFirst()) {
       return Text.of(DegradationMsg.WHY_FIRST);
@@ -30,9 +30,13 @@ public final class DecisionCause {
       return Text.of(DegradationMsg.WHY_NO_QUORUM);
     }
     if (basis != null) {
-      return basis.before() == null
-          ? Text.of(DegradationMsg.WHY_NEW_RULES)
-          : Text.of(DegradationMsg.WHY_POLICY, describeInputs(basis));
+      Text byPolicy =
+          basis.before() == null
+              ? Text.of(DegradationMsg.WHY_NEW_RULES)
+              : Text.of(DegradationMsg.WHY_POLICY, describeInputs(basis));
+      return changes.stream().anyMatch(change -> change.cause() == TreatmentCause.SWITCH)
+          ? Text.of(DegradationMsg.WHY_PARTLY_SWITCH, byPolicy)
+          : byPolicy;
     }
     return Text.of(
         changes.stream()

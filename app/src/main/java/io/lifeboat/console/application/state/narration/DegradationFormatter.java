@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.DegradationView.Change;
 import io.lifeboat.console.application.text.DegradationMsg;
+import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
@@ -218,5 +219,12 @@ public final class DegradationFormatter {
   /** The heading of a column in a policy's table. */
   public static MessageKey heading(RequestPriority priority) {
     return COLUMN_HEADINGS.key(priority);
+  }
+
+  /** A lost quorum also turns Read-only on, and may refuse the reads that this name promises. */
+  public static Text chipLabel(DegradeSwitch name, boolean isForced) {
+    return name == DegradeSwitch.READ_ONLY && !isForced
+        ? Text.of(HeadlineMsg.STATE_NO_WRITES)
+        : of(name).capitalised();
   }
 }
