@@ -167,7 +167,7 @@ public final class ServicePlot {
       String label = i18n.text(mark.label());
       Color colour =
           switch (mark.kind()) {
-            case COMMAND -> palette.notice();
+            case COMMAND, RESET -> palette.notice();
             case ALARM -> palette.riskText();
             case POLICY -> palette.muted();
           };
@@ -193,11 +193,14 @@ public final class ServicePlot {
     }
   }
 
-  /** The places for a label on both sides of its line, the lowest first. */
+  /**
+   * The places for a label on both sides of its line, the lowest first. On the right, it is above
+   * its effect.
+   */
   private List<Rectangle2D> places(double line, double width, double base, double row, int rows) {
     List<Rectangle2D> places = new ArrayList<>();
     for (int above = 1; above <= rows; above++) {
-      for (double left : new double[] {line - width, line}) {
+      for (double left : new double[] {line, line - width}) {
         if (left >= x(history.fromMicros()) - 1 && left + width <= x(history.toMicros())) {
           places.add(new Rectangle2D(left, base - above * row, width, row - 1));
         }

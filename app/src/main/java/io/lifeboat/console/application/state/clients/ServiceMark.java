@@ -1,7 +1,10 @@
 package io.lifeboat.console.application.state.clients;
 
 import io.lifeboat.cluster.account.ServiceAccount;
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
@@ -27,6 +30,8 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
   public enum Kind {
     COMMAND,
     ALARM,
+    /** A switch goes back to the policy, which rarely explains trouble. */
+    RESET,
     POLICY
   }
 
@@ -47,7 +52,16 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
         .map(
             each ->
                 new ServiceMark(
-                    each.requestedAtMicros(), Kind.COMMAND, CommandText.of(each.command()).name()));
+                    each.requestedAtMicros(),
+                    kindOf(each.command()),
+                    CommandText.of(each.command()).name()));
+  }
+
+  private static Kind kindOf(Command command) {
+    return command instanceof SwitchCommand.ForceSwitch force
+            && force.position() == SwitchPosition.AUTO
+        ? Kind.RESET
+        : Kind.COMMAND;
   }
 
   private static Stream<ServiceMark> alarms(ConsoleState state) {
