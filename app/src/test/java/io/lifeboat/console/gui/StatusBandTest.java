@@ -202,9 +202,7 @@ class StatusBandTest extends GuiTest {
             PolicySource.of("closed", PolicyLanguage.LUA, script), "Ada"));
     await("the alarm", () -> isThere("alarm-banner") && textOf("status-state").equals("No writes"));
     press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.H);
-    await(
-        "the report",
-        () -> largeSentence().endsWith(". Not healed: the policy refuses all writes."));
+    await("the report", () -> largeSentence().equals("Not healed: the policy refuses all writes."));
     shots("policy");
     click("headline-offer");
     awaitUp();

@@ -47,7 +47,7 @@ class StripFaultsEndTest extends HealingFixture {
 
     HealingProcedure healing = healAll();
     Headline report = healing.headline(latest(), 0);
-    assertThat(english(report.situation())).isEqualTo("Not healed: the policy refuses all writes.");
+    assertThat(english(report.sentence())).isEqualTo("Not healed: the policy refuses all writes.");
     run(Objects.requireNonNull(report.offer()));
     awaitEnd(healing);
   }

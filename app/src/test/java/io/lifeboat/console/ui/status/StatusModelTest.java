@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchPosition;
@@ -64,6 +65,17 @@ class StatusModelTest {
         .isEqualTo("At risk | n1 leads · term 1 | tolerates no failure");
     assertThat(row(facts.killed(1))).isEqualTo("Down | No leader · term 1 | 1 more needed");
     assertThat(StatusModel.of(facts.state()).pips()).isEqualTo(new StatusModel.Pips(5, 3, 2));
+  }
+
+  @Test
+  void refusingEveryRequestIsRed() {
+    Facts facts = serving(3).add(Degradations.level(ServiceLevel.REDUCED, TreatmentCause.SWITCH));
+    assertThat(
+            StatusModel.of(facts.load(4, new RequestCounts(10, 5, 0, 5, 0, 0, 0)).state()).tone())
+        .isEqualTo(Tone.RISK);
+    assertThat(
+            StatusModel.of(facts.load(4, new RequestCounts(10, 0, 0, 10, 0, 0, 0)).state()).tone())
+        .isEqualTo(Tone.DOWN);
   }
 
   @Test
