@@ -13,7 +13,6 @@ import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
-import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
@@ -104,6 +103,12 @@ public final class FailoverTracker {
 
   /** The state after another fact; the same object when the fact does not matter. */
   public FailoverTracker next(FactRecord record) {
+    ClusterState cluster = scene.cluster().next(record.fact(), record.atMicros());
+    return (cluster.equals(scene.cluster()) ? this : with(scene.with(cluster)))
+        .track(record, scene);
+  }
+
+  private FailoverTracker track(FactRecord record, LeaderLossContext previous) {
     long at = record.atMicros();
     if (record.fact() instanceof Fact.Level) {
       return switch (record.fact()) {
@@ -119,7 +124,7 @@ public final class FailoverTracker {
     FailoverTracker before = stale ? withdraw() : this;
     return leadership.resting
         ? before.trackDuringCheckpoint(record.fact())
-        : before.with(suspects.next(record)).fold(record, at);
+        : before.with(suspects.next(record)).fold(record, previous, at);
   }
 
   /**
@@ -128,11 +133,8 @@ public final class FailoverTracker {
    */
   private FailoverTracker trackDuringCheckpoint(Fact fact) {
     return switch (fact) {
-      case Fact.NodeStopped f ->
-          with(scene.down(f.node())).closeFailovers(leadership.without(f.node()));
-      case Fact.NodeKilled f ->
-          with(scene.down(f.node())).closeFailovers(leadership.without(f.node()));
-      case Fact.NodeStarted f -> with(scene.withNodeUp(f.node()));
+      case Fact.NodeStopped f -> closeFailovers(leadership.without(f.node()));
+      case Fact.NodeKilled f -> closeFailovers(leadership.without(f.node()));
       case Fact.SteppedDown f -> closeFailovers(leadership.without(f.node()));
       case Fact.LeaderElected f when f.term() > leadership.term ->
           with(scene.withoutCandidates())
@@ -151,30 +153,24 @@ public final class FailoverTracker {
         scene, suspects, tallies.withoutLoss(), next, failovers(), null, null, sleptMicros);
   }
 
-  private FailoverTracker fold(FactRecord record, long at) {
+  private FailoverTracker fold(FactRecord record, LeaderLossContext previous, long at) {
     return switch (record.fact()) {
       case Fact.Level _ -> this;
-      case Fact.ClusterStarting f -> with(LeaderLossContext.of(f.nodes(), f.electionTimeoutMs()));
-      case Fact.HistoryRestarted _ ->
-          with(scene.withoutConfigurationIndex()).closeFailovers(Leadership.NONE);
-      case Fact.ConfigurationChanged f -> with(scene.withConfiguration(f.index(), f.members()));
+      case Fact.ClusterStarting f -> with(scene.restart(f.electionTimeoutMs()));
+      case Fact.HistoryRestarted _ -> closeFailovers(Leadership.NONE);
       case Fact.NodeKilled f ->
-          onProcessLost(f.node(), f.exited() == null ? FailoverCause.KILL : FailoverCause.EXIT, at);
-      case Fact.NodeStopped f -> onProcessLost(f.node(), stopCause(record.cause()), at);
-      case Fact.NodeRemoved f -> onProcessLost(f.node(), FailoverCause.REMOVE, at);
-      case Fact.NodeFrozen f -> onProcessLost(f.node(), FailoverCause.FREEZE, at);
-      case Fact.NodeStarted f -> with(scene.withNodeUp(f.node())).withdrawIfRecovered(at);
-      case Fact.NodeUnfrozen f -> with(scene.withNodeUp(f.node())).withdrawIfRecovered(at);
-      case Fact.NodeAnswering f ->
-          f.answers()
-              ? with(scene.withNodeUp(f.node())).withdrawIfRecovered(at)
-              : with(scene.down(f.node()));
-      case Fact.LinkCut f -> {
-        FailoverTracker cut = with(scene.cut(new Link(f.from(), f.to())));
-        yield scene.isInjectedBy(record.cause()) ? cut.checkQuorumAfterCut(at) : cut;
-      }
-      case Fact.LinkHealed f ->
-          with(scene.withLinkHealed(new Link(f.from(), f.to()))).withdrawIfRecovered(at);
+          onProcessLost(
+              f.node(), f.exited() == null ? FailoverCause.KILL : FailoverCause.EXIT, previous, at);
+      case Fact.NodeStopped f -> onProcessLost(f.node(), stopCause(record.cause()), previous, at);
+      case Fact.NodeRemoved f -> onProcessLost(f.node(), FailoverCause.REMOVE, previous, at);
+      case Fact.NodeFrozen f -> onProcessLost(f.node(), FailoverCause.FREEZE, previous, at);
+      case Fact.NodeStarted _,
+          Fact.NodeUnfrozen _,
+          Fact.NodeAnswering _,
+          Fact.RoleChanged _,
+          Fact.LinkHealed _ ->
+          withdrawIfRecovered(at);
+      case Fact.LinkCut _ -> scene.isInjectedBy(record.cause()) ? checkQuorumAfterCut(at) : this;
       case Fact.LinkDisturbed f -> with(scene.disturbed(f, at));
       case Fact.FaultChanged f -> onFaultChanged(f, record.cause(), at);
       case Fact.LeaderElected f -> onLeaderElected(f.node(), f.term(), at);
@@ -200,7 +196,7 @@ public final class FailoverTracker {
           Fact.MachinePaused _,
           Fact.NodeStarting _,
           Fact.NodeStartRefused _,
-          Fact.RoleChanged _,
+          Fact.ConfigurationChanged _,
           Fact.TermAdvanced _,
           Fact.LogCompacted _,
           Fact.NodeDied _,
@@ -258,17 +254,17 @@ public final class FailoverTracker {
     return cause == null ? FailoverCause.STOP : cause;
   }
 
-  private FailoverTracker onProcessLost(NodeId node, FailoverCause cause, long at) {
-    FailoverTracker after = with(scene.down(node));
+  private FailoverTracker onProcessLost(
+      NodeId node, FailoverCause cause, LeaderLossContext previous, long at) {
     if (!node.equals(leadership.leader)) {
-      return cause == FailoverCause.REMOVE ? after : after.onFollowerLost(cause, scene, at);
+      return cause == FailoverCause.REMOVE ? this : onFollowerLost(cause, previous, at);
     }
     boolean freeze = cause == FailoverCause.FREEZE;
     if (loss != null && !isWithdrawn() && !loss.isTransfer()) {
-      return freeze ? after : after.with(loss.asIrrevocable());
+      return freeze ? this : with(loss.asIrrevocable());
     }
-    LeaderLoss begun = after.newLoss(null, at);
-    return after.startFailover(cause, at, null, freeze ? begun : begun.asIrrevocable());
+    LeaderLoss begun = newLoss(null, at);
+    return startFailover(cause, at, null, freeze ? begun : begun.asIrrevocable());
   }
 
   /**

@@ -3,37 +3,26 @@ package io.lifeboat.cluster.fact;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.Link;
-import io.lifeboat.cluster.model.Member;
-import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.NodeSet;
-import io.lifeboat.cluster.quorum.Topology;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The situation of a leader: the voters, the running nodes, links with faults, and nodes that ask
  * for votes. Immutable.
  *
- * @param configuredIndex the log index of the current configuration
  * @param disturbed links between members with a fault on Raft messages, and when it ended
  * @param fault the latest fault that cuts links
  */
 record LeaderLossContext(
-    Set<NodeId> members,
-    long configuredIndex,
+    ClusterState cluster,
     long timeoutMicros,
-    Set<NodeId> down,
-    Set<Link> cut,
     Map<Link, Long> disturbed,
     NodeMap<CampaignPeriod> asking,
     @Nullable LinkCutFault fault) {
@@ -48,7 +37,7 @@ record LeaderLossContext(
 
   static final LeaderLossContext EMPTY =
       new LeaderLossContext(
-          Set.of(), 0, UNTOLD_TIMEOUT_MICROS, Set.of(), Set.of(), Map.of(), NodeMap.empty(), null);
+          ClusterState.BLANK, UNTOLD_TIMEOUT_MICROS, Map.of(), NodeMap.empty(), null);
 
   record LinkCutFault(FailoverCause kind, @Nullable CommandId command) {}
 
@@ -73,16 +62,14 @@ record LeaderLossContext(
     }
   }
 
-  static LeaderLossContext of(Collection<NodeId> members, int electionTimeoutMs) {
+  /** Starts a run. */
+  LeaderLossContext restart(int electionTimeoutMs) {
     return new LeaderLossContext(
-        Set.copyOf(members),
-        0,
-        electionTimeoutMs * 1_000L,
-        Set.of(),
-        Set.of(),
-        Map.of(),
-        NodeMap.empty(),
-        null);
+        cluster, electionTimeoutMs * 1_000L, Map.of(), NodeMap.empty(), null);
+  }
+
+  LeaderLossContext with(ClusterState next) {
+    return new LeaderLossContext(next, timeoutMicros, disturbed, asking, fault);
   }
 
   long settleMicros() {
@@ -93,8 +80,7 @@ record LeaderLossContext(
    * Whether this member runs and can communicate with enough running members in both directions.
    */
   boolean canReachQuorum(NodeId node) {
-    return members.isEmpty()
-        || new Topology(members, NodeSet.copyOf(members).minusAll(down), cut).canReachQuorum(node);
+    return cluster.members().voters().isEmpty() || cluster.topology().canReachQuorum(node);
   }
 
   boolean isInjectedBy(@Nullable CommandId command) {
@@ -151,8 +137,7 @@ record LeaderLossContext(
   }
 
   private LeaderLossContext withAsking(NodeMap<CampaignPeriod> next) {
-    return new LeaderLossContext(
-        members, configuredIndex, timeoutMicros, down, cut, disturbed, next, fault);
+    return new LeaderLossContext(cluster, timeoutMicros, disturbed, next, fault);
   }
 
   LeaderLossContext withoutCandidates() {
@@ -160,38 +145,12 @@ record LeaderLossContext(
   }
 
   LeaderLossContext withFault(LinkCutFault next) {
-    return new LeaderLossContext(
-        members, configuredIndex, timeoutMicros, down, cut, disturbed, asking, next);
-  }
-
-  LeaderLossContext down(NodeId node) {
-    return withDown(plus(down, node));
-  }
-
-  LeaderLossContext withNodeUp(NodeId node) {
-    return withDown(minus(down, node));
-  }
-
-  private LeaderLossContext withDown(Set<NodeId> next) {
-    return new LeaderLossContext(
-        members, configuredIndex, timeoutMicros, next, cut, disturbed, asking, fault);
-  }
-
-  LeaderLossContext cut(Link link) {
-    return withCut(plus(cut, link));
-  }
-
-  LeaderLossContext withLinkHealed(Link link) {
-    return withCut(minus(cut, link));
-  }
-
-  private LeaderLossContext withCut(Set<Link> next) {
-    return new LeaderLossContext(
-        members, configuredIndex, timeoutMicros, down, next, disturbed, asking, fault);
+    return new LeaderLossContext(cluster, timeoutMicros, disturbed, asking, next);
   }
 
   LeaderLossContext disturbed(Fact.LinkDisturbed f, long at) {
     Link link = new Link(f.from(), f.to());
+    Set<NodeId> members = cluster.members().voters();
     if (!members.contains(f.from()) || !members.contains(f.to())) {
       return this;
     }
@@ -210,37 +169,6 @@ record LeaderLossContext(
     } else {
       next.computeIfPresent(link, (key, until) -> until == NOT_ENDED ? Long.valueOf(at) : until);
     }
-    return new LeaderLossContext(
-        members, configuredIndex, timeoutMicros, down, cut, Map.copyOf(next), asking, fault);
-  }
-
-  /** Applies a newer configuration. */
-  LeaderLossContext withConfiguration(long index, List<Member> configuration) {
-    if (index < configuredIndex) {
-      return this;
-    }
-    Set<NodeId> voters =
-        configuration.stream()
-            .filter(member -> member.type() == MemberType.VOTER)
-            .map(Member::node)
-            .collect(Collectors.toUnmodifiableSet());
-    return new LeaderLossContext(voters, index, timeoutMicros, down, cut, disturbed, asking, fault);
-  }
-
-  private static <T> Set<T> plus(Set<T> set, T element) {
-    Set<T> next = new HashSet<>(set);
-    next.add(element);
-    return Set.copyOf(next);
-  }
-
-  private static <T> Set<T> minus(Set<T> set, T element) {
-    Set<T> next = new HashSet<>(set);
-    next.remove(element);
-    return Set.copyOf(next);
-  }
-
-  /** Returns a copy that accepts a configuration of any index. */
-  LeaderLossContext withoutConfigurationIndex() {
-    return new LeaderLossContext(members, 0, timeoutMicros, down, cut, disturbed, asking, fault);
+    return new LeaderLossContext(cluster, timeoutMicros, Map.copyOf(next), asking, fault);
   }
 }

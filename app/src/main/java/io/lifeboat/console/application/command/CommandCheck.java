@@ -145,7 +145,7 @@ final class CommandCheck {
           state.areFaultsLocked()
                   && state.faults().isEmpty()
                   && state.cutLinks().isEmpty()
-                  && state.run().surroundings().silent().isEmpty()
+                  && state.cluster().links().silent().isEmpty()
               ? refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOTHING_TO_HEAL)
               : ALLOWED;
       case NemesisCommand.RearmFaults _ ->

@@ -9,9 +9,9 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
@@ -82,7 +82,7 @@ final class MemberChecks {
 
   /** A membership change is a log entry, so it needs a leader. Only one is possible at a time. */
   private static Availability checkChangeAllowed(ConsoleState state) {
-    MembersView.Change change = state.members().change();
+    Membership.Change change = state.members().change();
     if (change != null) {
       return refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_WHILE_CHANGING, Wording.of(change));
     }

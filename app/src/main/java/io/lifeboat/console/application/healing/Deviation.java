@@ -54,7 +54,7 @@ record Deviation(Kind kind, String what, Command command) {
     if (!state.run().surroundings().certificates().refused().isEmpty()) {
       all.add(new Deviation(Kind.CERTIFICATES, "", new OperatorCommand.RenewCertificates()));
     }
-    for (NodeId node : state.run().surroundings().silent()) {
+    for (NodeId node : state.cluster().links().silent()) {
       all.add(new Deviation(Kind.SILENT, node.toString(), new HealAll(reason)));
     }
     if (!state.faults().isEmpty() || !state.cutLinks().isEmpty()) {

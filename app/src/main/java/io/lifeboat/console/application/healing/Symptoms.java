@@ -59,7 +59,7 @@ final class Symptoms {
     for (NodeView node : state.nodes()) {
       boolean joining = node.status() == NodeStatus.STARTING || node.role() == Role.PROMOTABLE;
       if (node.canParticipate() && node.unreachable()) {
-        if (!state.run().surroundings().silent().contains(node.node())) {
+        if (!state.cluster().links().silent().contains(node.node())) {
           parts.add(Text.of(HealingMsg.LEFT_SILENT, node.node()));
         }
       } else if (joining && node.status().isUp()) {

@@ -3,17 +3,15 @@ package io.lifeboat.console.application.state;
 import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeSet;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.RepairPhase;
-import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.state.timeline.TimelineView;
@@ -37,7 +35,7 @@ public record ConsoleState(
     long lastSequence,
     long nowMicros,
     List<NodeView> nodes,
-    MembersView members,
+    ClusterState cluster,
     ServiceView service,
     ElectionsView elections,
     LogsView logs,
@@ -80,7 +78,7 @@ public record ConsoleState(
         0,
         0,
         List.of(),
-        MembersView.NONE,
+        ClusterState.BLANK,
         ServiceView.NONE,
         ElectionsView.NONE,
         LogsView.NONE,
@@ -109,7 +107,7 @@ public record ConsoleState(
         lastSequence,
         nowMicros,
         nodes,
-        members,
+        cluster,
         service,
         elections,
         logs,
@@ -129,6 +127,10 @@ public record ConsoleState(
   /** The alarms to show, one for each cause. A trainee must also acknowledge brief ones. */
   public AlarmsView visibleAlarms() {
     return alarms.groupedByCause(ledger.hidden());
+  }
+
+  public Membership members() {
+    return cluster.members();
   }
 
   public Phase phase() {
@@ -226,40 +228,12 @@ public record ConsoleState(
 
   /** The members, their links and their damage, as far as this console may know them. */
   public Topology topology() {
-    NodeSet learners = NodeSet.copyOf(members.learners());
-    NodeSet running = NodeSet.NONE;
-    NodeSet suspects = NodeSet.NONE;
-    for (NodeView view : nodes) {
-      NodeId node = view.node();
-      if (view.canCountTowardQuorum(run.algorithm())) {
-        running = running.plus(node);
-      } else if (run.algorithm() == Algorithm.PAXOS && view.role() == Role.PROMOTABLE) {
-        learners = learners.plus(node);
-      }
-      suspects = isDamaged(view) ? suspects.plus(node) : suspects;
-    }
-    for (FaultView fault : faults()) {
-      if (fault.kind() == FaultKind.WIPED_DISK || fault.kind() == FaultKind.WRONG_APPLY) {
-        suspects = suspects.or(NodeSet.copyOf(fault.targets()));
-      }
-    }
-    return new Topology(
-        members.voters(),
-        learners,
-        running,
-        run.surroundings().unusableLinks(links.cut()),
-        suspects);
+    return cluster.topology();
   }
 
   /** Whether a node's data is known to be damaged, or a visible fault has damaged it. */
   public boolean isDamaged(NodeView node) {
-    if (node.status() == NodeStatus.REMOVED || node.status() == NodeStatus.NEW) {
-      return false;
-    }
-    return node.status() == NodeStatus.QUARANTINED
-        || detection.isDamaged(node.node())
-        || detection.filesOf(node.node()).isDiskEmpty()
-        || ledger.damage().stream().anyMatch(left -> left.node().equals(node.node()));
+    return cluster.isDamaged(node.node());
   }
 
   /**

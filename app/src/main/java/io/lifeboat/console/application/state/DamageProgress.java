@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.quorum.InjectedDamage;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -7,6 +7,8 @@ import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.cluster.quorum.KnownDamage;
+import io.lifeboat.cluster.quorum.StateVerdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The known damage, from scans of files and comparisons of states.
  *
  * @param files the results of scans, by node
- * @param states the results of comparisons, by node
+ * @param damage the verdicts on files and states
  * @param difference the latest difference that still exists, or null
  * @param keys the keys that differed in the last comparison
  * @param records the journal records that were requested last, by node
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DetectionView(
     Map<NodeId, FilesView> files,
-    Map<NodeId, StateVerdict> states,
+    KnownDamage damage,
     @Nullable ReplicasDiffer difference,
     List<Fact.KeysDiffer> keys,
     Map<NodeId, Fact.JournalRecords> records,
@@ -43,7 +45,7 @@ public record DetectionView(
   public static final DetectionView NONE =
       new DetectionView(
           Map.of(),
-          Map.of(),
+          KnownDamage.NONE,
           null,
           List.of(),
           Map.of(),
@@ -56,41 +58,12 @@ public record DetectionView(
 
   public DetectionView {
     files = NodeMap.copyOf(files);
-    states = NodeMap.copyOf(states);
     keys = List.copyOf(keys);
     records = NodeMap.copyOf(records);
     repairs = NodeMap.copyOf(repairs);
     waits = NodeMap.copyOf(waits);
     backups = List.copyOf(backups);
     suspicions = List.copyOf(suspicions);
-  }
-
-  /** The three values of a verdict. */
-  public enum Integrity {
-    INTACT,
-    DAMAGED,
-    NOT_KNOWN
-  }
-
-  /**
-   * The known state of a replica.
-   *
-   * @param index the index of the comparison, 0 without one
-   * @param changedKey the key of an entry that was changed in memory, or null; this is damage until
-   *     the node is restarted, whatever comparisons say
-   */
-  public record StateVerdict(Integrity integrity, long index, @Nullable String changedKey) {
-    static final StateVerdict NONE = new StateVerdict(Integrity.NOT_KNOWN, 0, null);
-
-    /** The result of a comparison. */
-    public StateVerdict withComparison(Integrity verdict, long at) {
-      return new StateVerdict(changedKey == null ? verdict : Integrity.DAMAGED, at, changedKey);
-    }
-
-    /** A read found a changed entry. */
-    public StateVerdict withChangedEntry(String key) {
-      return new StateVerdict(Integrity.DAMAGED, index, changedKey == null ? key : changedKey);
-    }
   }
 
   /**
@@ -119,7 +92,7 @@ public record DetectionView(
   }
 
   public StateVerdict stateOf(NodeId node) {
-    return states.getOrDefault(node, StateVerdict.NONE);
+    return damage.stateOf(node);
   }
 
   /** A node with at least this φ counts as failed (Hayashibara et al. 2004). */
@@ -136,6 +109,6 @@ public record DetectionView(
 
   /** Whether this node has known damage that is not repaired. */
   public boolean isDamaged(NodeId node) {
-    return filesOf(node).isDamaged() || stateOf(node).integrity() == Integrity.DAMAGED;
+    return damage.isDetected(node);
   }
 }

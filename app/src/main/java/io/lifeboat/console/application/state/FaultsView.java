@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.InjectedDamage;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.lifeboat.console.application.state;
 
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.quorum.NodeState;
 import io.lifeboat.cluster.text.Phrase;
 import org.jspecify.annotations.Nullable;
 
@@ -47,23 +47,13 @@ public record NodeView(
     votesGranted = java.util.List.copyOf(votesGranted);
   }
 
-  /**
-   * Whether it can take part in Raft now. A node counts from its first role on, because an election
-   * may end before the node's start is reported as complete.
-   */
+  /** Whether it can take part in Raft now. */
   public boolean canParticipate() {
-    return status == NodeStatus.RUNNING || (status == NodeStatus.STARTING && role != Role.INACTIVE);
+    return NodeState.canParticipate(status, role);
   }
 
   /** Whether it can contribute to a majority, as far as is known. */
   public boolean isAvailable() {
     return canParticipate() && !unreachable;
-  }
-
-  /**
-   * Like {@link #isAvailable}. A Paxos node stays a member while it recovers, but does not vote.
-   */
-  public boolean canCountTowardQuorum(Algorithm algorithm) {
-    return isAvailable() && (algorithm == Algorithm.RAFT || role != Role.PROMOTABLE);
   }
 }

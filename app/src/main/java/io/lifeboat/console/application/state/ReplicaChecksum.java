@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.application.text.Text;
@@ -112,7 +113,7 @@ public record ReplicaChecksum(Standing standing, @Nullable String digits, long b
   }
 
   private static boolean isSuspect(ConsoleState state, NodeView node) {
-    return state.detection().stateOf(node.node()).integrity() == DetectionView.Integrity.DAMAGED
+    return state.detection().stateOf(node.node()).integrity() == Integrity.DAMAGED
         || state.ledger().hasDamaged(node.node(), FaultKind.STATE);
   }
 

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.quorum.InjectedDamage;
 import org.jspecify.annotations.Nullable;
 
 /**

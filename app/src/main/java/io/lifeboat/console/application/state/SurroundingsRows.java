@@ -41,7 +41,7 @@ public final class SurroundingsRows {
                         clock.errorMicros() / 1_000.0)));
     Fact.ProcessFigures f = around.processes().get(node);
     if (f != null
-        && !around.isUnresponsive(node)
+        && !state.cluster().links().isUnresponsive(node)
         && state.node(node).filter(NodeView::canParticipate).isPresent()) {
       Long resident = f.residentBytes();
       row.put(

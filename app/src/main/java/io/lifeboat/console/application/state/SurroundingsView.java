@@ -2,13 +2,11 @@ package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.CertificateInfo;
-import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.quorum.Topology;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +18,6 @@ import java.util.Set;
  *
  * @param hosts the machine of each node; empty when all are on this one
  * @param clocks by the name of the machine
- * @param silent the nodes whose processes do not answer
  * @param slowDisks the nodes whose processes report slow writes
  */
 public record SurroundingsView(
@@ -29,7 +26,6 @@ public record SurroundingsView(
     Map<NodeId, Fact.ProcessFigures> processes,
     Map<String, Fact.HostClock> clocks,
     Fact.Certificates certificates,
-    Set<NodeId> silent,
     Set<NodeId> slowDisks,
     ExternalView external) {
   public static final SurroundingsView NONE =
@@ -40,7 +36,6 @@ public record SurroundingsView(
           Map.of(),
           new Fact.Certificates(List.of(), List.of(), Map.of()),
           Set.of(),
-          Set.of(),
           ExternalView.NONE);
 
   public SurroundingsView with(Fact.NodesHosted f) {
@@ -50,60 +45,39 @@ public record SurroundingsView(
         processes,
         clocks,
         certificates,
-        silent,
         slowDisks,
         external);
   }
 
   public SurroundingsView with(Fact.ProcessFigures f) {
     return new SurroundingsView(
-        placement,
-        hosts,
-        with(processes, f.node(), f),
-        clocks,
-        certificates,
-        silent,
-        slowDisks,
-        external);
+        placement, hosts, with(processes, f.node(), f), clocks, certificates, slowDisks, external);
   }
 
   public SurroundingsView with(Fact.HostClock f) {
     return new SurroundingsView(
-        placement,
-        hosts,
-        processes,
-        with(clocks, f.host(), f),
-        certificates,
-        silent,
-        slowDisks,
-        external);
+        placement, hosts, processes, with(clocks, f.host(), f), certificates, slowDisks, external);
   }
 
   public SurroundingsView with(Fact.Certificates f) {
-    return new SurroundingsView(
-        placement, hosts, processes, clocks, f, silent, slowDisks, external);
+    return new SurroundingsView(placement, hosts, processes, clocks, f, slowDisks, external);
   }
 
   public SurroundingsView with(ExternalView next) {
-    return new SurroundingsView(
-        placement, hosts, processes, clocks, certificates, silent, slowDisks, next);
-  }
-
-  /** Returns a copy in which this node's process answers, or does not. */
-  public SurroundingsView withResponsive(NodeId node, boolean answers) {
-    NodeSet others = NodeSet.copyOf(silent).minus(node);
-    return withTroubles(answers ? others : others.plus(node), slowDisks);
+    return new SurroundingsView(placement, hosts, processes, clocks, certificates, slowDisks, next);
   }
 
   /** Returns a copy in which this node's disk is slow, or is not. */
   public SurroundingsView withSlowDisk(NodeId node, boolean slow) {
     NodeSet others = NodeSet.copyOf(slowDisks).minus(node);
-    return withTroubles(silent, slow ? others.plus(node) : others);
-  }
-
-  private SurroundingsView withTroubles(Set<NodeId> silent, Set<NodeId> slowDisks) {
     return new SurroundingsView(
-        placement, hosts, processes, clocks, certificates, silent, slowDisks, external);
+        placement,
+        hosts,
+        processes,
+        clocks,
+        certificates,
+        slow ? others.plus(node) : others,
+        external);
   }
 
   private static <K, V> Map<K, V> with(Map<K, V> before, K key, V value) {
@@ -114,14 +88,6 @@ public record SurroundingsView(
 
   public Optional<Fact.HostClock> clockOf(NodeId node) {
     return Optional.ofNullable(hosts.get(node)).map(clocks::get);
-  }
-
-  /**
-   * Whether the node's process or machine does not answer, so that the node cannot be counted on.
-   */
-  public boolean isUnresponsive(NodeId node) {
-    return silent.contains(node)
-        || (!hosts.isEmpty() && clockOf(node).filter(clock -> !clock.answers()).isPresent());
   }
 
   /** The remainder of the cluster if this node's machine fails. */
@@ -141,15 +107,5 @@ public record SurroundingsView(
 
   public Optional<CertificateInfo> certificateOf(NodeId node) {
     return certificates.all().stream().filter(each -> each.owner().equals(node)).findFirst();
-  }
-
-  /** These cut links, and those on which a certificate is refused. */
-  public Set<Link> unusableLinks(Set<Link> cut) {
-    if (certificates.refused().isEmpty()) {
-      return cut;
-    }
-    Set<Link> all = new HashSet<>(cut);
-    all.addAll(certificates.refused());
-    return all;
   }
 }

@@ -5,9 +5,9 @@ import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.console.application.healing.NodeRepair;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.state.narration.RecoveryFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
@@ -114,8 +114,7 @@ final class FilesCard extends Card {
           String.valueOf(mismatch.computed()), i18n.text(DetectionPanelMsg.CHECKSUM_COMPUTED));
     }
     NodeId node = model.node().node();
-    Labels.setShown(
-        memory, state.detection().stateOf(node).integrity() == DetectionView.Integrity.DAMAGED);
+    Labels.setShown(memory, state.detection().stateOf(node).integrity() == Integrity.DAMAGED);
     inspect.setDisable(kept.isEmpty());
     scan.show(Text.of(DetectionPanelMsg.FILES_SCAN), actions.item("scrub", new ScrubNode(node)));
     // Without a scan, only the way in which a member has exited shows that it needs a repair.

@@ -94,7 +94,7 @@ record FilesModel(NodeView node, FilesView files) {
   Text activity(ConsoleState state) {
 
     Fact.ScrubProgress scan = files.progress();
-    Long found = files.foundMicros();
+    Long found = files.verdict().foundMicros();
     if (state.isUnderRepair(node.node())) {
       return Text.of(DetectionPanelMsg.VERDICT_REPAIRING);
     }

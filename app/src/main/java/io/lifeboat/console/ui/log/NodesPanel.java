@@ -3,9 +3,9 @@ package io.lifeboat.console.ui.log;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.ReplicationProgress;
+import io.lifeboat.cluster.quorum.MemberConfiguration;
+import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.MemberConfiguration;
-import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.state.NodeLog;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.ReplicationView;
@@ -88,7 +88,7 @@ final class NodesPanel extends VBox {
     return i18n.number((double) value, 0);
   }
 
-  private String describeConfiguration(MembersView members) {
+  private String describeConfiguration(Membership members) {
     MemberConfiguration current = members.current();
     if (current.members().isEmpty()) {
       return i18n.text(LogMsg.CONFIGURATION_NONE);

@@ -8,10 +8,10 @@ import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.quorum.MemberConfiguration;
+import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
-import io.lifeboat.console.application.state.MemberConfiguration;
-import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ final class MembershipEvents {
         changes.isEmpty()
             ? title(FactsMsg.CONFIGURATION_CHANGED, takers, members(now), f)
             : title(FactsMsg.MEMBERS_CHANGED, takers, changes, f);
-    MembersView.Change change = context.before().members().change();
+    Membership.Change change = context.before().members().change();
     return event(group, Severity.NOTICE, title, explainChange(was, now))
         .withCauses(
             context
@@ -73,7 +73,7 @@ final class MembershipEvents {
 
   /** A node that joins starts with its contacts, and then reads all earlier changes in the log. */
   private static boolean isReplayedChange(
-      MembersView members, @Nullable MemberConfiguration own, Fact.ConfigurationChanged f) {
+      Membership members, @Nullable MemberConfiguration own, Fact.ConfigurationChanged f) {
     boolean joins = own == null || !own.contains(f.node());
     boolean named = f.members().stream().anyMatch(member -> member.node().equals(f.node()));
     return joins && (!named || f.index() < members.committed().index());

@@ -8,7 +8,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.console.application.state.MembersView;
+import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.console.application.state.SafetyMsg;
 import io.lifeboat.console.application.state.SafetyView.Property;
 import io.lifeboat.console.application.text.CommandMsg;
@@ -56,7 +56,7 @@ public final class Wording {
   }
 
   /** A requested change of members. */
-  public static Text of(MembersView.Change change) {
+  public static Text of(Membership.Change change) {
     NodeId with = change.with();
     return switch (change.kind()) {
       case ADD -> Text.of(CommandMsg.DO_ADD_NODE, change.node());

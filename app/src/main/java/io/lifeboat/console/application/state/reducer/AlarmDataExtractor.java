@@ -9,12 +9,12 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionView;
-import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.application.state.FilesView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.SafetyView;
@@ -82,8 +82,7 @@ final class AlarmDataExtractor {
         state.run().surroundings().certificates(),
         nodes(
             state,
-            node ->
-                node.canParticipate() && state.run().surroundings().isUnresponsive(node.node())),
+            node -> node.canParticipate() && state.cluster().links().isUnresponsive(node.node())),
         rests ? null : RequestAlarms.extract(state));
   }
 
@@ -96,7 +95,7 @@ final class AlarmDataExtractor {
             voters.contains(node.node())
                 && (node.status() == NodeStatus.KILLED
                     || node.status() == NodeStatus.STOPPED
-                    || state.run().surroundings().isUnresponsive(node.node())));
+                    || state.cluster().links().isUnresponsive(node.node())));
   }
 
   static List<ViolatedProperty> violatedProperties(SafetyView safety) {
@@ -159,7 +158,7 @@ final class AlarmDataExtractor {
   }
 
   private static List<Replica> replicas(ConsoleState state) {
-    Set<NodeId> silent = state.run().surroundings().silent();
+    Set<NodeId> silent = state.cluster().links().silent();
     List<Replica> replicas = new ArrayList<>();
     for (NodeView node : state.nodes()) {
       if (node.status() != NodeStatus.REMOVED) {

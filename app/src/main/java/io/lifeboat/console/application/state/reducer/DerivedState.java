@@ -1,12 +1,12 @@
 package io.lifeboat.console.application.state.reducer;
 
+import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.quorum.NodeState;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.NodeView;
@@ -19,62 +19,35 @@ import java.util.Set;
 record DerivedState(StateBuilder draft) {
   /** Call this after a fact that affects leadership, links or the status of the service. */
   void update() {
-    updateResponsiveness();
-    Set<NodeId> running = runningNodes();
-    Set<Link> cut = draft.run.surroundings().unusableLinks(draft.links.cut());
-    draft.members = MembersReducer.updateCurrent(draft.members, draft.knownLeader(), running, cut);
-    Topology topology = new Topology(draft.members.voters(), running, cut);
-    updateIsolation(topology);
-    updateService(topology);
+    draft.cluster = draft.cluster.withUnreachable(draft.reachability.unreachable());
+    Topology topology = draft.cluster.topology();
+    draft.cluster.nodes().keySet().forEach(node -> updateNode(node, topology));
+    updateService();
     updateTimeline();
   }
 
-  private void updateResponsiveness() {
-    for (NodeView node : draft.nodes.views()) {
-      if (node.status() != NodeStatus.RUNNING
-          && draft.run.surroundings().silent().contains(node.node())) {
-        draft.setSurroundings(
-            draft.run.surroundings().withResponsive(node.node(), true)); // that process has ended
-      }
-      boolean unreachable =
-          draft.reachability.unreachable().contains(node.node())
-              || draft.run.surroundings().isUnresponsive(node.node());
-      boolean silent = isSilent(node);
-      if (silent != node.silent()) {
-        draft.nodes.update(node.node(), card -> card.silent = silent);
-      }
-      if (unreachable != node.unreachable()) {
-        draft.nodes.update(node.node(), card -> card.unreachable = unreachable);
-      }
-    }
+  private void updateNode(NodeId id, Topology topology) {
+    ClusterState cluster = draft.cluster;
+    NodeState node = cluster.node(id);
+    NodeViewBuilder card = draft.nodes.builderFor(id);
+    boolean hasExited = node.status() == NodeStatus.KILLED && card.statusReason != null;
+    card.status = hasExited ? NodeStatus.STOPPED : node.status();
+    card.role = node.role();
+    card.term = node.term();
+    card.ready = cluster.isReady(id);
+    card.staleLeader =
+        node.isAlive() && node.role() == Role.LEADER && node.term() < cluster.highestWonTerm();
+    card.cutOff = topology.isCutOff(id);
+    card.partlyCut = !card.cutOff && topology.isPartlyCut(id);
+    card.unreachable = cluster.links().isUnreachable(id);
+    card.silent = isSilent(id);
   }
 
-  private void updateIsolation(Topology topology) {
-    long highestTerm = draft.elected == null ? 0 : draft.elected.term();
-    for (NodeView node : draft.nodes.views()) {
-      boolean alive = node.status().isUp() || node.status() == NodeStatus.FROZEN;
-      boolean cutOff = topology.isCutOff(node.node());
-      boolean partlyCut = !cutOff && topology.isPartlyCut(node.node());
-      boolean stale = alive && node.role() == Role.LEADER && node.term() < highestTerm;
-      if (cutOff != node.cutOff()
-          || partlyCut != node.partlyCut()
-          || stale != node.staleLeader()
-          || (stale && node.ready())) {
-        NodeViewBuilder card = draft.nodes.builderFor(node.node());
-        card.cutOff = cutOff;
-        card.partlyCut = partlyCut;
-        card.staleLeader = stale;
-        card.ready = card.ready && !stale;
-      }
-    }
-  }
-
-  private void updateService(Topology topology) {
+  private void updateService() {
     draft.service =
         LeaderResolver.service(
             draft.nodes.views(),
-            topology,
-            draft.elected,
+            draft.cluster,
             draft.run.phase() == Phase.RUNNING && !draft.run.unserved(),
             draft.degradation.isDegraded(),
             draft.run.surroundings().external().refusesWrites(),
@@ -89,7 +62,7 @@ record DerivedState(StateBuilder draft) {
             : TimelineReducer.updateLanes(
                 draft.timeline,
                 LeaderResolver.moments(draft.nodes.views()),
-                LeaderResolver.leadership(draft.service, draft.elected),
+                LeaderResolver.leadership(draft.service, draft.cluster.elected()),
                 draft.at,
                 draft.sequence);
   }
@@ -103,24 +76,25 @@ record DerivedState(StateBuilder draft) {
         running.add(node.node());
       }
     }
-    running.retainAll(draft.members.voters());
+    running.retainAll(draft.cluster.members().voters());
     draft.reachability =
         before.next(
             f.links(),
             running,
-            Quorum.of(draft.members.voters().size()),
-            draft.knownLeader(),
+            Quorum.of(draft.cluster.members().voters().size()),
+            draft.cluster.claimant(),
             draft.run.electionTimeoutMs(),
             draft.at);
     draft.structureChanged |=
         before.isComplete() != draft.reachability.isComplete()
             || !before.unreachable().equals(draft.reachability.unreachable())
-            || draft.nodes.views().stream().anyMatch(node -> node.silent() != isSilent(node));
+            || draft.nodes.views().stream()
+                .anyMatch(node -> node.silent() != isSilent(node.node()));
   }
 
-  private boolean isSilent(NodeView node) {
-    return draft.reachability.isSilent(node.node(), draft.run.electionTimeoutMs())
-        || draft.run.surroundings().isUnresponsive(node.node());
+  private boolean isSilent(NodeId node) {
+    return draft.reachability.isSilent(node, draft.run.electionTimeoutMs())
+        || draft.cluster.links().isUnresponsive(node);
   }
 
   /** Without requests, nothing could end an outage, so the nodes alone decide the status. */
@@ -138,14 +112,5 @@ record DerivedState(StateBuilder draft) {
         card.digest = digest;
       }
     }
-  }
-
-  private Set<NodeId> runningNodes() {
-    NodeSet running = NodeSet.NONE;
-    for (NodeView node : draft.nodes.views()) {
-      running =
-          node.canCountTowardQuorum(draft.run.algorithm()) ? running.plus(node.node()) : running;
-    }
-    return running;
   }
 }

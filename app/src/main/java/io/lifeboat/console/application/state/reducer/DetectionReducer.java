@@ -1,25 +1,20 @@
 package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.FaultPhase;
-import io.lifeboat.cluster.model.FilePart;
-import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.quorum.Integrity;
+import io.lifeboat.cluster.quorum.KnownDamage;
 import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.state.DetectionView.BackupView;
-import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.application.state.DetectionView.RepairView;
-import io.lifeboat.console.application.state.DetectionView.StateVerdict;
 import io.lifeboat.console.application.state.FilesView;
 import io.lifeboat.console.application.state.ReplicasView;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +24,17 @@ final class DetectionReducer {
   private static final int MAX_BACKUPS = 50;
 
   private DetectionReducer() {}
+
+  static DetectionView withDamage(DetectionView before, KnownDamage damage) {
+    Draft draft = new Draft(before);
+    draft.damage = damage;
+    damage
+        .files()
+        .forEach(
+            (node, verdict) ->
+                draft.files = draft.files.with(node, before.filesOf(node).with(verdict)));
+    return draft.view();
+  }
 
   // Files
 
@@ -40,26 +46,13 @@ final class DetectionReducer {
     return updateFiles(before, f.node(), view -> view.withScanResult(f, at));
   }
 
-  static DetectionView onDamageFound(DetectionView before, Fact.DamageFound f, long at) {
-    Finding first = f.findings().getFirst();
-    if (first.part() == FilePart.STATE) {
-      return with(
-          before,
-          draft ->
-              draft.states =
-                  draft.states.with(
-                      f.node(), before.stateOf(f.node()).withChangedEntry(first.file())));
-    }
-    return updateFiles(before, f.node(), view -> view.withDamage(f, at));
-  }
-
-  static DetectionView withQuarantine(DetectionView before, NodeId node, boolean quarantined) {
-    return updateFiles(before, node, view -> view.withQuarantine(quarantined));
+  static DetectionView withoutScanProgress(DetectionView before, NodeId node) {
+    return updateFiles(before, node, view -> view.withScanProgress(null));
   }
 
   /** Called when a node's files were deleted, so that earlier results no longer apply. */
   static DetectionView onNodeRemoved(DetectionView before, NodeId node) {
-    return clearStateVerdict(with(before, draft -> draft.files = draft.files.without(node)), node);
+    return updateFiles(before, node, FilesView::withoutScan);
   }
 
   private static DetectionView updateFiles(
@@ -78,7 +71,7 @@ final class DetectionReducer {
       return before;
     }
     return switch (f.fault()) {
-      case WIPED_DISK -> updateFiles(before, f.targets().getFirst(), FilesView::afterWipe);
+      case WIPED_DISK -> updateFiles(before, f.targets().getFirst(), FilesView::withoutScan);
       case FILES -> updateFiles(before, f.targets().getFirst(), FilesView::withoutCleanScan);
       default -> before;
     };
@@ -97,13 +90,8 @@ final class DetectionReducer {
   }
 
   static DetectionView onReplicasAgree(DetectionView before, Fact.ReplicasAgree f) {
-    Map<NodeId, StateVerdict> states = new HashMap<>(before.states());
-    f.nodes()
-        .forEach(
-            node ->
-                states.put(node, before.stateOf(node).withComparison(Integrity.INTACT, f.index())));
     boolean settled =
-        states.entrySet().stream()
+        before.damage().states().entrySet().stream()
             .allMatch(
                 each ->
                     each.getValue().integrity() == Integrity.INTACT
@@ -111,7 +99,6 @@ final class DetectionReducer {
     return with(
         before,
         draft -> {
-          draft.states = NodeMap.copyOf(states);
           if (settled) {
             draft.difference = null;
             draft.keys = List.of();
@@ -119,22 +106,10 @@ final class DetectionReducer {
         });
   }
 
-  /** Without a majority it is not known which replicas are correct. */
   static DetectionView onReplicasDiffer(DetectionView before, Fact.ReplicasDiffer f) {
-    Map<NodeId, StateVerdict> states = new HashMap<>(before.states());
-    for (DigestGroup group : f.groups()) {
-      for (NodeId node : group.nodes()) {
-        Integrity integrity =
-            f.suspects().isEmpty()
-                ? Integrity.NOT_KNOWN
-                : f.suspects().contains(node) ? Integrity.DAMAGED : Integrity.INTACT;
-        states.put(node, before.stateOf(node).withComparison(integrity, f.index()));
-      }
-    }
     return with(
         before,
         draft -> {
-          draft.states = NodeMap.copyOf(states);
           draft.difference = f;
           draft.keys = List.of();
         });
@@ -145,14 +120,6 @@ final class DetectionReducer {
     keys.removeIf(old -> old.node().equals(f.node()));
     keys.add(f);
     return with(before, draft -> draft.keys = keys);
-  }
-
-  /** A restarted node rebuilds its state from the log, so earlier results no longer apply. */
-  static DetectionView clearStateVerdict(DetectionView before, NodeId node) {
-    if (!before.states().containsKey(node)) {
-      return before;
-    }
-    return with(before, draft -> draft.states = draft.states.without(node));
   }
 
   // Recovery
@@ -221,7 +188,7 @@ final class DetectionReducer {
   /** A mutable copy of the state. */
   private static final class Draft {
     private NodeMap<FilesView> files;
-    private NodeMap<StateVerdict> states;
+    private KnownDamage damage;
     private Fact.@Nullable ReplicasDiffer difference;
     private List<Fact.KeysDiffer> keys;
     private NodeMap<Fact.JournalRecords> records;
@@ -234,7 +201,7 @@ final class DetectionReducer {
 
     Draft(DetectionView view) {
       files = NodeMap.copyOf(view.files());
-      states = NodeMap.copyOf(view.states());
+      damage = view.damage();
       difference = view.difference();
       keys = view.keys();
       records = NodeMap.copyOf(view.records());
@@ -249,7 +216,7 @@ final class DetectionReducer {
     DetectionView view() {
       return new DetectionView(
           files,
-          states,
+          damage,
           difference,
           keys,
           records,

@@ -70,17 +70,11 @@ record FactRouter(StateBuilder draft) {
       }
       case Fact.MembersSetUp _, Fact.KeysObserved _, Fact.SpaceAlarm _, Fact.StoreAlarm _ ->
           onExternalFact(record.fact());
-      case Fact.NodeFrozen f ->
-          draft.nodes.update(f.node(), card -> card.status = NodeStatus.FROZEN);
-      case Fact.NodeUnfrozen f ->
-          draft.nodes.update(f.node(), card -> card.status = NodeStatus.RUNNING);
-      case Fact.NodeAnswering f ->
-          draft.setSurroundings(draft.run.surroundings().withResponsive(f.node(), f.answers()));
+      case Fact.NodeFrozen _, Fact.NodeUnfrozen _, Fact.NodeAnswering _, Fact.TermAdvanced _ -> {}
       case Fact.RoleChanged f -> RaftReducer.onRoleChanged(draft, f);
-      case Fact.TermAdvanced f -> draft.nodes.update(f.node(), card -> card.term = f.term());
       case Fact.LeaderElected f -> RaftReducer.onLeaderElected(draft, f);
       case Fact.LeaderReady f -> RaftReducer.onLeaderReady(draft, f);
-      case Fact.SteppedDown f -> RaftReducer.onSteppedDown(draft, f.node(), f.term());
+      case Fact.SteppedDown f -> RaftReducer.onSteppedDown(draft, f.node());
       case Fact.LogCompacted f -> RaftReducer.onLogCompacted(draft, f);
       case Fact.NodesHosted f -> draft.setSurroundings(draft.run.surroundings().with(f));
       case Fact.ProcessFigures f -> draft.setSurroundings(draft.run.surroundings().with(f));
@@ -104,27 +98,27 @@ record FactRouter(StateBuilder draft) {
       case Fact.MessagesInFlight f -> draft.links = LinksReducer.onMessagesInFlight(draft.links, f);
       case Fact.MessageActedOn f -> draft.addMark(TimelineMark.Kind.MESSAGE, f.message().from());
       case Fact.LinkCut f ->
-          draft.links = LinksReducer.withCut(draft.links, new Link(f.from(), f.to()), true);
+          draft.links =
+              LinksReducer.withCut(
+                  draft.links, new Link(f.from(), f.to()), draft.cluster.links().cut());
       case Fact.LinkHealed f ->
-          draft.links = LinksReducer.withCut(draft.links, new Link(f.from(), f.to()), false);
+          draft.links =
+              LinksReducer.withCut(
+                  draft.links, new Link(f.from(), f.to()), draft.cluster.links().cut());
       case Fact.LinkDisturbed f -> draft.links = LinksReducer.onLinkDisturbed(draft.links, f);
       case Fact.ScrubProgress f ->
           draft.detection = DetectionReducer.onScanProgress(draft.detection, f);
-      case Fact.NodeScrubbed f -> {
-        draft.detection = DetectionReducer.onScanCompleted(draft.detection, f, draft.at);
-        draft.ledger = FaultLedgerReducer.onScanCompleted(draft.ledger, f, draft.at);
-      }
+      case Fact.NodeScrubbed f ->
+          draft.detection = DetectionReducer.onScanCompleted(draft.detection, f, draft.at);
       case Fact.DamageFound f -> {
-        draft.detection = DetectionReducer.onDamageFound(draft.detection, f, draft.at);
+        draft.detection = DetectionReducer.withoutScanProgress(draft.detection, f.node());
         draft.addMark(TimelineMark.Kind.DAMAGE, f.node());
       }
       case Fact.NodeQuarantined f -> NodeLifecycleReducer.onNodeQuarantined(draft, f);
       case Fact.JournalRecords f ->
           draft.detection = DetectionReducer.onJournalRecords(draft.detection, f);
-      case Fact.ReplicasAgree f -> {
-        draft.detection = DetectionReducer.onReplicasAgree(draft.detection, f);
-        draft.ledger = FaultLedgerReducer.onReplicasAgree(draft.ledger, f, draft.at);
-      }
+      case Fact.ReplicasAgree f ->
+          draft.detection = DetectionReducer.onReplicasAgree(draft.detection, f);
       case Fact.ReplicasDiffer f -> {
         draft.detection = DetectionReducer.onReplicasDiffer(draft.detection, f);
         f.suspects().forEach(node -> draft.addMark(TimelineMark.Kind.DAMAGE, node));
@@ -132,7 +126,6 @@ record FactRouter(StateBuilder draft) {
       case Fact.KeysDiffer f -> draft.detection = DetectionReducer.onKeysDiffer(draft.detection, f);
       case Fact.RepairChanged f -> {
         draft.detection = DetectionReducer.onRepairChanged(draft.detection, f, draft.at);
-        draft.ledger = FaultLedgerReducer.onRepairChanged(draft.ledger, f);
         draft.addMark(TimelineMark.Kind.REPAIR, f.node());
       }
       case Fact.BackupWritten f ->
@@ -144,10 +137,9 @@ record FactRouter(StateBuilder draft) {
           draft.detection = DetectionReducer.onBackupsCounted(draft.detection, f);
       case Fact.BackupRestored _, Fact.HistoryResumed _ -> {}
       case Fact.CommandRequested f -> onCommandRequested(f);
-      case Fact.CommandCompleted f -> {
-        draft.commands = FaultLedgerReducer.onCommandCompleted(draft.commands, f.id(), f.outcome());
-        draft.members = MembersReducer.onCommandCompleted(draft.members, f.id());
-      }
+      case Fact.CommandCompleted f ->
+          draft.commands =
+              FaultLedgerReducer.onCommandCompleted(draft.commands, f.id(), f.outcome());
       case Fact.FaultChanged f -> {
         draft.detection = DetectionReducer.onFaultChanged(draft.detection, f);
         draft.ledger = FaultLedgerReducer.onFaultChanged(draft.ledger, f, draft.at, draft.cause);
@@ -216,7 +208,6 @@ record FactRouter(StateBuilder draft) {
 
   private void onCommandRequested(Fact.CommandRequested f) {
     draft.commands = draft.commands.plus(new CommandView(f.id(), f.command(), draft.at, null));
-    draft.members = MembersReducer.onCommandRequested(draft.members, f.id(), f.command());
     if (!(f.command() instanceof LogbookCommand)) {
       draft.addMark(TimelineMark.Kind.COMMAND, null);
     } else if (f.command() instanceof LogbookCommand.WriteNote) {

@@ -1,7 +1,9 @@
 package io.lifeboat.console.application.state.reducer;
 
+import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.quorum.ElectionWinner;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.ServiceStatus;
@@ -19,37 +21,18 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderResolver {
   private LeaderResolver() {}
 
-  /**
-   * The winner of the highest term so far. {@code over} means that it certainly no longer leads.
-   */
-  record ElectionWinner(NodeId node, long term, boolean over) {
-
-    static ElectionWinner next(@Nullable ElectionWinner before, NodeId node, long term) {
-      return before == null || term > before.term()
-          ? new ElectionWinner(node, term, false)
-          : before;
-    }
-
-    /** Records that this node no longer leads any term up to this one. */
-    static @Nullable ElectionWinner over(@Nullable ElectionWinner before, NodeId node, long term) {
-      return before != null && before.node().equals(node) && term >= before.term()
-          ? new ElectionWinner(node, before.term(), true)
-          : before;
-    }
-  }
-
   static ServiceView service(
       List<NodeView> nodes,
-      Topology topology,
-      @Nullable ElectionWinner elected,
+      ClusterState cluster,
       boolean served,
       boolean givenUp,
       boolean storeRefuses,
       boolean complete,
       @Nullable Long unacknowledgedSinceMicros) {
-    NodeView leader = currentLeader(nodes, topology, elected);
-    NodeId leaderId = leader == null ? null : leader.node();
-    boolean ready = leader != null && leader.ready();
+    Topology topology = cluster.topology();
+    ElectionWinner elected = cluster.elected();
+    NodeId leaderId = cluster.leader();
+    boolean ready = leaderId != null && cluster.isReady(leaderId);
     int voters = topology.voters().size();
     int available = voters == 0 ? 0 : topology.availableCount(leaderId);
     int quorum = voters == 0 ? 0 : topology.quorum();
@@ -64,7 +47,7 @@ public final class LeaderResolver {
             ? ServiceStatus.UNKNOWN
             : down ? ServiceStatus.DOWN : degraded ? ServiceStatus.DEGRADED : ServiceStatus.UP,
         leaderId,
-        leader != null && elected != null
+        leaderId != null && elected != null
             ? elected.term()
             : highestTermOf(nodes, topology, elected),
         ready,
@@ -74,20 +57,6 @@ public final class LeaderResolver {
         margin,
         complete || margin < 0,
         downSinceMicros);
-  }
-
-  private static @Nullable NodeView currentLeader(
-      List<NodeView> nodes, Topology topology, @Nullable ElectionWinner elected) {
-    if (elected == null || elected.over() || !topology.canReachQuorum(elected.node())) {
-      return null;
-    }
-    for (NodeView node : nodes) {
-      // A leader reports a later term before it reports that it has stepped down.
-      if (node.node().equals(elected.node()) && node.term() <= elected.term()) {
-        return node;
-      }
-    }
-    return null;
   }
 
   /** Without a leader, the term of the members that could elect one. */

@@ -10,7 +10,6 @@ import io.lifeboat.console.application.state.LinksView;
 import io.lifeboat.console.application.state.TrafficView;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,14 +19,9 @@ import java.util.Set;
 final class LinksReducer {
   private LinksReducer() {}
 
-  static LinksView withCut(LinksView before, Link link, boolean cut) {
-    Set<Link> links = new HashSet<>(before.cut());
-    boolean changed = cut ? links.add(link) : links.remove(link);
-    if (!changed) {
-      return before;
-    }
+  static LinksView withCut(LinksView before, Link link, Set<Link> links) {
     LinkView was = before.link(link.from(), link.to());
-    return with(before, links, was.withFaults(cut, was.disturbances()));
+    return with(before, links, was.withFaults(links.contains(link), was.disturbances()));
   }
 
   static LinksView onLinkDisturbed(LinksView before, Fact.LinkDisturbed fact) {

@@ -4,7 +4,6 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
@@ -13,9 +12,7 @@ import io.lifeboat.console.application.state.LogsView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.RunView;
 import io.lifeboat.console.application.state.SurroundingsView;
-import io.lifeboat.console.application.state.reducer.LeaderResolver.ElectionWinner;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
-import java.util.List;
 import java.util.Set;
 
 /** Updates the state of a node's process, from its start to its end. */
@@ -40,7 +37,6 @@ final class NodeLifecycleReducer {
             f.runsOn(),
             SurroundingsView.NONE);
     draft.nodes.reset(f.nodes());
-    draft.members = MembersReducer.initialView(f.nodes());
   }
 
   static void onClusterStopped(StateBuilder draft) {
@@ -48,31 +44,21 @@ final class NodeLifecycleReducer {
   }
 
   static void onNodeStarting(StateBuilder draft, NodeId node) {
-    draft.detection = DetectionReducer.clearStateVerdict(draft.detection, node);
-    draft.ledger = FaultLedgerReducer.onNodeRestarted(draft.ledger, node);
     clearProcessState(draft, node);
     draft.nodes.update(
         node,
         card -> {
-          card.status = NodeStatus.STARTING;
-          // A restart does not give a wiped acceptor its vote back.
-          boolean rejoins =
-              draft.run.algorithm() == Algorithm.PAXOS && card.role == Role.PROMOTABLE;
-          card.role = rejoins ? Role.PROMOTABLE : Role.INACTIVE;
           card.leaderBelief = null;
-          card.ready = false;
           card.statusReason = null;
         });
   }
 
   static void onNodeStarted(StateBuilder draft, Fact.NodeStarted f) {
-    draft.detection = DetectionReducer.withQuarantine(draft.detection, f.node(), false);
+    draft.detection = DetectionReducer.withoutScanProgress(draft.detection, f.node());
     draft.logs = LogsReducer.onLogOpened(draft.logs, f.node(), f.lastLogIndex());
     draft.nodes.update(
         f.node(),
         card -> {
-          card.status = NodeStatus.RUNNING;
-          card.term = Math.max(card.term, f.term());
           card.lastLogIndex = f.lastLogIndex();
           card.statusReason = null;
         });
@@ -80,22 +66,12 @@ final class NodeLifecycleReducer {
 
   /** The node was not started, or its process has exited without a command. */
   static void onNodeFailed(StateBuilder draft, NodeId node, Phrase reason) {
-    draft.nodes.update(
-        node,
-        card -> {
-          card.status = NodeStatus.STOPPED;
-          card.statusReason = reason;
-        });
+    draft.nodes.update(node, card -> card.statusReason = reason);
   }
 
   static void onNodeQuarantined(StateBuilder draft, Fact.NodeQuarantined f) {
-    draft.detection = DetectionReducer.withQuarantine(draft.detection, f.node(), true);
-    draft.nodes.update(
-        f.node(),
-        card -> {
-          card.status = NodeStatus.QUARANTINED;
-          card.statusReason = f.explanation();
-        });
+    draft.detection = DetectionReducer.withoutScanProgress(draft.detection, f.node());
+    draft.nodes.update(f.node(), card -> card.statusReason = f.explanation());
   }
 
   static void onNodeEnded(StateBuilder draft, NodeId node, NodeStatus how) {
@@ -103,26 +79,16 @@ final class NodeLifecycleReducer {
       draft.detection = DetectionReducer.onNodeKilled(draft.detection, node);
     }
     clearProcessState(draft, node);
-    draft.elected = ElectionWinner.over(draft.elected, node, Long.MAX_VALUE);
-    draft.nodes.update(
-        node,
-        card -> {
-          card.status = how;
-          card.ready = false;
-          card.leaderBelief = null;
-        });
+    draft.nodes.update(node, card -> card.leaderBelief = null);
   }
 
   static void onNodeRemoved(StateBuilder draft, NodeId node) {
     onNodeEnded(draft, node, NodeStatus.REMOVED);
-    draft.members = MembersReducer.onNodeRemoved(draft.members, node);
     draft.detection = DetectionReducer.onNodeRemoved(draft.detection, node);
-    draft.ledger = FaultLedgerReducer.onNodeRemoved(draft.ledger, node);
     draft.logs = LogsReducer.onNodeRemoved(draft.logs, node);
     draft.nodes.update(
         node,
         card -> {
-          card.role = Role.INACTIVE;
           card.statusReason = null;
           card.commitIndex = 0;
           card.appliedIndex = 0;
@@ -132,23 +98,18 @@ final class NodeLifecycleReducer {
 
   static void onQuorumRecovered(StateBuilder draft, Fact.QuorumRecovered f) {
     f.retired().forEach(node -> onNodeRemoved(draft, node));
-    // The survivor reports a configuration whose index may be below the last committed one.
-    draft.members = MembersReducer.initialView(List.of(f.node()));
     draft.addMark(TimelineMark.Kind.REPAIR, f.node());
   }
 
-  /** Forgets all terms and indices, because the new history may use lower ones. */
+  /** Forgets all indices, because the new history may use lower ones. */
   static void onHistoryRestarted(StateBuilder draft, Fact.HistoryRestarted f) {
-    draft.elected = null;
     draft.digests = DigestTracker.EMPTY;
     draft.logs = LogsView.NONE;
     draft.elections = ElectionsView.NONE;
-    draft.members = MembersReducer.initialView(draft.members.voters().stream().sorted().toList());
     for (NodeView node : draft.nodes.views()) {
       draft.nodes.update(
           node.node(),
           card -> {
-            card.term = 0;
             card.commitIndex = 0;
             card.appliedIndex = 0;
             card.lastLogIndex = 0;

@@ -21,10 +21,6 @@ final class NodeViewBuilders {
     this.nodes = nodes;
   }
 
-  int size() {
-    return nodes.size();
-  }
-
   List<NodeView> views() {
     if (changed != null) {
       NodeView[] next = new NodeView[nodes.size()];

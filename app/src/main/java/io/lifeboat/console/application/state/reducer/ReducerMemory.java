@@ -4,7 +4,6 @@ import io.lifeboat.cluster.checker.SafetyChecker;
 import io.lifeboat.cluster.fact.FailoverTracker;
 import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
-import io.lifeboat.console.application.state.reducer.LeaderResolver.ElectionWinner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 record ReducerMemory(
     FailoverTracker failovers,
-    @Nullable ElectionWinner elected,
     @Nullable Long downSinceMicros,
     DigestTracker digests,
     AlarmEngine alarms,
@@ -28,7 +26,6 @@ record ReducerMemory(
   private static ReducerMemory blank(SafetyChecker checker) {
     return new ReducerMemory(
         FailoverTracker.start(),
-        null,
         null,
         DigestTracker.EMPTY,
         AlarmEngine.BLANK,
@@ -43,6 +40,6 @@ record ReducerMemory(
     return engine == alarms && history == story
         ? this
         : new ReducerMemory(
-            failovers, elected, downSinceMicros, digests, engine, checker, reachability, history);
+            failovers, downSinceMicros, digests, engine, checker, reachability, history);
   }
 }

@@ -1,10 +1,12 @@
 package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.checker.SafetyChecker;
+import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FailoverTracker;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.KnownDamage;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
@@ -40,6 +42,7 @@ final class ReducerStep {
     draft.at = record.atMicros();
     draft.cause = record.cause();
     draft.structureChanged = isStructural(record.fact());
+    updateCluster(record);
     router.route(record);
     draft.logs = draft.logs.with(draft.logs.committed().next(record.fact()));
     draft.detection = DetectionReducer.updateReplicas(draft.detection, record.fact(), draft.at);
@@ -52,6 +55,18 @@ final class ReducerStep {
     if (draft.structureChanged) {
       derived.update();
       draft.digestsChanged = true;
+    }
+  }
+
+  private void updateCluster(FactRecord record) {
+    ClusterState before = draft.cluster;
+    draft.cluster = before.next(record.fact(), draft.at);
+    draft.structureChanged |=
+        draft.cluster.nodes() != before.nodes() || draft.cluster.members() != before.members();
+    KnownDamage damage = draft.cluster.damage();
+    if (damage != before.damage()) {
+      draft.detection = DetectionReducer.withDamage(draft.detection, damage);
+      draft.ledger = FaultLedgerReducer.withDamage(draft.ledger, damage.injected());
     }
   }
 

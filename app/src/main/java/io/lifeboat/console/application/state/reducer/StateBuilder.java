@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state.reducer;
 import io.lifeboat.cluster.checker.SafetyChecker;
 import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.fact.FailoverTracker;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
@@ -18,7 +19,6 @@ import io.lifeboat.console.application.state.ElectionsView;
 import io.lifeboat.console.application.state.FaultsView;
 import io.lifeboat.console.application.state.LinksView;
 import io.lifeboat.console.application.state.LogsView;
-import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.state.RecordView;
 import io.lifeboat.console.application.state.RunView;
 import io.lifeboat.console.application.state.SafetyView;
@@ -26,7 +26,6 @@ import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.state.SurroundingsView;
 import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
-import io.lifeboat.console.application.state.reducer.LeaderResolver.ElectionWinner;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import io.lifeboat.console.application.state.timeline.TimelineView;
 import java.util.List;
@@ -43,7 +42,7 @@ final class StateBuilder {
   // The visible state
   final NodeViewBuilders nodes;
   RunView run;
-  MembersView members;
+  ClusterState cluster;
   ServiceView service;
   ElectionsView elections;
   LogsView logs;
@@ -62,7 +61,6 @@ final class StateBuilder {
 
   // Internal data
   FailoverTracker tracker;
-  @Nullable ElectionWinner elected;
   @Nullable Long downSinceMicros;
   DigestTracker digests;
   final AlarmEngine alarms;
@@ -80,7 +78,7 @@ final class StateBuilder {
     at = state.nowMicros();
     nodes = new NodeViewBuilders(state.nodes());
     run = state.run();
-    members = state.members();
+    cluster = state.cluster();
     service = state.service();
     elections = state.elections();
     logs = state.logs();
@@ -97,7 +95,6 @@ final class StateBuilder {
     failovers = state.record().failovers();
     commands = state.record().commands();
     tracker = memory.failovers();
-    elected = memory.elected();
     downSinceMicros = memory.downSinceMicros();
     digests = memory.digests();
     alarms = memory.alarms();
@@ -119,10 +116,6 @@ final class StateBuilder {
     structureChanged = true;
   }
 
-  @Nullable NodeId knownLeader() {
-    return elected == null || elected.over() ? null : elected.node();
-  }
-
   ConsoleReducer result() {
     ConsoleState state =
         new ConsoleState(
@@ -130,7 +123,7 @@ final class StateBuilder {
             sequence,
             at,
             nodes.views(),
-            members,
+            cluster,
             service,
             elections,
             logs,
@@ -147,7 +140,6 @@ final class StateBuilder {
             new RecordView(occurrences, failovers, commands));
     return new ConsoleReducer(
         state,
-        new ReducerMemory(
-            tracker, elected, downSinceMicros, digests, alarms, checker, reachability, story));
+        new ReducerMemory(tracker, downSinceMicros, digests, alarms, checker, reachability, story));
   }
 }

@@ -16,7 +16,7 @@ final class VotesReducer {
     VoteRoundView before = draft.elections.roundOf(f.from());
     draft.elections =
         ElectionsReducer.onVoteRequested(
-            draft.elections, f, draft.members.voters().size(), draft.at);
+            draft.elections, f, draft.cluster.members().voters().size(), draft.at);
     VoteRoundView after = draft.elections.roundOf(f.from());
     if (after != null && after.asked().size() == 1 && !after.equals(before)) {
       draft.addMark(
@@ -38,8 +38,7 @@ final class VotesReducer {
 
   private static void detectSplitVote(StateBuilder draft) {
     draft.elections =
-        ElectionsReducer.detectSplitVote(
-            draft.elections, draft.elected == null ? 0 : draft.elected.term());
+        ElectionsReducer.detectSplitVote(draft.elections, draft.cluster.highestWonTerm());
   }
 
   private static void updateVotes(StateBuilder draft, NodeId node) {

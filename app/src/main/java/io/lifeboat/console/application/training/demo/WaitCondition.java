@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
 import io.lifeboat.console.application.state.DetectionView;
@@ -82,9 +83,7 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
     return state.detection().difference() == null
         && state.nodes().stream()
             .allMatch(
-                node ->
-                    state.detection().stateOf(node.node()).integrity()
-                        == DetectionView.Integrity.INTACT);
+                node -> state.detection().stateOf(node.node()).integrity() == Integrity.INTACT);
   }
 
   private static boolean isNormal(ConsoleState state) {

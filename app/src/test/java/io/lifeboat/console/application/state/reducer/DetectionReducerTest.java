@@ -12,10 +12,10 @@ import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.ScanOccasion;
+import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageRun;
 import io.lifeboat.console.application.state.DetectionView;
-import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.Language;
@@ -61,7 +61,7 @@ class DetectionReducerTest {
         .extracting(Finding::part)
         .containsOnly(FilePart.JOURNAL);
     assertThat(List.of(N1, N2, N3)).filteredOn(view::isDamaged).containsExactly(N2);
-    assertThat(view.filesOf(N2).foundMicros()).isNotNull();
+    assertThat(view.filesOf(N2).verdict().foundMicros()).isNotNull();
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.lifeboat.console.application.state;
+package io.lifeboat.cluster.quorum;
 
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
