@@ -3,7 +3,11 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.palette.ButtonEntries;
 import io.lifeboat.console.ui.palette.PaletteEntry;
@@ -70,6 +74,22 @@ class PaletteButtonsTest extends WholeWindowTest {
 
     await("the fault", () -> firstEntry().possible());
     assertThat(onFx(this::firstEntry).name()).isEqualTo("Kill n3");
+  }
+
+  @Test
+  void repairsDamagedNodeAndNotSelectedOne() throws Exception {
+    NodeId damaged = NodeId.of(4);
+    cluster.tell(
+        new Fact.FaultChanged(
+            "f1", FaultKind.STATE, List.of(damaged), FaultPhase.COMPLETED, null, "price"));
+    await("the damage", () -> state().cluster().isDamaged(damaged));
+    awaitFrames();
+    click("node-n1");
+    press(KeyCode.SHORTCUT, KeyCode.K);
+    type("repair");
+    press(KeyCode.ENTER);
+
+    assertThat(cluster.asked()).containsExactly(new OperatorCommand.RebuildNode(damaged));
   }
 
   @Test

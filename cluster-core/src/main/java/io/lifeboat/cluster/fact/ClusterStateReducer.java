@@ -20,7 +20,7 @@ final class ClusterStateReducer {
     Connectivity links = state.links();
     KnownDamage damage = state.damage();
     return switch (fact) {
-      case Fact.NodeLevels f ->
+      case Fact.NodeLevels f when state.nodes().containsKey(f.node()) ->
           withTerm(state, f.node(), f.term()).with(members.withCommit(f.node(), f.commitIndex()));
       case Fact.ClusterStarting f -> ClusterState.of(f.consensus(), f.nodes());
 

@@ -7,6 +7,8 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.quorum.Topology;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -80,7 +82,14 @@ record LeaderLossContext(
    * Whether this member runs and can communicate with enough running members in both directions.
    */
   boolean canReachQuorum(NodeId node) {
-    return cluster.members().voters().isEmpty() || cluster.topology().canReachQuorum(node);
+    Topology topology = cluster.topology();
+    for (NodeId voter : topology.voters()) {
+      // Programs may pass the tracker only some facts, so a voter runs until one says otherwise.
+      if (cluster.node(voter).status() == NodeStatus.NEW) {
+        topology = topology.withRunning(voter);
+      }
+    }
+    return topology.voters().isEmpty() || topology.canReachQuorum(node);
   }
 
   boolean isInjectedBy(@Nullable CommandId command) {

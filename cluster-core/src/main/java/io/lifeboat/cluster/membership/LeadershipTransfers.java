@@ -8,7 +8,6 @@ import io.lifeboat.cluster.engine.BehindLeaderException;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.network.RefusedException;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
@@ -24,13 +23,7 @@ public record LeadershipTransfers(ClusterContext context) {
   private static final long TIMEOUT_MS = 3_000;
 
   public CompletableFuture<Outcome> transferTo(NodeHandle handle) {
-    NodeProcess process = handle.runningProcess();
-    if (process == null) {
-      return Outcomes.unavailable(handle);
-    }
-    if (process.lastReport().role() == Role.LEADER) {
-      return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.IS_LEADER, handle.node());
-    }
+    NodeProcess process = handle.requireProcess();
     if (!process.hasKnownLeader() && context.leader().isPresent()) {
       // The node would start an election at once and only disturb a leader that it cannot hear
       // from.

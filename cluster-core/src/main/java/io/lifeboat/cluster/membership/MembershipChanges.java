@@ -1,8 +1,10 @@
 package io.lifeboat.cluster.membership;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.NoSuchMemberException;
@@ -15,12 +17,11 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SupersededException;
-import io.lifeboat.cluster.quorum.Topology;
-import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.cluster.quorum.Membership;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,7 +48,6 @@ public final class MembershipChanges {
   private final NodeProcesses processes;
   private final BiConsumer<NodeId, CommandId> endpointAdded;
   private final PendingRemovals unsettled;
-  private @Nullable Phrase underWay;
   private Consumer<NodeHandle> whenAdded = handle -> {};
 
   /**
@@ -80,21 +80,21 @@ public final class MembershipChanges {
 
   /** Whether a change is in progress, so that another one would be refused. */
   public boolean isChanging() {
-    return underWay != null;
+    return context.memberChange() != null;
   }
 
-  /** Refuses a command because a change is in progress. */
-  public CompletableFuture<Outcome> rejectAsBusy() {
-    return Outcomes.fail(
-        FailReason.WRONG_STATE, Explanation.CHANGE_IN_PROGRESS, Objects.requireNonNull(underWay));
-  }
-
-  /** Marks the change as in progress until its outcome is known. */
-  private CompletableFuture<Outcome> trackChange(Phrase what, CompletableFuture<Outcome> change) {
-    underWay = what;
+  /** Starts a change unless it is refused. It is in progress until its outcome is known. */
+  private CompletableFuture<Outcome> change(
+      CommandId id, Command command, Supplier<CompletableFuture<Outcome>> start) {
+    Optional<Outcome.Fail> refused = context.refusal(command);
+    if (refused.isPresent()) {
+      return CompletableFuture.completedFuture(refused.get());
+    }
+    CompletableFuture<Outcome> change = start.get();
+    context.setMemberChange(Membership.Change.of(id, command));
     return change.handleAsync(
         (outcome, error) -> {
-          underWay = null;
+          context.setMemberChange(null);
           return error == null ? outcome : new Outcome.Info(Outcomes.reasonOf(error));
         },
         context::run);
@@ -103,27 +103,7 @@ public final class MembershipChanges {
   // Adding
 
   public CompletableFuture<Outcome> add(CommandId id, NodeId node) {
-    if (underWay != null) {
-      return rejectAsBusy();
-    }
-    CompletableFuture<Outcome> refused = validateAdd(node);
-    return refused != null ? refused : trackChange(Explanation.ADDING.of(node), join(id, node));
-  }
-
-  private @Nullable CompletableFuture<Outcome> validateAdd(NodeId node) {
-    if (node.isClient()) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.CLIENT_IS_NO_MEMBER);
-    }
-    boolean member = context.find(node).filter(handle -> !handle.isRemoved()).isPresent();
-    if (member) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_MEMBER, node);
-    }
-    if (!knownTopology().hasQuorum()) {
-      return rejectWithoutMajority(FailReason.NO_LEADER, Explanation.CANNOT_ADD_WITHOUT_QUORUM);
-    }
-    return context.leader().isEmpty()
-        ? Outcomes.fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_ADD, node)
-        : null;
+    return change(id, new OperatorCommand.AddNode(node), () -> join(id, node));
   }
 
   private CompletableFuture<Outcome> join(CommandId id, NodeId node) {
@@ -230,92 +210,26 @@ public final class MembershipChanges {
    * @param whenLate runs if the outcome was not known, and the node is removed afterwards
    */
   public CompletableFuture<Outcome> remove(CommandId id, NodeId node, Runnable whenLate) {
-    CompletableFuture<Outcome> refused = validateRemove(node);
-    return refused != null
-        ? refused
-        : trackChange(Explanation.REMOVING.of(node), leave(id, context.nodeHandle(node), whenLate));
+    return change(
+        id,
+        new OperatorCommand.RemoveNode(node),
+        () -> leave(id, context.nodeHandle(node), whenLate));
   }
 
   /** Removes a node unless a check refuses. No other change starts while the check runs. */
   public CompletableFuture<Outcome> removeUnless(
       CommandId id, NodeId node, Supplier<CompletableFuture<Outcome.@Nullable Fail>> check) {
-    CompletableFuture<Outcome> refused = validateRemove(node);
-    if (refused != null) {
-      return refused;
-    }
-    return trackChange(
-        Explanation.REMOVING.of(node),
-        check
-            .get()
-            .thenCompose(
-                refusal ->
-                    refusal == null
-                        ? leave(id, context.nodeHandle(node), () -> {})
-                        : CompletableFuture.completedFuture(refusal)));
-  }
-
-  /** The refusal that a removal of this node would get now, or null. */
-  public @Nullable CompletableFuture<Outcome> validateRemove(NodeId node) {
-    CompletableFuture<Outcome> refused = validateLeaving(node);
-    if (refused != null) {
-      return refused;
-    }
-    Topology now = knownTopology();
-    Topology left = now.withoutMember(node);
-    if (left.voters().isEmpty()) {
-      return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_MEMBER, node);
-    }
-    if (!now.hasQuorum()) {
-      return rejectWithoutMajority(FailReason.UNSAFE, Explanation.CANNOT_REMOVE_WITHOUT_QUORUM);
-    }
-    if (!left.hasQuorum()) {
-      return Outcomes.fail(
-          FailReason.UNSAFE,
-          Explanation.WOULD_LOSE_QUORUM,
-          node,
-          left.availableCount(null),
-          left.voters().size());
-    }
-    if (now.isLastCopy(node)) {
-      return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_INTACT_COPY, node);
-    }
-    return context.leader().isEmpty()
-        ? Outcomes.fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_REMOVE, node)
-        : null;
-  }
-
-  private @Nullable CompletableFuture<Outcome> validateLeaving(NodeId node) {
-    if (underWay != null) {
-      return rejectAsBusy();
-    }
-    NodeHandle handle = context.nodeHandle(node);
-    if (handle.isRemoved()) {
-      return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.ALREADY_REMOVED, node);
-    }
-    if (handle.isBusy()) {
-      return Outcomes.busy(handle);
-    }
-    return null;
-  }
-
-  /**
-   * A leader that has just been cut off does not know it yet, and accepts a change. Raft then
-   * commits it or rolls it back, which scenarios use to show unfinished changes.
-   */
-  private Topology knownTopology() {
-    Topology now = context.topology();
-    boolean isLeaderCutOff =
-        context.leader().filter(leader -> !now.canReachQuorum(leader.node())).isPresent();
-    return isLeaderCutOff ? now.withOnlyCut(Set.of()) : now;
-  }
-
-  /**
-   * Refuses a membership change for lack of a majority. The change is a log entry, so a majority
-   * must acknowledge it.
-   */
-  private CompletableFuture<Outcome> rejectWithoutMajority(FailReason reason, Explanation refusal) {
-    Topology now = knownTopology();
-    return Outcomes.fail(reason, refusal, now.availableCount(null), now.voters().size());
+    return change(
+        id,
+        new OperatorCommand.RemoveNode(node),
+        () ->
+            check
+                .get()
+                .thenCompose(
+                    refusal ->
+                        refusal == null
+                            ? leave(id, context.nodeHandle(node), () -> {})
+                            : CompletableFuture.completedFuture(refusal)));
   }
 
   /** Removes a node. If it is the leader, it first hands over, and the new leader removes it. */
@@ -424,6 +338,7 @@ public final class MembershipChanges {
       return;
     }
     processes.terminate(handle, NodeStatus.STOPPED);
+    context.publish(new Fact.NodeStopped(handle.node()), id);
     context.effects.recordChange(id, Explanation.DID_STOP, handle.node());
     context.schedule(LOOK_MS, () -> removeWhenLeaderKnown(id, handle, leftMs - LOOK_MS, result));
   }
@@ -459,11 +374,8 @@ public final class MembershipChanges {
   // Replacing
 
   public CompletableFuture<Outcome> replace(CommandId id, NodeId node, NodeId with) {
-    CompletableFuture<Outcome> refused = validateLeaving(node);
-    if (refused != null) {
-      return refused;
-    }
-    return add(id, with)
+    return context
+        .unlessRefused(new OperatorCommand.ReplaceNode(node, with), () -> add(id, with))
         .thenCompose(
             added -> {
               if (!(added instanceof Outcome.Ok)) {

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.membership;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.datadir.ReplacedFiles;
@@ -72,14 +73,9 @@ public final class NodeProcesses implements ProcessControl {
   // Start
 
   public CompletableFuture<Outcome> startManually(CommandId id, NodeHandle handle) {
-    if (handle.isBusy()) {
-      return Outcomes.busy(handle);
-    }
-    if (handle.isRemoved()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.REMOVED_SO_ADD, handle.node());
-    }
-    if (handle.isUpOrStarting()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_RUNNING, handle.node());
+    Optional<Outcome.Fail> refused = context.refusal(new OperatorCommand.StartNode(handle.node()));
+    if (refused.isPresent()) {
+      return CompletableFuture.completedFuture(refused.get());
     }
     List<ActiveFault> kills =
         Stream.of(FaultKind.KILL, FaultKind.MEMORY, FaultKind.DISK)
@@ -258,7 +254,10 @@ public final class NodeProcesses implements ProcessControl {
       attempt.handle.failStart();
     }
     NodeId node = attempt.handle.node();
-    context.publish(new Fact.NodeStartRefused(node, Outcomes.reasonOf(e)), attempt.cause);
+    // A late failure says nothing about a node that has been started again or removed.
+    if (!attempt.handle.isUpOrStarting() && !attempt.handle.isRemoved()) {
+      context.publish(new Fact.NodeStartRefused(node, Outcomes.reasonOf(e)), attempt.cause);
+    }
     attempt.result.completeExceptionally(
         new ExplainedIOException(Explanation.NOT_STARTED.of(node, Outcomes.reasonOf(e)), e));
   }
@@ -321,16 +320,13 @@ public final class NodeProcesses implements ProcessControl {
   }
 
   public CompletableFuture<Outcome> stop(CommandId id, NodeHandle handle) {
-    NodeProcess process = handle.runningProcess();
-    if (handle.isBusy()) {
-      return Outcomes.busy(handle);
-    }
-    if (process == null) {
-      return Outcomes.unavailable(handle);
+    Optional<Outcome.Fail> refused = context.refusal(new OperatorCommand.StopNode(handle.node()));
+    if (refused.isPresent()) {
+      return CompletableFuture.completedFuture(refused.get());
     }
     handle.beginOperation(Explanation.STOPPING);
     long generation = handle.generation();
-    return transferLeadership(id, handle, process)
+    return transferLeadership(id, handle, handle.requireProcess())
         .handleAsync((over, error) -> completeStop(id, handle, generation), context::run)
         .thenCompose(stopped -> stopped);
   }

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.membership;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
@@ -14,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -43,13 +45,9 @@ public final class RollingRestart {
     context.runningNodes().stream()
         .sorted(Comparator.comparing(handle -> handle.report().role() == Role.LEADER))
         .forEach(handle -> order.add(handle.node()));
-    if (order.size() < context.members().size()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALL_MUST_RUN);
-    }
-    for (NodeHandle handle : context.runningNodes()) {
-      if (handle.isBusy()) {
-        return Outcomes.unavailable(handle);
-      }
+    Optional<Outcome.Fail> refused = context.refusal(new OperatorCommand.RollingRestart(pauseMs));
+    if (refused.isPresent()) {
+      return CompletableFuture.completedFuture(refused.get());
     }
     if (isPartitioned()) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALL_MUST_BE_LINKED);

@@ -43,9 +43,6 @@ public final class ConnectionFaults {
   }
 
   public CompletableFuture<Outcome> refuse(CommandId id, NodeHandle handle, long durationMs) {
-    if (!handle.isRunning()) {
-      return Outcomes.unavailable(handle);
-    }
     if (lost.containsKey(handle.node())) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, handle.node());
     }

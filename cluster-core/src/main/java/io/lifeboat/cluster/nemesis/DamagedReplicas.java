@@ -2,7 +2,6 @@ package io.lifeboat.cluster.nemesis;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
-import io.lifeboat.cluster.quorum.Topology;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -16,9 +15,8 @@ public final class DamagedReplicas {
   private final Set<NodeId> badNextWrite = ConcurrentHashMap.newKeySet();
   private final Set<NodeId> leaving = ConcurrentHashMap.newKeySet();
 
-  /** Whether a majority of the voters would still have an intact copy. */
-  boolean canDamage(NodeId node, Topology now) {
-    return now.withSuspects(damaged().plus(node)).withSuspects(leaving).hasIntactMajority();
+  public NodeSet damagedOrLeaving() {
+    return damaged().or(NodeSet.copyOf(leaving));
   }
 
   /** Marks a copy that an operator gives up as soon as the others have been scanned. */

@@ -28,14 +28,8 @@ public record DiskFaults(
 
   public CompletableFuture<Outcome> wipe(
       CommandId id, NodeHandle handle, NemesisCommand.WipeDisk command) {
-    if (handle.isRemoved() || handle.isStarting()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.NO_FILES_TO_DAMAGE, handle.node());
-    }
     if (faults.isActive(handle.node(), FaultKind.WIPED_DISK)) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, handle.node());
-    }
-    if (!command.evenIfLast() && !damaged.canDamage(handle.node(), context.topology())) {
-      return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_FILES);
     }
     damaged.markFilesDamaged(handle.node());
     ActiveFault fault =
@@ -98,9 +92,6 @@ public record DiskFaults(
 
   public CompletableFuture<Outcome> slowDown(
       CommandId id, NodeHandle handle, NemesisCommand.SlowDisk command) {
-    if (!handle.isRunning()) {
-      return Outcomes.unavailable(handle);
-    }
     if (faults.isActive(handle.node(), FaultKind.SLOW_DISK)) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, handle.node());
     }

@@ -40,12 +40,6 @@ public final class FileFaults {
 
   public CompletableFuture<Outcome> damage(
       CommandId id, NodeHandle handle, NemesisCommand.DamageFiles command) {
-    if (handle.isRemoved() || handle.isStarting()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.NO_FILES_TO_DAMAGE, handle.node());
-    }
-    if (!command.evenIfLast() && !damaged.canDamage(handle.node(), context.topology())) {
-      return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_FILES);
-    }
     boolean intactBefore = !damaged.areFilesDamaged(handle.node());
     damaged.markFilesDamaged(handle.node());
     ActiveFault fault = faults.begin(FaultKind.FILES, handle.node(), id, 0, Injection.IRREVERSIBLE);

@@ -8,7 +8,6 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.nemesis.FaultLifecycle.Injection;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.node.ClusterContext;
@@ -92,9 +91,6 @@ public record IdentityFaults(
 
   private CompletableFuture<Outcome> connectAsStranger(CommandId id, NodeId node)
       throws IOException {
-    if (context.nodeHandle(node).status() != NodeStatus.RUNNING) {
-      return Outcomes.unavailable(context.nodeHandle(node));
-    }
     CompletableFuture<Boolean> answer =
         TcpEndpoints.probeAsStranger(
             context.network, node, security.isEnabled() ? security.strangerCredentials() : null);

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Faults that change the leader without touching processes. Runs on the conductor's thread. */
 public record LeadershipFaults(ClusterContext context, FaultLifecycle faults, LinkFaults links) {
-  private static final int LEAST_VOTERS = 3;
 
   public CompletableFuture<Outcome> stepDown(CommandId id, NodeHandle handle) {
     return injectOneShot(
@@ -51,10 +50,7 @@ public record LeadershipFaults(ClusterContext context, FaultLifecycle faults, Li
       NodeHandle handle,
       Function<NodeProcess, CompletableFuture<Void>> act,
       Explanation evidence) {
-    NodeProcess process = handle.process();
-    if (process == null) {
-      return Outcomes.unavailable(handle);
-    }
+    NodeProcess process = handle.requireProcess();
     ActiveFault fault = faults.begin(kind, handle.node(), id, 0, Injection.IRREVERSIBLE);
     return act.apply(process)
         .handleAsync(
@@ -75,10 +71,7 @@ public record LeadershipFaults(ClusterContext context, FaultLifecycle faults, Li
     List<NodeId> voters = context.members();
     Optional<NodeHandle> leader = context.leader();
     NodeProcess process = leader.map(NodeHandle::process).orElse(null);
-    if (voters.size() < LEAST_VOTERS) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.SPLIT_VOTE_NEEDS_THREE);
-    }
-    if (process == null) {
+    if (process == null) { // it has stepped down at this moment
       return Outcomes.fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_SPLIT);
     }
     List<List<NodeId>> groups = LinkShapes.splitVoteGroups(voters, leader.get().node());

@@ -23,7 +23,6 @@ import io.lifeboat.cluster.network.MessageInterceptor;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -52,7 +51,6 @@ public final class LinkFaults {
   // Shapes
 
   public CompletableFuture<Outcome> isolate(CommandId id, NodeId node, long durationMs) {
-    context.nodeHandle(node);
     if (faults.isActive(node, FaultKind.ISOLATE)) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_ISOLATED, node);
     }
@@ -68,13 +66,6 @@ public final class LinkFaults {
   }
 
   public CompletableFuture<Outcome> partition(CommandId id, NemesisCommand.PartitionNodes command) {
-    Set<NodeId> both = new HashSet<>(command.groupA());
-    both.retainAll(command.groupB());
-    if (command.groupA().isEmpty() || command.groupB().isEmpty() || !both.isEmpty()) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.TWO_GROUPS_NEEDED);
-    }
-    checkEndpoints(command.groupA());
-    checkEndpoints(command.groupB());
     return disturb(
         id,
         FaultKind.PARTITION,
@@ -85,19 +76,12 @@ public final class LinkFaults {
   }
 
   public CompletableFuture<Outcome> bridge(CommandId id, NodeId bridge, long durationMs) {
-    context.nodeHandle(bridge);
     Set<Link> links = LinkShapes.bridge(context.members(), bridge);
-    if (links.isEmpty()) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.BRIDGE_NEEDS_THREE);
-    }
     return disturb(id, FaultKind.BRIDGE, List.of(bridge), links, LinkEffect.CUT, durationMs);
   }
 
   public CompletableFuture<Outcome> majoritiesRing(CommandId id, long durationMs) {
     Set<Link> links = LinkShapes.majoritiesRing(context.members());
-    if (links.isEmpty()) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.RING_NEEDS_FOUR);
-    }
     return disturb(
         id, FaultKind.MAJORITIES_RING, context.members(), links, LinkEffect.CUT, durationMs);
   }
@@ -139,20 +123,20 @@ public final class LinkFaults {
   // Effects
 
   public CompletableFuture<Outcome> disturb(CommandId id, NemesisCommand.DisturbLinks command) {
-    return injectOnLinks(
+    return inject(
         id,
         FaultKind.LINKS,
-        command.links(),
+        endpointsOf(command.links()),
         fault ->
             new LinkFaultRule(fault, command.links(), command.kinds(), command.effect(), false),
         command.durationMs());
   }
 
   public CompletableFuture<Outcome> hold(CommandId id, NemesisCommand.HoldMessages command) {
-    return injectOnLinks(
+    return inject(
         id,
         FaultKind.HOLD,
-        command.links(),
+        endpointsOf(command.links()),
         fault -> new LinkFaultRule(fault, command.links(), command.kinds(), LinkEffect.NONE, true),
         command.durationMs());
   }
@@ -175,31 +159,6 @@ public final class LinkFaults {
         id);
     faults.markRunning(fault);
     return fault;
-  }
-
-  /** Injects a fault on links that the user has chosen, unless they are invalid. */
-  private CompletableFuture<Outcome> injectOnLinks(
-      CommandId id,
-      FaultKind kind,
-      Set<Link> links,
-      Function<String, LinkFaultRule> rule,
-      long durationMs) {
-    if (links.isEmpty()) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.LINK_NEEDED);
-    }
-    checkEndpoints(endpointsOf(links));
-    if (links.stream().anyMatch(link -> link.from().equals(link.to()))) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.NO_LINK_TO_ITSELF);
-    }
-    return inject(id, kind, endpointsOf(links), rule, durationMs);
-  }
-
-  private void checkEndpoints(Collection<NodeId> endpoints) {
-    for (NodeId endpoint : endpoints) {
-      if (!endpoint.isClient()) {
-        context.nodeHandle(endpoint);
-      }
-    }
   }
 
   private static List<NodeId> endpointsOf(Set<Link> links) {
@@ -317,10 +276,6 @@ public final class LinkFaults {
 
   public CompletableFuture<Outcome> interceptNext(
       CommandId id, NemesisCommand.CatchMessage command) {
-    checkEndpoints(List.of(command.from(), command.to()));
-    if (command.action() == MessageAction.RELEASE || command.from().equals(command.to())) {
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.MESSAGE_ACTIONS);
-    }
     ActiveFault fault =
         faults.register(
             FaultKind.MESSAGE,

@@ -36,9 +36,7 @@ public record MachineFaults(
   /** Exhausts the memory or fills the disk. */
   public CompletableFuture<Outcome> exhaustResource(
       CommandId id, NodeHandle handle, FaultKind kind, long durationMs) {
-    if (!(handle.process() instanceof ExternalNodeProcess process) || !handle.isRunning()) {
-      return Outcomes.unavailable(handle);
-    }
+    ExternalNodeProcess process = (ExternalNodeProcess) handle.requireProcess();
     if (faults.isActive(handle.node(), kind)) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, handle.node());
     }

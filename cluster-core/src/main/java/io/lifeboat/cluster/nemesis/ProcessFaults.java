@@ -3,6 +3,7 @@ package io.lifeboat.cluster.nemesis;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fact.Fact;
@@ -25,8 +26,10 @@ public record ProcessFaults(
     ClusterContext context, FaultLifecycle faults, ProcessControl processes) {
 
   public CompletableFuture<Outcome> kill(CommandId id, NodeHandle handle, long durationMs) {
-    if (!handle.isUpOrStarting()) {
-      return Outcomes.unavailable(handle);
+    Optional<Outcome.Fail> refused =
+        context.refusal(new NemesisCommand.KillNode(handle.node(), durationMs));
+    if (refused.isPresent()) {
+      return CompletableFuture.completedFuture(refused.get());
     }
     Optional<Phrase> refusal =
         Optional.ofNullable(handle.process())
@@ -75,8 +78,8 @@ public record ProcessFaults(
   }
 
   public CompletableFuture<Outcome> freeze(CommandId id, NodeHandle handle, long durationMs) {
-    NodeProcess process = handle.runningProcess();
-    if (process == null || handle.busyWith() == Explanation.STOPPING) {
+    NodeProcess process = handle.requireProcess();
+    if (handle.busyWith() == Explanation.STOPPING) {
       return Outcomes.unavailable(handle);
     }
     Optional<Phrase> refusal = process.refusalReason(FaultKind.FREEZE);

@@ -23,7 +23,7 @@ public record QuotaFaults(
   private static final long RETRY_MS = 200;
 
   public CompletableFuture<Outcome> inject(CommandId id, NodeHandle handle, long durationMs) {
-    if (!handle.isRunning() || handle.isBusy()) {
+    if (handle.isBusy()) {
       return Outcomes.unavailable(handle);
     }
     if (!faults.faultsOfKind(FaultKind.QUOTA).isEmpty()) {

@@ -20,6 +20,7 @@ import io.lifeboat.cluster.node.Replica;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -55,10 +56,8 @@ public final class StateFaults {
       NemesisCommand.ChangeState command,
       Function<String, CompletableFuture<Outcome>> write) {
     String initial = command.initial();
-    NodeProcess process = handle.process();
-    if (initial == null
-        || process == null
-        || (!command.evenIfLast() && !damaged.canDamage(handle.node(), context.topology()))) {
+    NodeProcess process = handle.requireProcess();
+    if (initial == null) {
       return change(id, handle, command);
     }
     // A second flip would undo the first.
@@ -102,13 +101,11 @@ public final class StateFaults {
 
   private CompletableFuture<Outcome> change(
       CommandId id, NodeHandle handle, NemesisCommand.ChangeState command) {
-    NodeProcess process = handle.process();
-    if (process == null) {
-      return Outcomes.unavailable(handle);
+    Optional<Outcome.Fail> refused = context.refusal(command);
+    if (refused.isPresent()) {
+      return CompletableFuture.completedFuture(refused.get());
     }
-    if (!command.evenIfLast() && !damaged.canDamage(handle.node(), context.topology())) {
-      return rejectAsUnsafe(handle);
-    }
+    NodeProcess process = handle.requireProcess();
     ActiveFault fault = faults.begin(FaultKind.STATE, handle.node(), id, 0, Injection.IRREVERSIBLE);
     boolean intactBefore = !damaged.isStateDamaged(handle.node());
     damaged.markStateDamaged(handle.node());
@@ -154,13 +151,7 @@ public final class StateFaults {
 
   public CompletableFuture<Outcome> corruptNextWrite(
       CommandId id, NodeHandle handle, NemesisCommand.ApplyWrongly command) {
-    NodeProcess process = handle.process();
-    if (process == null) {
-      return Outcomes.unavailable(handle);
-    }
-    if (!command.evenIfLast() && !damaged.canDamage(handle.node(), context.topology())) {
-      return rejectAsUnsafe(handle);
-    }
+    NodeProcess process = handle.requireProcess();
     if (faults.isActive(handle.node(), FaultKind.WRONG_APPLY)) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.WRONG_WRITE_PENDING, handle.node());
     }
@@ -223,10 +214,6 @@ public final class StateFaults {
       }
       return null;
     }
-  }
-
-  private static CompletableFuture<Outcome> rejectAsUnsafe(NodeHandle handle) {
-    return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_REPLICAS, handle.node());
   }
 
   private static String quoteValue(String value) {

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 /** Changes a value in the store of an external engine's member. Runs on the conductor's thread. */
 public record StoreFaults(ClusterContext context, FaultLifecycle faults, ExternalCluster cluster) {
   public CompletableFuture<Outcome> corrupt(CommandId id, NodeHandle node) {
-    if (!node.isRunning() || node.isBusy()) {
+    if (node.isBusy()) {
       return Outcomes.unavailable(node);
     }
     ActiveFault fault = faults.begin(FaultKind.FILES, node.node(), id, 0, Injection.IRREVERSIBLE);

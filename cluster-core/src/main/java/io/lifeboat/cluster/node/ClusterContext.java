@@ -1,24 +1,34 @@
 package io.lifeboat.cluster.node;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.NodeSetup;
+import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.fact.CommittedLog;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.fact.ObservedFactSink;
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
+import io.lifeboat.cluster.quorum.Connectivity;
+import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.cluster.refusal.Refusals;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -60,7 +70,9 @@ public final class ClusterContext {
   public final CommandEffects effects = new CommandEffects();
   private final ScheduledThreadPoolExecutor thread;
   private volatile @Nullable CurrentLeader leading;
-  private final TopologyMonitor monitor = new TopologyMonitor();
+  private final ClusterStateMonitor monitor;
+  private Membership.@Nullable Change memberChange;
+  private Supplier<NodeSet> injectedDamage = () -> NodeSet.NONE;
   private final AtomicReference<CommittedLog> committed = new AtomicReference<>(CommittedLog.NONE);
   private volatile Predicate<NodeId> isDamaged = node -> false;
   private volatile boolean ready;
@@ -77,7 +89,8 @@ public final class ClusterContext {
     this.config = config;
     this.engine = Engine.of(config.engine());
     this.facts = new ObservedFactSink(facts);
-    this.facts.observe(monitor::onFact);
+    this.monitor = new ClusterStateMonitor(config.algorithm());
+    this.facts.observe(fact -> monitor.onFact(fact, facts.nowMicros()));
     this.facts.observe(fact -> committed.updateAndGet(before -> before.next(fact)));
     this.data = data;
     this.tcp = tcp;
@@ -144,7 +157,49 @@ public final class ClusterContext {
 
   /** The members, their links and their known damage. Call this on the conductor's thread. */
   public Topology topology() {
-    return monitor.topology(this, isDamaged);
+    return monitor.state(this, isDamaged).topology();
+  }
+
+  /** Why this command is impossible now. Call this on the conductor's thread. */
+  public Optional<Outcome.Fail> refusal(Command command) {
+    ClusterState now = monitor.state(this, isDamaged);
+    return Refusals.of(
+        command,
+        switch (command) {
+          case NemesisCommand _ -> now.with(now.damage().withDistrusted(injectedDamage.get()));
+          // A leader that has just been cut off does not know it yet, and accepts a change. Raft
+          // then
+          // commits it or rolls it back, which scenarios use to show unfinished changes.
+          case OperatorCommand.AddNode _,
+              OperatorCommand.RemoveNode _,
+              OperatorCommand.ReplaceNode _,
+              OperatorCommand.RebuildNode _
+              when now.algorithm() == Algorithm.RAFT
+                  && now.claimant() != null
+                  && now.leader() == null ->
+              now.with(Connectivity.FULL);
+          default -> now;
+        });
+  }
+
+  /** Starts the action that carries out a command, unless the command is refused. */
+  public CompletableFuture<Outcome> unlessRefused(
+      Command command, Supplier<CompletableFuture<Outcome>> action) {
+    return refusal(command).map(CompletableFuture::<Outcome>completedFuture).orElseGet(action);
+  }
+
+  /** The change of members that is in progress, or null. */
+  public Membership.@Nullable Change memberChange() {
+    return memberChange;
+  }
+
+  public void setMemberChange(Membership.@Nullable Change change) {
+    memberChange = change;
+  }
+
+  /** Sets the copies that further faults must count as lost. */
+  public void setInjectedDamage(Supplier<NodeSet> nodes) {
+    injectedDamage = nodes;
   }
 
   /** What the nodes have reported as committed. Callable from any thread. */

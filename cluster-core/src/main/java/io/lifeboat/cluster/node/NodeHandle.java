@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.node;
 
+import com.google.common.base.Preconditions;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.JournaledNodeProcess;
 import io.lifeboat.cluster.engine.NodeProcess;
@@ -9,8 +10,10 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.quorum.NodeState;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of one node, kept over restarts of its process. It changes only through the transitions
  * below, on the conductor's thread unless a method says otherwise. Other threads may read slightly
- * old values.
+ * old values. An illegal transition throws an {@link IllegalStateException}.
  */
 public final class NodeHandle {
   private final NodeId node;
@@ -59,18 +62,19 @@ public final class NodeHandle {
    * @return the {@link #generation} of this start
    */
   public long beginStart(CompletableFuture<Void> result) {
-    status = NodeStatus.STARTING;
+    moveTo(NodeStatus.STARTING, !isUpOrStarting() && !isRemoved());
     started = result;
     return ++generation;
   }
 
   /** The start has failed, and left no process. */
   public void failStart() {
-    status = NodeStatus.STOPPED;
+    moveTo(NodeStatus.STOPPED, isStarting());
   }
 
   /** The start has succeeded. From now on the node may vote. */
   public void attach(NodeProcess opened) {
+    requireLegal(NodeStatus.RUNNING, isStarting());
     process = opened;
     status = NodeStatus.RUNNING;
     tookPart = true;
@@ -78,7 +82,7 @@ public final class NodeHandle {
 
   /** The process has stopped answering, or answers again. */
   public void setFrozen(boolean frozen) {
-    status = frozen ? NodeStatus.FROZEN : NodeStatus.RUNNING;
+    moveTo(frozen ? NodeStatus.FROZEN : NodeStatus.RUNNING, process != null);
   }
 
   /**
@@ -89,8 +93,9 @@ public final class NodeHandle {
    * @return the process, which the caller must close, or null
    */
   public @Nullable NodeProcess terminate(NodeStatus end) {
+    boolean endsProcess = end == NodeStatus.STOPPED || end == NodeStatus.KILLED;
+    moveTo(end, end == NodeStatus.REMOVED || (endsProcess && !isRemoved()));
     generation++;
-    status = end;
     busyWith = null;
     NodeProcess ended = detachProcess();
     if (end == NodeStatus.REMOVED) {
@@ -98,6 +103,15 @@ public final class NodeHandle {
       leaving = false;
     }
     return ended;
+  }
+
+  private void moveTo(NodeStatus next, boolean isLegal) {
+    requireLegal(next, isLegal);
+    status = next;
+  }
+
+  private void requireLegal(NodeStatus next, boolean isLegal) {
+    Preconditions.checkState(isLegal, "%s cannot change from %s to %s", node, status, next);
   }
 
   private synchronized @Nullable NodeProcess detachProcess() {
@@ -130,6 +144,11 @@ public final class NodeHandle {
   /** The process, frozen or not, or null. */
   public @Nullable NodeProcess process() {
     return process;
+  }
+
+  /** The process, for a command that is refused without one. */
+  public NodeProcess requireProcess() {
+    return Objects.requireNonNull(process);
   }
 
   /** The process unless it is frozen, or null. */
@@ -197,13 +216,11 @@ public final class NodeHandle {
 
   /** Why a command that needs a running node is refused. */
   public Explanation unavailableReason() {
-    if (status == NodeStatus.FROZEN) {
-      return Explanation.IS_FROZEN;
-    }
-    if (status == NodeStatus.STARTING) {
-      return Explanation.IS_STARTING;
-    }
-    return busyWith == null ? Explanation.NOT_RUNNING : busyWith;
+    return state().unavailableReason();
+  }
+
+  NodeState state() {
+    return new NodeState(status, Role.INACTIVE, 0, busyWith);
   }
 
   // Membership
@@ -216,13 +233,14 @@ public final class NodeHandle {
 
   /** The node is added to a running cluster. */
   public void joinAsLearner() {
+    admit();
     added = true;
     learner = true;
   }
 
   /** A user has added the node with an external engine's tools. It has no process yet. */
   public void admit() {
-    status = NodeStatus.STOPPED;
+    moveTo(NodeStatus.STOPPED, status == NodeStatus.NEW || isRemoved());
     added = false;
   }
 
@@ -285,12 +303,12 @@ public final class NodeHandle {
 
   /** The files of a node without a process are damaged. */
   public void quarantine() {
-    status = NodeStatus.QUARANTINED;
+    moveTo(NodeStatus.QUARANTINED, process == null && !isRemoved());
   }
 
   /** The files are repaired, so that the node may be started. */
   public void liftQuarantine() {
-    status = NodeStatus.STOPPED;
+    moveTo(NodeStatus.STOPPED, isQuarantined());
   }
 
   public boolean isQuarantined() {

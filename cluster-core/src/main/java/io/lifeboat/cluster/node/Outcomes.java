@@ -33,11 +33,6 @@ public final class Outcomes {
     return CompletableFuture.completedFuture(new Outcome.Fail(reason, explanation));
   }
 
-  /** Refuses a command because of the operation in progress on the node. */
-  public static CompletableFuture<Outcome> busy(NodeHandle handle) {
-    return fail(FailReason.WRONG_STATE, Objects.requireNonNull(handle.busyWith()), handle.node());
-  }
-
   /** Refuses a command that needs a running node, with the state that the node is in. */
   public static CompletableFuture<Outcome> unavailable(NodeHandle handle) {
     return fail(FailReason.WRONG_STATE, handle.unavailableReason(), handle.node());

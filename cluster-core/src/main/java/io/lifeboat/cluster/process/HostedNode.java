@@ -87,6 +87,7 @@ final class HostedNode implements LeaderListener {
     handle = context.addNode(self);
     handle.restoreMembership(false, open.tookPart());
     handle.wipeAtStart(open.wipe());
+    handle.beginStart(CompletableFuture.completedFuture(null));
     process = (LocalNodeProcess) factory.open(handle, open.cause(), this::exitBroken);
     handle.attach(process);
     replica = new ReplicaReporter(process.probe(), console);

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.filescan.ScanFindings;
 import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.SwitchName;
@@ -226,6 +227,9 @@ public final class AutoRepair {
    * Quarantines a node that ran with damaged files, and repairs it. It stays stopped until then.
    */
   private CompletableFuture<Outcome> quarantineAndRepair(CommandId id, NodeHandle handle) {
+    if (handle.status() != NodeStatus.STOPPED) { // an operator was quicker
+      return Outcomes.unavailable(handle);
+    }
     Phrase reason =
         findings
             .damage(handle.node())

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.recovery;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.datadir.DataDirectory;
@@ -14,7 +15,6 @@ import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.journal.ScanOptions;
 import io.lifeboat.cluster.journal.StableScan;
-import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -35,7 +35,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 
 /**
  * Recovers a lost quorum from one survivor (decision 30): stops all members, sets their files
@@ -47,7 +46,6 @@ import java.util.function.Function;
 public record QuorumRecovery(
     ClusterContext context,
     NodeProcesses processes,
-    MembershipChanges membership,
     EngineClient sessions,
     WriteLedger writes,
     Runnable onStateReplaced) {
@@ -78,49 +76,22 @@ public record QuorumRecovery(
 
   /** Checks the survivor's files before it stops any node, so that a refusal changes nothing. */
   public CompletableFuture<Outcome> recover(CommandId id, NodeHandle survivor) {
-    return ifAllowed(
-        survivor,
-        members ->
-            survivor
-                .filesFree()
-                .handleAsync((free, closeError) -> findObstacle(survivor.node()), FILE_THREAD)
-                .thenComposeAsync(
-                    obstacle ->
-                        obstacle.isPresent()
-                            ? Outcomes.fail(FailReason.UNSAFE, obstacle.get())
-                            : ifAllowed(survivor, current -> stopAndRecover(id, survivor, current)),
-                    context::run));
-  }
-
-  private CompletableFuture<Outcome> ifAllowed(
-      NodeHandle survivor, Function<List<NodeHandle>, CompletableFuture<Outcome>> withMembers) {
-    List<NodeHandle> members = context.members().stream().map(context::nodeHandle).toList();
-    if (survivor.isRemoved()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.WAS_REMOVED, survivor.node());
-    }
-    if (context.topology().hasQuorum()) {
-      return Outcomes.fail(FailReason.UNSAFE, Explanation.QUORUM_EXISTS);
-    }
-    if (survivor.isQuarantined()) {
-      return Outcomes.fail(FailReason.UNSAFE, Explanation.SURVIVOR_DAMAGED, survivor.node());
-    }
-    if (membership.isChanging()) {
-      return membership.rejectAsBusy();
-    }
-    for (NodeHandle member : members) {
-      if (member.isBusy()) {
-        return Outcomes.busy(member);
-      }
-      if (member.isStarting()) {
-        return Outcomes.unavailable(member);
-      }
-    }
-    return withMembers.apply(members);
+    return survivor
+        .filesFree()
+        .handleAsync((free, closeError) -> findObstacle(survivor.node()), FILE_THREAD)
+        .thenComposeAsync(
+            obstacle ->
+                obstacle.isPresent()
+                    ? Outcomes.fail(FailReason.UNSAFE, obstacle.get())
+                    : context.unlessRefused(
+                        new OperatorCommand.RecoverQuorum(survivor.node()),
+                        () -> stopAndRecover(id, survivor)),
+            context::run);
   }
 
   @SuppressWarnings("ReferenceEquality") // A wipe replaces the future.
-  private CompletableFuture<Outcome> stopAndRecover(
-      CommandId id, NodeHandle survivor, List<NodeHandle> members) {
+  private CompletableFuture<Outcome> stopAndRecover(CommandId id, NodeHandle survivor) {
+    List<NodeHandle> members = context.members().stream().map(context::nodeHandle).toList();
     CompletableFuture<Void> decided = new CompletableFuture<>();
     processes.holdStartsUntil(decided);
     List<NodeHandle> running = members.stream().filter(member -> member.process() != null).toList();

@@ -64,10 +64,6 @@ final class RepairPreconditions {
     if (isParty || (copiesState && !disputed.isEmpty())) {
       return Optional.of(Explanation.STATE_DISPUTED.of(disputed));
     }
-    return riskToLastCopy(node);
-  }
-
-  Optional<Phrase> riskToLastCopy(NodeId node) {
     return context.topology().isLastCopy(node) && context.members().size() > 1
         ? Optional.of(Explanation.LAST_INTACT_COPY.of(node))
         : Optional.empty();

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.checksum.ReplicaArbiter;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.datadir.ReplacedFiles;
 import io.lifeboat.cluster.engine.Engine;
@@ -13,7 +14,6 @@ import io.lifeboat.cluster.filescan.ScanFindings;
 import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
@@ -157,23 +157,18 @@ public final class RepairService {
     if (underWay != null) {
       return rejectAsBusy();
     }
-    if (handle.isRemoved()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.REMOVED_SO_ADD, handle.node());
-    }
     boolean endsDispute = undoesFault && arbiter.disputed().contains(handle.node());
     Optional<Phrase> risk =
-        endsDispute
-            ? preconditions.riskToLastCopy(handle.node())
-            : preconditions.riskToData(handle.node());
+        endsDispute ? Optional.empty() : preconditions.riskToData(handle.node());
     if (risk.isPresent()) {
       return Outcomes.fail(FailReason.UNSAFE, risk.get());
     }
     boolean copiesState = context.engine.has(Engine.Capability.STATE_COPY);
     StateCopyRebuild copy = new StateCopyRebuild(context, processes, this::forgetDamage);
-    CompletableFuture<Outcome> refused =
-        copiesState ? copy.validate(handle) : membership.validateRemove(handle.node());
-    if (refused != null) {
-      return refused;
+    Optional<Outcome.Fail> refused =
+        context.refusal(new OperatorCommand.RebuildNode(handle.node()));
+    if (refused.isPresent()) {
+      return CompletableFuture.completedFuture(refused.get());
     }
     Outcome stillNeeded = removals.refusal(handle.node());
     if (stillNeeded != null) {
@@ -254,12 +249,13 @@ public final class RepairService {
     if (underWay != null) {
       return rejectAsBusy();
     }
-    boolean ended =
-        handle.isQuarantined()
-            || handle.status() == NodeStatus.STOPPED
-            || handle.status() == NodeStatus.KILLED;
-    if (!ended || handle.process() != null || handle.isBusy() || !handle.filesFree().isDone()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.MUST_BE_STOPPED, handle.node());
+    Optional<Outcome.Fail> refused =
+        context.refusal(new OperatorCommand.RepairRecords(handle.node()));
+    if (refused.isPresent()) {
+      return CompletableFuture.completedFuture(refused.get());
+    }
+    if (!handle.filesFree().isDone()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FILES_IN_USE, handle.node());
     }
     Long found = foundMicros(handle.node());
     underWay = handle.node();

@@ -8,21 +8,16 @@ import io.lifeboat.cluster.datadir.ReplacedFiles;
 import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rebuilds a replica of an engine with fixed members. A running voter still has its promises in
@@ -36,24 +31,7 @@ record StateCopyRebuild(
 
   private static final long VOTE_LIMIT_MS = 20_000;
 
-  /** The refusal that a rebuild of this node gets now, or null. */
-  @Nullable CompletableFuture<Outcome> validate(NodeHandle handle) {
-    if (handle.isBusy()) {
-      return Outcomes.busy(handle);
-    }
-    if (handle.status() == NodeStatus.FROZEN || handle.isStarting()) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.PAXOS_NOT_READY, handle.node());
-    }
-    Topology now = context.topology();
-    if (!now.running().contains(handle.node())) {
-      return validateWipe(handle, now);
-    }
-    return now.sourcesFor(handle.node()).isEmpty()
-        ? Outcomes.fail(FailReason.UNSAFE, Explanation.REPAIR_NEEDS_SOURCE, handle.node())
-        : null;
-  }
-
-  /** Call this only if {@link #validate} has no objection. */
+  /** Call this only if the rebuild is not refused. */
   CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle handle) {
     CompletableFuture<Outcome> rebuilt =
         handle.process() instanceof StateCopyingNodeProcess host
@@ -107,27 +85,6 @@ record StateCopyRebuild(
                 ? startWiped(id, handle)
                 : CompletableFuture.completedFuture(outcome),
         context::run);
-  }
-
-  /** The files are deleted only if the node can rejoin as things stand. */
-  private @Nullable CompletableFuture<Outcome> validateWipe(NodeHandle handle, Topology now) {
-    int needed = Quorum.blockingSize(now.voters().size());
-    if (now.running().size() < needed) {
-      return Outcomes.fail(
-          FailReason.UNSAFE, Explanation.PAXOS_TOO_FEW_VOTERS, needed, now.running().size());
-    }
-    List<NodeId> silent =
-        otherNodes(handle)
-            .filter(other -> !hasNoProcess(other))
-            .filter(
-                other ->
-                    other.status() == NodeStatus.FROZEN
-                        || !now.isLinked(handle.node(), other.node()))
-            .map(NodeHandle::node)
-            .toList();
-    return silent.isEmpty()
-        ? null
-        : Outcomes.fail(FailReason.UNSAFE, Explanation.PAXOS_MEMBERS_SILENT, handle.node(), silent);
   }
 
   private static boolean hasNoProcess(NodeHandle handle) {

@@ -177,6 +177,7 @@ final class ClusterComponents {
     this.faults = new FaultLifecycle(context);
     DigestSampler digests = new DigestSampler();
     DamagedReplicas copies = new DamagedReplicas();
+    context.setInjectedDamage(copies::damagedOrLeaving);
     ScanFindings findings = new ScanFindings(context, copies);
     this.idleMode =
         new IdleMode(facts::nowMicros, () -> context.leader().isPresent(), this::isHealthy);
@@ -286,8 +287,7 @@ final class ClusterComponents {
             comparison,
             repairs,
             backups,
-            new QuorumRecovery(
-                context, processes, membership, sessions, writes, settings::onStoreReplaced),
+            new QuorumRecovery(context, processes, sessions, writes, settings::onStoreReplaced),
             faults,
             links,
             processFaults,

@@ -198,9 +198,8 @@ final class ClusterConductor implements AutoCloseable {
         () -> {
           // A temporary directory is deleted in a moment, so its files need no stored checksums.
           boolean kept = parts.data.isKept();
-          parts
-              .context
-              .nodeHandles()
+          parts.context.nodeHandles().stream()
+              .filter(handle -> !handle.isRemoved())
               .forEach(handle -> parts.processes.terminate(handle, NodeStatus.STOPPED, kept));
           Futures.allOf(parts.context.nodeHandles().stream().map(NodeHandle::filesFree))
               .whenComplete((done, error) -> ended.complete(null));

@@ -93,6 +93,18 @@ record CommandHandlers(
           new Outcome.Fail(FailReason.BAD_ARGUMENT, outOfRange.get().rangeError()));
     }
     return switch (command) {
+      // These ask later: after a wait, or after a more exact reason of their own.
+      case OperatorCommand.RebuildNode _,
+          OperatorCommand.RemoveNode _,
+          OperatorCommand.ReplaceNode _,
+          OperatorCommand.RollingRestart _ ->
+          dispatch(id, command);
+      default -> context.unlessRefused(command, () -> dispatch(id, command));
+    };
+  }
+
+  private CompletableFuture<Outcome> dispatch(CommandId id, Command command) {
+    return switch (command) {
       case OperatorCommand operator -> handleOperatorCommand(id, operator);
       case NemesisCommand nemesis -> injectOrRevert(id, nemesis);
       case SwitchCommand turn -> switches.set(id, turn);

@@ -12,6 +12,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.recovery.StateCopyGuard;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -24,10 +25,8 @@ record LogCommands(
   private static final long COMPACT_TIMEOUT_MS = 45_000;
 
   CompletableFuture<Outcome> inspect(CommandId id, OperatorCommand.InspectLog command) {
-    JournaledNodeProcess process = context.nodeHandle(command.node()).journal();
-    if (process == null) {
-      return Outcomes.unavailable(context.nodeHandle(command.node()));
-    }
+    JournaledNodeProcess process =
+        Objects.requireNonNull(context.nodeHandle(command.node()).journal());
     return process
         .readLog(command.fromIndex(), command.count())
         .handle(
@@ -42,13 +41,7 @@ record LogCommands(
   }
 
   CompletableFuture<Outcome> compact(CommandId id, NodeHandle handle) {
-    JournaledNodeProcess process = handle.journal();
-    if (process == null || !handle.isRunning()) {
-      return Outcomes.unavailable(handle);
-    }
-    if (handle.isBusy()) {
-      return Outcomes.busy(handle);
-    }
+    JournaledNodeProcess process = Objects.requireNonNull(handle.journal());
     handle.beginOperation(Explanation.COMPACTING);
     long generation = handle.generation();
     return guard

@@ -2,10 +2,13 @@ package io.lifeboat.cluster.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.fact.ClusterState;
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.cluster.quorum.KnownDamage;
+import io.lifeboat.cluster.refusal.Refusals;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -24,7 +27,7 @@ class DamagedReplicasTest {
     List<NodeId> members = IntStream.rangeClosed(1, size).mapToObj(NodeId::of).toList();
     for (int attempt : attempts) {
       NodeId node = NodeId.of((attempt - 1) % size + 1);
-      if (copies.canDamage(node, running(members))) {
+      if (canDamage(copies, node, cluster(members))) {
         copies.markFilesDamaged(node);
       }
     }
@@ -32,8 +35,15 @@ class DamagedReplicasTest {
     assertThat(2 * sound).isGreaterThan(size);
   }
 
-  private static Topology running(List<NodeId> voters) {
-    return new Topology(Set.copyOf(voters), Set.copyOf(voters), Set.of());
+  private static ClusterState cluster(List<NodeId> voters) {
+    return ClusterState.of(Algorithm.RAFT, voters);
+  }
+
+  private static boolean canDamage(DamagedReplicas copies, NodeId node, ClusterState cluster) {
+    return Refusals.of(
+            CommandKind.WIPE_DISK.createUsual(node, 0),
+            cluster.with(KnownDamage.NONE.withDistrusted(copies.damagedOrLeaving())))
+        .isEmpty();
   }
 
   @Test
@@ -42,22 +52,22 @@ class DamagedReplicasTest {
     copies.markWrongWritePending(N1);
     copies.markStateIntact(N1);
 
-    assertThat(copies.canDamage(N2, running(List.of(N1, N2, NodeId.of(3))))).isFalse();
+    assertThat(canDamage(copies, N2, cluster(List.of(N1, N2, NodeId.of(3))))).isFalse();
   }
 
   @Test
   void tracksStateAndFileDamageSeparately() {
     DamagedReplicas copies = new DamagedReplicas();
-    Topology members = running(List.of(N1, N2, NodeId.of(3)));
+    ClusterState members = cluster(List.of(N1, N2, NodeId.of(3)));
     copies.markStateDamaged(N1);
-    assertThat(copies.canDamage(N1, members)).as("the same once more").isTrue();
-    assertThat(copies.canDamage(N2, members)).isFalse();
+    assertThat(canDamage(copies, N1, members)).as("the same once more").isTrue();
+    assertThat(canDamage(copies, N2, members)).isFalse();
     copies.markStateIntact(N1);
-    assertThat(copies.canDamage(N2, members)).isTrue();
+    assertThat(canDamage(copies, N2, members)).isTrue();
     copies.markFilesDamaged(N1);
     copies.markStateIntact(N1);
-    assertThat(copies.canDamage(N2, members)).isFalse();
+    assertThat(canDamage(copies, N2, members)).isFalse();
     copies.markFilesIntact(N1);
-    assertThat(copies.canDamage(N2, members)).isTrue();
+    assertThat(canDamage(copies, N2, members)).isTrue();
   }
 }

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.NodeProcess;
@@ -57,6 +58,34 @@ class NodeHandleTest {
     assertThat(handle.generation()).isNotEqualTo(generation);
     assertThat(handle.isBusy()).isFalse();
     assertThat(handle.tookPart()).isTrue();
+  }
+
+  @Test
+  void rejectsIllegalTransitions() {
+    start();
+    assertRejected(
+        this::start,
+        handle::failStart,
+        handle::quarantine,
+        handle::admit,
+        () -> handle.terminate(NodeStatus.FROZEN));
+    handle.terminate(NodeStatus.KILLED);
+    assertRejected(
+        () -> handle.setFrozen(false), () -> handle.attach(process), handle::liftQuarantine);
+    handle.terminate(NodeStatus.REMOVED);
+    assertRejected(this::start, handle::quarantine, () -> handle.terminate(NodeStatus.STOPPED));
+
+    handle.joinAsLearner();
+    start();
+    assertThat(handle.isRunning()).isTrue();
+  }
+
+  private void assertRejected(Runnable... transitions) {
+    NodeStatus before = handle.status();
+    for (Runnable transition : transitions) {
+      assertThatIllegalStateException().isThrownBy(transition::run);
+      assertThat(handle.status()).isEqualTo(before);
+    }
   }
 
   @Test

@@ -1,8 +1,13 @@
 package io.lifeboat.console.application.command;
 
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.console.application.text.Capitalised;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +25,18 @@ public record Availability(@Nullable Refusal refusal) {
 
   static Availability refused(FailReason reason, MessageKey key, Object... arguments) {
     return new Availability(new Refusal(reason, Text.of(key, arguments)));
+  }
+
+  /** The cluster's own refusal, as a sentence. */
+  static Availability of(Optional<Outcome.Fail> refusal) {
+    return refusal
+        .map(
+            fail ->
+                refused(
+                    fail.reason(),
+                    new Capitalised(FactsMsg.CANNOT_BECAUSE),
+                    Phrases.toText(fail.explanation())))
+        .orElse(ALLOWED);
   }
 
   public boolean isAllowed() {

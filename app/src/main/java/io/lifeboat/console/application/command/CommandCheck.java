@@ -13,14 +13,21 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.fact.ClusterState;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.refusal.Refusals;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Phrases;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Checks whether a command is possible in a state. It refuses only what is certainly impossible,
- * because the state may be slightly old and the cluster makes the final decision.
+ * Checks whether the console offers a command. It asks for the cluster's own {@link Refusals}, and
+ * also declines what is pointless or would only time out. Scenarios may still try that.
  */
 final class CommandCheck {
   private CommandCheck() {}
@@ -37,11 +44,24 @@ final class CommandCheck {
     }
     Availability result =
         command instanceof NemesisCommand.Inject fault ? checkFaultsAllowed(fault, state) : ALLOWED;
-    result = result.andThen(() -> checkRanges(command));
+    result =
+        result
+            .andThen(() -> checkRanges(command))
+            .andThen(() -> Availability.of(Refusals.of(command, knownState(command, state))))
+            .andThen(() -> Availability.of(Refusals.ofNodeStatus(command, state.cluster())));
     for (Precondition precondition : CommandKind.of(command).description().preconditions()) {
       result = result.andThen(() -> check(precondition, Arguments.of(command), state));
     }
     return result.andThen(() -> checkOwnRules(command, state));
+  }
+
+  /** A trainee may not know whether the quorum holds. The cluster then decides on a recovery. */
+  private static ClusterState knownState(Command command, ConsoleState state) {
+    ClusterState cluster = state.cluster();
+    return command instanceof OperatorCommand.RecoverQuorum
+            && !QuorumForecast.of(List.of(), state).isKnown()
+        ? cluster.withUnreachable(cluster.presentNodes())
+        : cluster;
   }
 
   /** The checks for every fault. */
@@ -68,24 +88,10 @@ final class CommandCheck {
   private static Availability check(
       Precondition precondition, Arguments arguments, ConsoleState state) {
     return switch (precondition) {
-      case EXISTS -> NodeChecks.of(arguments.node(), state, _ -> ALLOWED);
-      case MEMBER -> NodeChecks.of(arguments.node(), state, NodeChecks::requireMember);
-      case RUNNING -> NodeChecks.of(arguments.node(), state, NodeChecks::requireRunning);
-      case UP -> NodeChecks.of(arguments.node(), state, NodeChecks::requireUp);
-      case ALIVE -> NodeChecks.of(arguments.node(), state, NodeChecks::requireAlive);
-      case DOWN -> NodeChecks.of(arguments.node(), state, NodeChecks::requireDown);
-      // To a trainee, a frozen node appears to be running.
-      case FROZEN ->
-          NodeChecks.of(
-              arguments.node(),
-              state,
-              state.ledger().hidden() ? NodeChecks::requireRunning : NodeChecks::requireFrozen);
+      case EXISTS, MEMBER, RUNNING, UP, ALIVE, DOWN, INTACT_MAJORITY -> ALLOWED; // see Refusals
+      case FROZEN -> NodeChecks.requireFrozen(arguments.node(), state);
       case ISOLATED ->
-          NodeChecks.of(arguments.node(), state, node -> LinkChecks.requireIsolated(node, state));
-      case INTACT_MAJORITY ->
-          arguments.isTrue(Arguments.EVEN_IF_LAST)
-              ? ALLOWED
-              : RecoveryChecks.requireIntactMajority(arguments.node(), state);
+          LinkChecks.requireIsolated(state.node(arguments.node()).orElseThrow(), state);
       case HAS_LEADER ->
           state.service().leader() == null
               ? refused(FailReason.NO_LEADER, FactsMsg.CANNOT_NO_LEADER)
@@ -99,19 +105,16 @@ final class CommandCheck {
   private static Availability checkOwnRules(Command command, ConsoleState state) {
     return switch (command) {
       case OperatorCommand.RollingRestart c -> NodeChecks.checkRollingRestart(c, state);
-      case OperatorCommand.TransferLeadership c ->
-          NodeChecks.of(c.node(), state, node -> NodeChecks.checkTransfer(node, state));
-      case OperatorCommand.AddNode c -> MemberChecks.checkAdd(c.node(), state);
-      case OperatorCommand.RemoveNode c -> MemberChecks.checkRemove(c, state);
-      case OperatorCommand.ReplaceNode c -> MemberChecks.checkReplace(c, state);
-      case OperatorCommand.RecoverQuorum c ->
-          NodeChecks.of(c.node(), state, node -> MemberChecks.checkRecovery(node, state));
-      case OperatorCommand.RebuildNode c ->
-          NodeChecks.of(c.node(), state, node -> RecoveryChecks.checkRebuild(node, state));
-      case OperatorCommand.RepairRecords c ->
-          NodeChecks.of(c.node(), state, node -> RecoveryChecks.checkRepairable(node, state));
-      case OperatorCommand.VerifyBackup c -> RecoveryChecks.requireBackupName(c.name());
-      case OperatorCommand.RestoreBackup c -> RecoveryChecks.requireBackupName(c.name());
+      case OperatorCommand.TransferLeadership c -> NodeChecks.checkTransfer(c.node(), state);
+      case OperatorCommand.AddNode _,
+          OperatorCommand.RemoveNode _,
+          OperatorCommand.ReplaceNode _,
+          OperatorCommand.RebuildNode _
+          when state.run().algorithm() == Algorithm.RAFT ->
+          requireCommittedMembers(state);
+      case OperatorCommand.RepairRecords c -> NodeChecks.checkRepairable(c.node(), state);
+      case OperatorCommand.VerifyBackup c -> requireBackupName(c.name());
+      case OperatorCommand.RestoreBackup c -> requireBackupName(c.name());
       case OperatorCommand.SetWorkload c -> requireChange(!c.settings().equals(state.workload()));
       case OperatorCommand.ClientWrite _, OperatorCommand.ClientRead _ ->
           state.phase() == ConsoleState.Phase.BLANK
@@ -126,17 +129,13 @@ final class CommandCheck {
   private static Availability checkNemesisRules(NemesisCommand command, ConsoleState state) {
     return switch (command) {
       case NemesisCommand.IsolateNode c -> LinkChecks.checkIsolate(c.node(), state);
-      case NemesisCommand.PartitionNodes c -> LinkChecks.checkPartition(c, state);
-      case NemesisCommand.BridgeNodes c -> LinkChecks.checkBridge(c.bridge(), state);
-      case NemesisCommand.MajoritiesRing _ -> LinkChecks.checkRing(state);
-      case NemesisCommand.DisturbLinks c -> LinkChecks.checkLinks(c.links(), c.kinds(), state);
-      case NemesisCommand.HoldMessages c -> LinkChecks.checkLinks(c.links(), c.kinds(), state);
-      case NemesisCommand.CatchMessage c -> LinkChecks.checkCatchMessage(c, state);
+      case NemesisCommand.DisturbLinks c -> LinkChecks.checkKinds(c.links(), c.kinds());
+      case NemesisCommand.HoldMessages c -> LinkChecks.checkKinds(c.links(), c.kinds());
+      case NemesisCommand.CatchMessage c ->
+          LinkChecks.checkKinds(Set.of(new Link(c.from(), c.to())), Set.of(c.kind()));
       case NemesisCommand.ActOnMessage c -> LinkChecks.checkMessageAction(c, state);
-      case NemesisCommand.StepDown c -> NodeChecks.of(c.node(), state, NodeChecks::requireLeading);
-      case NemesisCommand.ForceElection c ->
-          NodeChecks.of(c.node(), state, node -> NodeChecks.checkCandidacy(node, state));
-      case NemesisCommand.SplitVote _ -> NodeChecks.checkSplitVote(state);
+      case NemesisCommand.StepDown c -> NodeChecks.requireLeading(c.node(), state);
+      case NemesisCommand.ForceElection c -> NodeChecks.checkCandidacy(c.node(), state);
       case NemesisCommand.RevertFault c ->
           state.faults().stream().anyMatch(fault -> fault.id().equals(c.fault()))
               ? ALLOWED
@@ -154,6 +153,18 @@ final class CommandCheck {
               : refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOT_BLOCKED);
       default -> ALLOWED;
     };
+  }
+
+  private static Availability requireCommittedMembers(ConsoleState state) {
+    return state.members().current().equals(state.members().committed())
+        ? ALLOWED
+        : refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_WHILE_UNCOMMITTED);
+  }
+
+  private static Availability requireBackupName(String backup) {
+    return backup.isBlank()
+        ? refused(FailReason.BAD_ARGUMENT, DetectionMsg.CANNOT_NO_NAME)
+        : ALLOWED;
   }
 
   private static Availability requireTls(ConsoleState state) {

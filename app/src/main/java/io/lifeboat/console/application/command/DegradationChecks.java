@@ -82,6 +82,6 @@ final class DegradationChecks {
             && topology.marginForClient(null, node -> topology.isLinked(NodeId.CLIENT, node)) < 0;
     return local || !(lost || outOfReach)
         ? ALLOWED
-        : refused(FailReason.WRONG_STATE, DegradationMsg.CANNOT_REPLICATE);
+        : refused(FailReason.NO_LEADER, DegradationMsg.CANNOT_REPLICATE);
   }
 }

@@ -7,24 +7,16 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.Link;
-import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.narration.KindNames;
-import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.FactsMsg;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
-/**
- * Checks for faults on links: whether the ends exist, and whether there are enough nodes for a
- * shape.
- */
+/** Declines faults on links and messages that would change nothing. */
 final class LinkChecks {
   private LinkChecks() {}
 
@@ -34,7 +26,7 @@ final class LinkChecks {
     }
     boolean already = state.topology().withIsolated(node).cut().equals(state.cutLinks());
     return already
-        ? refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_ISOLATED_ALREADY, node)
+        ? refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_ISOLATED_ALREADY, node)
         : ALLOWED;
   }
 
@@ -44,54 +36,8 @@ final class LinkChecks {
         : refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOT_ISOLATED, node.node());
   }
 
-  static Availability checkPartition(NemesisCommand.PartitionNodes c, ConsoleState state) {
-    if (c.groupA().isEmpty() || c.groupB().isEmpty()) {
-      return refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_GROUP_EMPTY);
-    }
-    Set<NodeId> all = new HashSet<>(c.groupA());
-    all.addAll(c.groupB());
-    for (NodeId id : all.stream().sorted().toList()) {
-      if (!exists(id, state)) {
-        return NodeChecks.noSuchNode(id);
-      }
-      if (c.groupA().contains(id) && c.groupB().contains(id)) {
-        return refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_GROUP_OVERLAP, Wording.of(id));
-      }
-    }
-    return ALLOWED;
-  }
-
-  static Availability checkBridge(NodeId bridge, ConsoleState state) {
-    return state.members().all().size() < LinkShapes.LEAST_FOR_BRIDGE
-        ? refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_BRIDGE, LinkShapes.LEAST_FOR_BRIDGE)
-        : NodeChecks.of(bridge, state, _ -> ALLOWED);
-  }
-
-  static Availability checkRing(ConsoleState state) {
-    return state.members().all().size() < LinkShapes.LEAST_FOR_RING
-        ? refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_RING, LinkShapes.LEAST_FOR_RING)
-        : ALLOWED;
-  }
-
-  /**
-   * Checks that there is at least one link, that both ends of each exist, and that messages of
-   * these kinds can occur on one of them.
-   */
-  static Availability checkLinks(Set<Link> links, Set<MessageKind> kinds, ConsoleState state) {
-    if (links.isEmpty()) {
-      return refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_NO_LINKS);
-    }
-    for (Link link : links) {
-      if (link.from().equals(link.to())) {
-        return refused(
-            FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_LINK_TO_ITSELF, Wording.of(link.from()));
-      }
-      for (NodeId end : List.of(link.from(), link.to())) {
-        if (!exists(end, state)) {
-          return NodeChecks.noSuchNode(end);
-        }
-      }
-    }
+  /** Messages of these kinds must be able to occur on one of the links. */
+  static Availability checkKinds(Set<Link> links, Set<MessageKind> kinds) {
     boolean onlyTheClients =
         links.stream().allMatch(link -> link.from().isClient() || link.to().isClient());
     return onlyTheClients && !kinds.isEmpty() && !kinds.contains(MessageKind.CLIENT)
@@ -99,17 +45,7 @@ final class LinkChecks {
         : ALLOWED;
   }
 
-  private static boolean exists(NodeId endpoint, ConsoleState state) {
-    return endpoint.isClient() || state.node(endpoint).isPresent();
-  }
-
   // Single messages
-
-  static Availability checkCatchMessage(NemesisCommand.CatchMessage c, ConsoleState state) {
-    return c.action() == MessageAction.RELEASE
-        ? refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_ACTION, KindNames.verb(c.action()))
-        : checkLinks(Set.of(new Link(c.from(), c.to())), Set.of(c.kind()), state);
-  }
 
   /** The message must be in flight, unless the list of these messages is incomplete. */
   static Availability checkMessageAction(NemesisCommand.ActOnMessage c, ConsoleState state) {
@@ -125,7 +61,7 @@ final class LinkChecks {
       return refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_DUPLICATE_ANSWER, id);
     }
     return c.action() == MessageAction.HOLD && message.dueMicros() == null
-        ? refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_HELD_ALREADY, id)
+        ? refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_HELD_ALREADY, id)
         : ALLOWED;
   }
 }

@@ -138,9 +138,20 @@ public final class Actions {
   public List<ActionItem> recovery(NodeId node) {
     return List.of(
         item("scrub", new ScrubNode(node)),
-        item("rebuild", new RebuildNode(node)),
+        rebuild(node),
         item("repair-records", new RepairRecords(node)),
         recoverQuorum(node));
+  }
+
+  /** Unlike {@link #repair}, it also replaces a healthy copy, so it has another name. */
+  private ActionItem rebuild(NodeId node) {
+    ActionItem item = item("rebuild", new RebuildNode(node));
+    return new ActionItem(
+        item.id(),
+        Text.of(CommandMsg.ACTION_REBUILD, node),
+        item.command(),
+        item.refusal(),
+        item.preview());
   }
 
   public ActionItem restoreLatest() {

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.overview;
 
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ServiceView;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The groups of members that have no link to each other. A cluster that has lost its quorum is one
@@ -27,7 +29,7 @@ record PartitionSides(List<Group> groups, int voters) {
    * One side.
    *
    * @param endpoints its members, and the client if it is here
-   * @param running how many of its members run
+   * @param running how many of its members run and can work together
    */
   record Group(Set<NodeId> endpoints, int running, boolean hasQuorum) {}
 
@@ -36,7 +38,7 @@ record PartitionSides(List<Group> groups, int voters) {
     if (state.phase() != ConsoleState.Phase.RUNNING) {
       return NONE;
     }
-    PartitionSides split = of(state.topology());
+    PartitionSides split = of(state.topology(), service.leader());
     if (split.groups.isEmpty() && service.marginKnown() && service.margin() < 0) {
       Set<NodeId> all = new TreeSet<>(state.members().voters());
       all.add(NodeId.CLIENT);
@@ -47,7 +49,7 @@ record PartitionSides(List<Group> groups, int voters) {
   }
 
   /** The sides of a real or a forecast partition. */
-  static PartitionSides of(Topology topology) {
+  static PartitionSides of(Topology topology, @Nullable NodeId leader) {
     if (topology.cut().isEmpty()) {
       return NONE;
     }
@@ -56,11 +58,16 @@ record PartitionSides(List<Group> groups, int voters) {
     Set<NodeId> down = new TreeSet<>();
     while (!left.isEmpty()) {
       Set<NodeId> members = removeConnectedGroup(left, topology);
-      int running = (int) members.stream().filter(topology.running()::contains).count();
+      Topology side =
+          new Topology(
+              topology.voters(),
+              NodeSet.copyOf(members).and(NodeSet.copyOf(topology.running())),
+              topology.cut());
+      int running = side.availableCount(leader);
       if (running == 0) {
         down.addAll(members);
       } else {
-        groups.add(new Group(members, running, running >= topology.quorum()));
+        groups.add(new Group(members, running, side.hasQuorum()));
       }
     }
     // A border between nodes that do not run separates nothing.

@@ -61,7 +61,7 @@ final class PreviewLayer extends Group {
       Bounds area,
       List<Bounds> taken) {
     marks.getChildren().clear();
-    PartitionSides forecast = sides(command, state.topology());
+    PartitionSides forecast = sides(command, state);
     hasSides = !forecast.groups().isEmpty();
     sides.draw(forecast, layout, area, taken);
     switch (command) {
@@ -90,10 +90,12 @@ final class PreviewLayer extends Group {
     return description.family() == Description.Family.PROCESSES && description.targets().isNode();
   }
 
-  private static PartitionSides sides(@Nullable Command command, Topology now) {
+  private static PartitionSides sides(@Nullable Command command, ConsoleState state) {
+    Topology now = state.topology();
     return switch (command) {
-      case PartitionNodes c -> PartitionSides.of(now.withCut(c.groupA(), c.groupB()));
-      case IsolateNode c -> PartitionSides.of(now.withIsolated(c.node()));
+      case PartitionNodes c ->
+          PartitionSides.of(now.withCut(c.groupA(), c.groupB()), state.service().leader());
+      case IsolateNode c -> PartitionSides.of(now.withIsolated(c.node()), state.service().leader());
       case null, default -> PartitionSides.NONE;
     };
   }

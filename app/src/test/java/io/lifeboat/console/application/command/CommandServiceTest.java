@@ -89,7 +89,6 @@ class CommandServiceTest {
   private static final String LINKS_CUT =
       "Links between nodes are cut. Heal them before a rolling restart, because the quorum might be"
           + " lost.";
-  private static final String NO_LEADER = "There is no leader at the moment.";
 
   private final FakeCluster cluster = new FakeCluster();
 
@@ -123,11 +122,10 @@ class CommandServiceTest {
             FailReason.BAD_ARGUMENT,
             "A duration cannot be negative."),
         Arguments.of(blocked, new StopNode(N2), null, "allowed"),
-        Arguments.of(
-            frozen, new StopNode(N2), FailReason.WRONG_STATE, "n2 is frozen. Unfreeze it first."),
+        Arguments.of(frozen, new StopNode(N2), FailReason.WRONG_STATE, "n2 is frozen."),
         Arguments.of(frozen, new UnfreezeNode(N2), null, "allowed"),
         Arguments.of(
-            Facts.healthy(3), new UnfreezeNode(N2), FailReason.WRONG_STATE, "n2 is not frozen."),
+            Facts.healthy(3), new UnfreezeNode(N2), FailReason.NOTHING_TO_DO, "n2 is not frozen."),
         Arguments.of(
             Facts.healthy(3), new StartNode(N2), FailReason.WRONG_STATE, "n2 is already running."),
         Arguments.of(Facts.healthy(3).killed(2), new StartNode(N2), null, "allowed"),
@@ -150,7 +148,7 @@ class CommandServiceTest {
         Arguments.of(
             Facts.healthy(3).isolated(2, 3),
             new IsolateNode(N2, 0),
-            FailReason.NOTHING_TO_DO,
+            FailReason.WRONG_STATE,
             "n2 is already isolated."),
         Arguments.of(Facts.healthy(3).cut(N2, N3), new IsolateNode(N2, 0), null, "allowed"),
         Arguments.of(
@@ -170,12 +168,12 @@ class CommandServiceTest {
             Facts.healthy(3),
             partition("1 client", "2 client"),
             FailReason.BAD_ARGUMENT,
-            "the client cannot be in both groups."),
+            "Two non-empty groups with no nodes in common are required."),
         Arguments.of(
             Facts.healthy(3),
             new PartitionNodes(Set.of(), Set.of(N1), 0),
             FailReason.BAD_ARGUMENT,
-            "Each group needs at least one member."),
+            "Two non-empty groups with no nodes in common are required."),
         Arguments.of(Facts.healthy(3), new HealAll(""), null, "allowed"),
         Arguments.of(
             blocked, new HealAll(""), FailReason.NOTHING_TO_DO, "There is no fault to heal."),
@@ -236,7 +234,7 @@ class CommandServiceTest {
             "n4 is not a member. Add it first."),
         Arguments.of(ledByNodeThatMissedRemoval, new AddNode(N5), null, "allowed"),
         Arguments.of(healthy, new AddNode(N4), null, "allowed"),
-        Arguments.of(healthy, new AddNode(N2), FailReason.NOTHING_TO_DO, "n2 is already a member."),
+        Arguments.of(healthy, new AddNode(N2), FailReason.WRONG_STATE, "n2 is already a member."),
         Arguments.of(
             healthy,
             new AddNode(NodeId.CLIENT),
@@ -246,22 +244,33 @@ class CommandServiceTest {
             changing,
             new AddNode(N5),
             FailReason.WRONG_STATE,
-            "Only one membership change is possible at a time. In progress: add n4 as a member."),
+            "Another change is in progress: adding n4."),
         Arguments.of(
             changing,
             new RemoveNode(N2),
             FailReason.WRONG_STATE,
-            "Only one membership change is possible at a time. In progress: add n4 as a member."),
-        Arguments.of(Facts.healthy(3).killed(1), new AddNode(N4), FailReason.NO_LEADER, NO_LEADER),
+            "Another change is in progress: adding n4."),
+        Arguments.of(
+            Facts.healthy(3).killed(1),
+            new AddNode(N4),
+            FailReason.NO_LEADER,
+            "There is no leader to add n4."),
+        Arguments.of(
+            Facts.healthy(3).killed(1).killed(2),
+            new AddNode(N4),
+            FailReason.NO_LEADER,
+            "The quorum is lost: 1 of 3 voters are running and connected; no node can be added"
+                + " until a majority is back."),
         Arguments.of(healthy, new RemoveNode(N2), null, "allowed"),
         Arguments.of(healthy, new RemoveNode(N9), FailReason.NO_SUCH_NODE, "There is no n9."),
         Arguments.of(
-            Facts.healthy(1), new RemoveNode(N1), FailReason.UNSAFE, "n1 is the last voter."),
+            Facts.healthy(1), new RemoveNode(N1), FailReason.UNSAFE, "n1 is the last member."),
         Arguments.of(
             Facts.healthy(3).killed(3),
             new RemoveNode(N2),
             FailReason.UNSAFE,
-            "This would leave 1 of 2 voters, and 2 are needed."),
+            "Without n2, only 1 of 2 voters would be running and connected, so the quorum would be"
+                + " lost."),
         Arguments.of(Facts.healthy(3).killed(3), new RemoveNode(N3), null, "allowed"),
         Arguments.of(healthy, new ReplaceNode(N2, N4), null, "allowed"),
         Arguments.of(Facts.healthyEtcd(3), new ReplaceNode(N2, N4), null, "allowed"),
@@ -269,7 +278,7 @@ class CommandServiceTest {
             Facts.healthyEtcd(5).killed(2), new ReplaceNode(N2, NodeId.of(6)), null, "allowed"),
         Arguments.of(Facts.healthyEtcd(3).killed(2), new RemoveNode(N2), null, "allowed"),
         Arguments.of(
-            healthy, new ReplaceNode(N2, N3), FailReason.NOTHING_TO_DO, "n3 is already a member."),
+            healthy, new ReplaceNode(N2, N3), FailReason.WRONG_STATE, "n3 is already a member."),
         Arguments.of(healthy, new ReplaceNode(N5, N4), FailReason.NO_SUCH_NODE, "There is no n5."),
         Arguments.of(learner, new ForceElection(N4), FailReason.WRONG_STATE, "n4 cannot vote yet."),
         Arguments.of(
@@ -279,12 +288,9 @@ class CommandServiceTest {
             removed,
             new StartNode(N4),
             FailReason.WRONG_STATE,
-            "n4 is not a member. Add it first."),
+            "n4 is not a member; add it instead."),
         Arguments.of(
-            removed,
-            new InspectLog(N4, 1, 10),
-            FailReason.WRONG_STATE,
-            "n4 is not a member. Add it first."));
+            removed, new InspectLog(N4, 1, 10), FailReason.WRONG_STATE, "n4 is not running."));
   }
 
   static Stream<Arguments> checksOfDegradation() {
@@ -345,12 +351,12 @@ class CommandServiceTest {
             FailReason.BAD_ARGUMENT,
             "Duration in ms: enter a whole number from 1 to 86,400,000."),
         Arguments.of(
-            bare, force(SwitchPosition.FORCED_ON, "", null, false), FailReason.WRONG_STATE, cannot),
+            bare, force(SwitchPosition.FORCED_ON, "", null, false), FailReason.NO_LEADER, cannot),
         Arguments.of(bare, force(SwitchPosition.FORCED_ON, "", null, true), null, "allowed"),
         Arguments.of(
             bare,
             new ChooseLevel(ServiceLevel.EMERGENCY, "Ada", "", null, false),
-            FailReason.WRONG_STATE,
+            FailReason.NO_LEADER,
             cannot),
         Arguments.of(
             bare, new ChooseLevel(ServiceLevel.EMERGENCY, "Ada", "", null, true), null, "allowed"),
@@ -404,18 +410,18 @@ class CommandServiceTest {
             Facts.healthy(3).killed(2),
             new SplitVote(0),
             FailReason.WRONG_STATE,
-            "A split vote needs at least 3 running voters."),
+            "Two running followers are needed as candidates."),
         Arguments.of(
             healthy,
             new MajoritiesRing(0),
-            FailReason.WRONG_STATE,
-            "A majorities ring needs at least 4 nodes."),
+            FailReason.BAD_ARGUMENT,
+            "A majorities ring needs at least four nodes."),
         Arguments.of(Facts.healthy(4), new MajoritiesRing(0), null, "allowed"),
         Arguments.of(
             Facts.healthy(2),
             new BridgeNodes(N1, 0),
-            FailReason.WRONG_STATE,
-            "A bridge needs at least 3 nodes."),
+            FailReason.BAD_ARGUMENT,
+            "A bridge needs at least three nodes."),
         Arguments.of(healthy, new BridgeNodes(N9, 0), FailReason.NO_SUCH_NODE, "There is no n9."),
         Arguments.of(healthy, new BridgeNodes(N3, 0), null, "allowed"),
         Arguments.of(
@@ -424,12 +430,12 @@ class CommandServiceTest {
             healthy,
             new DisturbLinks(Set.of(), Set.of(), LinkEffect.CUT, 0),
             FailReason.BAD_ARGUMENT,
-            "No link is selected."),
+            "At least one link is needed."),
         Arguments.of(
             healthy,
             new HoldMessages(Set.of(new Link(N1, N1)), Set.of(), 0),
             FailReason.BAD_ARGUMENT,
-            "n1 has no link to itself."),
+            "A node has no link to itself."),
         Arguments.of(
             healthy,
             new HoldMessages(Set.of(new Link(N1, N9)), Set.of(), 0),
@@ -444,7 +450,7 @@ class CommandServiceTest {
             healthy,
             new CatchMessage(N1, N2, MessageKind.VOTE, MessageAction.RELEASE, 0),
             FailReason.BAD_ARGUMENT,
-            "The action “release” is not possible for an intercepted message."),
+            "A message between two endpoints can be dropped, held or duplicated."),
         Arguments.of(
             healthy,
             new CatchMessage(N1, N2, MessageKind.VOTE, MessageAction.DROP, 0),
@@ -454,7 +460,7 @@ class CommandServiceTest {
         Arguments.of(
             inFlight,
             new ActOnMessage(7, MessageAction.HOLD),
-            FailReason.NOTHING_TO_DO,
+            FailReason.WRONG_STATE,
             "Message 7 is already held."),
         Arguments.of(
             inFlight,
@@ -497,7 +503,11 @@ class CommandServiceTest {
             new OperatorCommand.InspectRecords(N1, 1, 51),
             FailReason.BAD_ARGUMENT,
             "Records: enter a whole number from 1 to 50."),
-        Arguments.of(Facts.healthy(3).killed(2), new InspectLog(N2, 1, 10), null, "allowed"),
+        Arguments.of(
+            Facts.healthy(3).killed(2),
+            new InspectLog(N2, 1, 10),
+            FailReason.WRONG_STATE,
+            "n2 is not running."),
         Arguments.of(healthy, new RollingRestart(0), null, "allowed"),
         Arguments.of(
             Facts.healthy(2),
@@ -509,7 +519,7 @@ class CommandServiceTest {
             Facts.healthy(5).killed(2),
             new RollingRestart(0),
             FailReason.WRONG_STATE,
-            "n2 must be running before a rolling restart."),
+            "All nodes must be running, or the quorum might be lost."),
         Arguments.of(
             Facts.healthy(5).cut(N2, N3), new RollingRestart(0), FailReason.WRONG_STATE, LINKS_CUT),
         Arguments.of(
