@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -96,11 +97,15 @@ public final class AcknowledgedState implements AutoCloseable {
     static final Slot NONE = new Slot(0, 0, NO_TERM, 0, Long.MAX_VALUE, Commit.NONE, false);
   }
 
-  private AcknowledgedState(FileChannel channel) throws IOException {
+  private AcknowledgedState(FileChannel channel, byte[] stored) throws IOException {
+    // On a full disk this write fails with an exception. A hole in the mapping would raise SIGBUS.
+    ByteBuffer slots = ByteBuffer.wrap(Arrays.copyOf(stored, PLACES * PLACE));
+    while (slots.hasRemaining()) {
+      channel.write(slots);
+    }
     this.bytes =
         channel.map(FileChannel.MapMode.READ_WRITE, 0, (long) PLACES * PLACE, arena).asByteBuffer();
-    // From a copy: JDK 24, which packaging/wine.sh uses, computes no CRC of shared memory.
-    Slot newest = readNewestSlot(ByteBuffer.allocate(bytes.capacity()).put(bytes.duplicate()));
+    Slot newest = readNewestSlot(slots);
     this.sequence = newest.sequence;
     this.acknowledged = newest.acknowledged;
     this.term = newest.term;
@@ -127,7 +132,7 @@ public final class AcknowledgedState implements AutoCloseable {
             StandardOpenOption.CREATE,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE)) {
-      return new AcknowledgedState(channel);
+      return new AcknowledgedState(channel, FileLease.readAllBytes(file(node, directory)));
     }
   }
 

@@ -157,7 +157,10 @@ public final class JournalScanner {
     }
     long exactEnd = seals == null ? 0 : seals.lastIndex();
     StoredChecksums.Segment seal = piece.matchingChecksums();
-    try (MappedSegment bytes = new MappedSegment(piece.file(), options.longestEntry())) {
+    try (SegmentReader bytes = new SegmentReader(piece.file(), options.longestEntry())) {
+      if (bytes.size() < piece.bytes()) {
+        throw new FileShrankException(piece.file());
+      }
       SegmentScanner walk =
           new SegmentScanner(
               bytes,

@@ -32,7 +32,7 @@ public final class RawRecordReader {
 
   private static void read(SegmentFile.Name name, long from, long to, List<JournalRecord> records)
       throws IOException {
-    try (MappedSegment bytes = new MappedSegment(name.file(), Integer.MAX_VALUE / 2)) {
+    try (SegmentReader bytes = new SegmentReader(name.file(), Integer.MAX_VALUE / 2)) {
       long at = SegmentHeader.BYTES;
       for (long index = name.firstIndex(); index < to && bytes.isPlausibleAt(at); index++) {
         int length = bytes.lengthAt(at);
@@ -49,7 +49,7 @@ public final class RawRecordReader {
                   SegmentScanner.hex(intact ? stored : bytes.computeChecksumAt(at, length)),
                   readContentAsHex(name.file(), at, Math.min(SHOWN, length))));
         }
-        at += MappedSegment.RECORD_HEADER + (long) length;
+        at += SegmentReader.RECORD_HEADER + (long) length;
       }
     } catch (NoSuchFileException compactedMeanwhile) {
       throw new IOException("the records were compacted meanwhile", compactedMeanwhile);
@@ -58,6 +58,6 @@ public final class RawRecordReader {
 
   private static String readContentAsHex(Path file, long at, int length) throws IOException {
     return HexFormat.of()
-        .formatHex(FileCorruptor.read(file, at + MappedSegment.RECORD_HEADER, length));
+        .formatHex(FileCorruptor.read(file, at + SegmentReader.RECORD_HEADER, length));
   }
 }

@@ -49,9 +49,9 @@ public final class RecordAccess {
 
   /** The content of the record at this position; null when it is missing or damaged. */
   public static @Nullable ByteBuffer readContentAt(Path file, long offset) throws IOException {
-    try (MappedSegment bytes = new MappedSegment(file, Integer.MAX_VALUE / 2)) {
+    try (SegmentReader bytes = new SegmentReader(file, Integer.MAX_VALUE / 2)) {
       return bytes.isIntactAt(offset)
-          ? readBytes(file, offset + MappedSegment.RECORD_HEADER, bytes.lengthAt(offset))
+          ? readBytes(file, offset + SegmentReader.RECORD_HEADER, bytes.lengthAt(offset))
           : null;
     }
   }

@@ -18,12 +18,12 @@ public final class RecordLocations {
   public record Location(Path file, long index, long offset, long bytes) {
     /** The position of the content. */
     public long contentOffset() {
-      return offset + MappedSegment.RECORD_HEADER;
+      return offset + SegmentReader.RECORD_HEADER;
     }
 
     /** The length of the content. */
     public int contentBytes() {
-      return (int) bytes - MappedSegment.RECORD_HEADER;
+      return (int) bytes - SegmentReader.RECORD_HEADER;
     }
 
     /** The content, read from the file. */
@@ -36,7 +36,7 @@ public final class RecordLocations {
   public static List<Location> of(Path directory) throws IOException {
     List<Location> places = new ArrayList<>();
     for (NodeFiles.NumberedFile segment : NodeFiles.list(directory).segments()) {
-      try (MappedSegment bytes = new MappedSegment(segment.file(), Integer.MAX_VALUE / 2)) {
+      try (SegmentReader bytes = new SegmentReader(segment.file(), Integer.MAX_VALUE / 2)) {
         SegmentHeader header = SegmentHeader.of(bytes.header());
         if (header == null) {
           continue;
@@ -44,7 +44,7 @@ public final class RecordLocations {
         long index = header.index();
         long at = SegmentHeader.BYTES;
         while (bytes.isPlausibleAt(at)) {
-          long length = MappedSegment.RECORD_HEADER + (long) bytes.lengthAt(at);
+          long length = SegmentReader.RECORD_HEADER + (long) bytes.lengthAt(at);
           if (!bytes.isIntactAt(at) && !bytes.canEndAt(at + length)) {
             break;
           }

@@ -6,7 +6,6 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -29,10 +28,6 @@ import org.jspecify.annotations.Nullable;
  * reads return arbitrary bytes or nothing.
  */
 public final class SegmentFile implements AutoCloseable {
-  private static final ValueLayout.OfInt INT =
-      ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
-  private static final ValueLayout.OfLong LONG =
-      ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
   private static final int SEGMENT_HEADER = 64;
   private static final int FIRST_INDEX_AT = 12;
   private static final int ENTRY_HEADER = 8;
@@ -53,8 +48,7 @@ public final class SegmentFile implements AutoCloseable {
     List<Name> list() throws IOException;
   }
 
-  private final MappedFile mapped;
-  private final MemorySegment bytes;
+  private final BufferedFile bytes;
   private final Name name;
   private final long firstIndex;
 
@@ -78,8 +72,7 @@ public final class SegmentFile implements AutoCloseable {
     this.name = from.name();
     this.firstIndex = from.index();
     this.positions[0] = from.position();
-    this.mapped = new MappedFile(name.file());
-    this.bytes = mapped.bytes();
+    this.bytes = new BufferedFile(name.file());
   }
 
   /** The files of the log in this directory, in the order of their entries. */
@@ -123,7 +116,7 @@ public final class SegmentFile implements AutoCloseable {
   public static Range range(Name name, long from, long to, long longestEntry) throws IOException {
     try (SegmentFile segment = open(name)) {
       long end = segment.positionOf(to + 1) + ENTRY_HEADER + longestEntry;
-      return new Range(segment.positionOf(from), Math.min(end, segment.bytes.byteSize()));
+      return new Range(segment.positionOf(from), Math.min(end, segment.bytes.size()));
     }
   }
 
@@ -147,13 +140,14 @@ public final class SegmentFile implements AutoCloseable {
         FileChannel channel =
             FileChannel.open(name.file(), StandardOpenOption.READ, StandardOpenOption.WRITE);
         Arena arena = Arena.ofConfined()) {
-      MemorySegment file = channel.map(FileChannel.MapMode.READ_WRITE, 0, range.to(), arena);
+      // The zeros at the end may be a hole, for which a full disk has no space.
+      long end = entries.bytes.endOfData(range.from(), range.to());
       entries.seekTo(Integer.MAX_VALUE);
-      long end = range.to();
+      MemorySegment file = channel.map(FileChannel.MapMode.READ_WRITE, 0, end, arena);
       for (int i = entries.found - 1; i >= 0; i--) {
         long start = Math.min(entries.positions[i], end);
         if (start + ENTRY_HEADER <= end) {
-          file.set(LONG, start, 0); // one store ends the log here
+          file.set(ValueLayout.JAVA_LONG_UNALIGNED, start, 0); // one store ends the log here
         }
         file.asSlice(start, end - start).fill((byte) 0);
         end = start;
@@ -162,39 +156,43 @@ public final class SegmentFile implements AutoCloseable {
   }
 
   /** The position of an entry, or of the next one after the last. */
-  private long positionOf(long index) {
+  private long positionOf(long index) throws IOException {
     int steps = (int) Math.max(0, index - firstIndex);
     return seekTo(steps) ? positions[steps] : positions[found - 1];
   }
 
-  /** Maps a file. Confined to the calling thread. */
+  /** Opens a file. Confined to the calling thread. */
   public static SegmentFile open(Name name) throws IOException {
     return new SegmentFile(new Bookmark(name));
   }
 
   /**
-   * Maps a file for the entries from the bookmark on.
+   * Opens a file for the entries from the bookmark on.
    *
    * @throws NoSuchFileException also when the file has been replaced by one with other entries
    */
   static SegmentFile open(Bookmark from) throws IOException {
     SegmentFile segment = new SegmentFile(from);
-    if (segment.bytes.byteSize() < SEGMENT_HEADER
-        || segment.bytes.get(LONG, FIRST_INDEX_AT) != from.name().firstIndex()) {
+    try {
+      if (segment.bytes.size() < SEGMENT_HEADER
+          || segment.bytes.longAt(FIRST_INDEX_AT) != from.name().firstIndex()) {
+        throw new NoSuchFileException(from.name().file().toString());
+      }
+      return segment;
+    } catch (IOException e) {
       segment.close();
-      throw new NoSuchFileException(from.name().file().toString());
+      throw e;
     }
-    return segment;
   }
 
   /** The place of this entry, or of the one after the last if there are fewer. */
-  Bookmark bookmark(long index) {
+  Bookmark bookmark(long index) throws IOException {
     int steps = seekTo(index - firstIndex) ? (int) (index - firstIndex) : found - 1;
     return new Bookmark(name, firstIndex + steps, positions[steps]);
   }
 
   /** The bytes of an entry; null when it is missing or its checksum is wrong. */
-  public byte @Nullable [] entry(long index) {
+  public byte @Nullable [] entry(long index) throws IOException {
     long steps = index - firstIndex;
     if (steps < 0 || !seekTo(steps)) {
       return null;
@@ -205,14 +203,13 @@ public final class SegmentFile implements AutoCloseable {
       if (length <= 0) {
         return null;
       }
-      byte[] entry =
-          bytes.asSlice(position + (long) ENTRY_HEADER, length).toArray(ValueLayout.JAVA_BYTE);
+      byte[] entry = bytes.bytesAt(position + (long) ENTRY_HEADER, length);
       CRC32 crc = new CRC32();
       crc.update(entry);
-      if ((int) crc.getValue() == bytes.get(INT, position + (long) Integer.BYTES)) {
+      if ((int) crc.getValue() == bytes.intAt(position + (long) Integer.BYTES)) {
         return entry;
       }
-      Thread.onSpinWait();
+      bytes.discardBuffer();
     }
     return null;
   }
@@ -220,13 +217,13 @@ public final class SegmentFile implements AutoCloseable {
   /**
    * The stored checksum of the entry at this index, correct or not; null when there is no entry.
    */
-  @Nullable Integer checksum(long index) {
+  @Nullable Integer checksum(long index) throws IOException {
     long offset = offset(index);
-    return offset == 0 ? null : (Integer) bytes.get(INT, offset + Integer.BYTES);
+    return offset == 0 ? null : (Integer) bytes.intAt(offset + Integer.BYTES);
   }
 
   /** The position of the entry at this index; 0 when there is none. */
-  long offset(long index) {
+  long offset(long index) throws IOException {
     long steps = index - firstIndex;
     if (steps < 0 || !seekTo(steps)) {
       return 0;
@@ -235,12 +232,12 @@ public final class SegmentFile implements AutoCloseable {
   }
 
   /** The size of the entry at this index, including length and checksum. */
-  long entrySize(long index) {
+  long entrySize(long index) throws IOException {
     long offset = offset(index);
     return offset == 0 ? 0 : ENTRY_HEADER + (long) lengthAt((int) offset);
   }
 
-  private boolean seekTo(long steps) {
+  private boolean seekTo(long steps) throws IOException {
     while (found <= steps) {
       int position = positions[found - 1];
       int length = lengthAt(position);
@@ -256,16 +253,16 @@ public final class SegmentFile implements AutoCloseable {
   }
 
   /** The length of the entry at this position, 0 when there is none. */
-  private int lengthAt(int position) {
-    if (position + (long) ENTRY_HEADER > bytes.byteSize()) {
+  private int lengthAt(int position) throws IOException {
+    if (position + (long) ENTRY_HEADER > bytes.size()) {
       return 0;
     }
-    int length = bytes.get(INT, position);
-    return length > 0 && position + (long) ENTRY_HEADER + length <= bytes.byteSize() ? length : 0;
+    int length = bytes.intAt(position);
+    return length > 0 && position + (long) ENTRY_HEADER + length <= bytes.size() ? length : 0;
   }
 
   @Override
-  public void close() {
-    mapped.close();
+  public void close() throws IOException {
+    bytes.close();
   }
 }

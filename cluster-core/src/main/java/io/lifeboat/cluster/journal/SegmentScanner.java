@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.journal;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -40,7 +41,7 @@ final class SegmentScanner {
    */
   record Bounds(long first, long next, long known, long exactEnd, boolean cut) {}
 
-  private final MappedSegment bytes;
+  private final SegmentReader bytes;
   private final Bounds bounds;
   private final ScanOptions options;
   private final CRC32C chain = new CRC32C();
@@ -61,7 +62,7 @@ final class SegmentScanner {
   /**
    * @param sealedUpTo the index at which the chained checksum is needed
    */
-  SegmentScanner(MappedSegment bytes, Bounds bounds, long sealedUpTo, ScanOptions options) {
+  SegmentScanner(SegmentReader bytes, Bounds bounds, long sealedUpTo, ScanOptions options) {
     this.bytes = bytes;
     this.bounds = bounds;
     this.sealedUpTo = sealedUpTo;
@@ -69,7 +70,7 @@ final class SegmentScanner {
     this.index = bounds.first();
   }
 
-  void scan() {
+  void scan() throws IOException {
     boolean goesOn = true;
     while (goesOn && index <= options.upTo()) {
       if (bytes.isIntactAt(at)) {
@@ -84,7 +85,7 @@ final class SegmentScanner {
     validateIndices();
   }
 
-  private void acceptRecord() {
+  private void acceptRecord() throws IOException {
     int length = bytes.lengthAt(at);
     if (!heads.hasRemaining()) {
       flushChecksumBuffer();
@@ -95,7 +96,7 @@ final class SegmentScanner {
     }
     lastIntactAt = at;
     checked += length;
-    at += MappedSegment.RECORD_HEADER + length;
+    at += SegmentReader.RECORD_HEADER + length;
     end = at;
     index++;
     intactRecords++;
@@ -113,16 +114,16 @@ final class SegmentScanner {
   }
 
   /** Skips a region without an intact record; false when the log ends here. */
-  private boolean skipDamagedRegion() {
+  private boolean skipDamagedRegion() throws IOException {
     boolean counted = true;
     boolean zero = bytes.isZeroAt(at);
     int trueLength = zero ? 0 : bytes.inferLengthFromChecksum(at);
     long behind;
     if (trueLength > 0) {
-      behind = at + MappedSegment.RECORD_HEADER + trueLength;
+      behind = at + SegmentReader.RECORD_HEADER + trueLength;
     } else if (bytes.isPlausibleAt(at)
-        && bytes.canEndAt(at + MappedSegment.RECORD_HEADER + bytes.lengthAt(at))) {
-      behind = at + MappedSegment.RECORD_HEADER + bytes.lengthAt(at);
+        && bytes.canEndAt(at + SegmentReader.RECORD_HEADER + bytes.lengthAt(at))) {
+      behind = at + SegmentReader.RECORD_HEADER + bytes.lengthAt(at);
     } else {
       behind = bytes.nextIntactOffset(at + 1);
       counted = false;
@@ -141,6 +142,9 @@ final class SegmentScanner {
     if (isLast && index > bounds.known() && isStaleRecord(next)) {
       return false;
     }
+    if (bytes.isIntactOnReread(at)) {
+      return true; // the engine has appended both records during the search
+    }
     addDamagedRegion(behind, false);
     indexSure &= counted;
     at = behind;
@@ -149,7 +153,7 @@ final class SegmentScanner {
   }
 
   /** No intact record follows, so this is the end of the log, an incomplete write, or damage. */
-  private boolean end(boolean zero, int trueLength) {
+  private boolean end(boolean zero, int trueLength) throws IOException {
     if (zero || (options.running() && index > bounds.known() && trueLength == 0)) {
       return false;
     }
@@ -164,7 +168,7 @@ final class SegmentScanner {
     return false;
   }
 
-  private boolean finishInnerSegment(boolean zero) {
+  private boolean finishInnerSegment(boolean zero) throws IOException {
     if (!zero) {
       addDamagedRegion(damagedRecordEnd(bytes.inferLengthFromChecksum(at)), false);
       index++;
@@ -173,28 +177,28 @@ final class SegmentScanner {
   }
 
   /** The end of a damaged record without an intact one after it. */
-  private long damagedRecordEnd(int trueLength) {
+  private long damagedRecordEnd(int trueLength) throws IOException {
     if (trueLength > 0) {
-      return at + MappedSegment.RECORD_HEADER + trueLength;
+      return at + SegmentReader.RECORD_HEADER + trueLength;
     }
     return bytes.isPlausibleAt(at)
-        ? at + MappedSegment.RECORD_HEADER + bytes.lengthAt(at)
+        ? at + SegmentReader.RECORD_HEADER + bytes.lengthAt(at)
         : bytes.size();
   }
 
-  private boolean isTruncatedByEndOfFile() {
+  private boolean isTruncatedByEndOfFile() throws IOException {
     int length = bytes.lengthAt(at);
     return bounds.cut()
         && length > 0
         && length <= options.longestEntry()
-        && at + MappedSegment.RECORD_HEADER + length > bytes.size();
+        && at + SegmentReader.RECORD_HEADER + length > bytes.size();
   }
 
   /**
    * Whether an intact record after the end was removed from the log. The terms in a log never
    * decrease (Raft §5.3), so a record with a lower term does not belong to it.
    */
-  private boolean isStaleRecord(long next) {
+  private boolean isStaleRecord(long next) throws IOException {
     if (intactRecords == 0) {
       return false;
     }
@@ -203,7 +207,7 @@ final class SegmentScanner {
     return last != null && following != null && following < last;
   }
 
-  private void addDamagedRegion(long behind, boolean torn) {
+  private void addDamagedRegion(long behind, boolean torn) throws IOException {
     boolean plausible = bytes.isPlausibleAt(at);
     String stored =
         plausible
@@ -271,7 +275,7 @@ final class SegmentScanner {
   }
 
   /** The term of the last intact record, null when there is none or it cannot be decoded. */
-  @Nullable Long lastTerm() {
+  @Nullable Long lastTerm() throws IOException {
     return intactRecords == 0 ? null : bytes.termAt(lastIntactAt);
   }
 

@@ -7,7 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * Repeats the scan of a running node if a compaction or a leader's snapshot removed files
+ * Repeats a scan if a file shrank, or if a compaction or a leader's snapshot removed files
  * meanwhile. Such a scan sees a log without its snapshot, or fails, although nothing is damaged.
  */
 public final class StableScan {
@@ -20,7 +20,7 @@ public final class StableScan {
     ScanResult run() throws IOException;
   }
 
-  /** Returns a result without damage, or one during which no file was removed. */
+  /** Returns a result without damage, or one during which no file shrank or was removed. */
   public static ScanResult of(Path directory, Scan scan) throws IOException {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       NodeFiles before = NodeFiles.list(directory);
@@ -34,6 +34,8 @@ public final class StableScan {
         if (isUnchanged(before, prefix)) {
           throw e;
         }
+      } catch (FileShrankException _) {
+        // The next attempt judges what is left of the file.
       }
     }
     throw new IOException("the files were replaced during every scan");

@@ -45,7 +45,8 @@ final class AtomixFiles implements EngineFiles {
   public ScanResult scanStopped(NodeId node, Path directory, ScanOptions options, boolean tookPart)
       throws IOException {
     FileDigits.renameToAscii(directory);
-    return NodeScanner.scanBeforeStart(node, directory, options, tookPart);
+    return StableScan.of(
+        directory, () -> NodeScanner.scanBeforeStart(node, directory, options, tookPart));
   }
 
   /** Scans only committed records, because the engine is still writing after them. */
@@ -107,9 +108,12 @@ final class AtomixFiles implements EngineFiles {
   public ScanResult scanFolder(Path folder, ScanOptions options, boolean inUse) throws IOException {
     String name = String.valueOf(folder.getFileName());
     boolean toldOthers = name.matches("n[1-9]") && Files.exists(folder.resolve(name + ".mark"));
-    return toldOthers && !inUse
-        ? NodeScanner.scanBeforeStart(new NodeId(name), folder, options, false)
-        : JournalScanner.scan(folder, options);
+    return StableScan.of(
+        folder,
+        () ->
+            toldOthers && !inUse
+                ? NodeScanner.scanBeforeStart(new NodeId(name), folder, options, false)
+                : JournalScanner.scan(folder, options));
   }
 
   @Override
