@@ -32,11 +32,15 @@ public final class DigestAgreement {
   private final TreeSet<NodeId> running = new TreeSet<>();
   private final TreeMap<NodeId, Fact.ReplicaDigest> latest = new TreeMap<>();
   private final SequencedMap<Long, Fact.ReplicaDigest> byIndex = new LinkedHashMap<>();
+  private final OpenDifference open = new OpenDifference();
   private Fact.@Nullable ReplicasAgree agreed;
   private @Nullable Difference difference;
   private String unit = "index";
 
   public void accept(FactRecord record) {
+    if (open.accept(record.fact())) {
+      byIndex.clear(); // a rebuilt replica would contradict its own earlier digests
+    }
     switch (record.fact()) {
       case Fact.ClusterStarting starting -> {
         members.addAll(starting.nodes());
@@ -98,20 +102,25 @@ public final class DigestAgreement {
     if (byIndex.size() > INDICES) {
       byIndex.pollFirstEntry();
     }
-    if (other != null && !other.digest().equals(digest.digest()) && difference == null) {
-      difference = new Difference(other, digest);
+    if (other != null && !other.digest().equals(digest.digest())) {
+      open.onMismatch(other, digest);
+      if (difference == null) {
+        difference = new Difference(other, digest);
+      }
     }
   }
 
-  /** The result so far. */
+  /** Whether the replicas agree now. A difference that was repaired does not count. */
   public Agreement agreement() {
-    if (difference != null) {
-      return new Agreement(false, difference.one.index());
+    Long differsAt = open.index();
+    if (differsAt != null) {
+      return new Agreement(false, differsAt);
     }
     Long index = commonIndex();
     return index == null ? new Agreement(null, null) : new Agreement(true, index);
   }
 
+  /** The verdict on the whole run, which any difference breaks for good. */
   public CheckResult result() {
     if (difference != null) {
       return new CheckResult(NAME, Verdict.BROKEN, difference.describe(unit));

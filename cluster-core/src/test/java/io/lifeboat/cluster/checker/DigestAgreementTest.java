@@ -11,6 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DigestGroup;
+import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,11 +70,7 @@ class DigestAgreementTest {
   @Test
   void failsWhenRecomputedDigestsDifferButStoredOnesMatch() {
     agreeAtSeven();
-    told(
-        new Fact.ReplicasDiffer(
-            8,
-            List.of(new DigestGroup("cc", List.of(N1, N3)), new DigestGroup("dd", List.of(N2))),
-            List.of(N2)));
+    told(secondDiffers(8));
 
     assertThat(checker.result().verdict()).isEqualTo(Verdict.BROKEN);
     assertThat(checker.result().evidence())
@@ -144,5 +143,46 @@ class DigestAgreementTest {
     feed(single::accept, starting(N1), started(N1), digest(N1, 4, "aa"));
 
     assertThat(single.result().verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  void agreementReturnsOnlyWhenSuspectIsComparedAgain() {
+    told(secondDiffers(6), new Fact.ReplicasAgree(7, "aa", List.of(N1, N3)));
+    agreeAtSeven();
+    assertThat(checker.agreement()).isEqualTo(new DigestAgreement.Agreement(false, 6L));
+
+    told(new Fact.ReplicasAgree(9, "ee", List.of(N1, N2, N3)));
+    assertThat(checker.agreement()).isEqualTo(new DigestAgreement.Agreement(true, 9L));
+    assertThat(checker.result().verdict()).isEqualTo(Verdict.BROKEN);
+
+    told(secondDiffers(12));
+    assertThat(checker.agreement()).isEqualTo(new DigestAgreement.Agreement(false, 12L));
+  }
+
+  @Test
+  void completedRebuildEndsDifference() {
+    told(
+        digest(N2, 7, "ab"),
+        digest(N1, 7, "aa"),
+        secondDiffers(7),
+        rebuildOfSecond(RepairPhase.FAILED));
+    assertThat(checker.agreement().agree()).isFalse();
+
+    told(new Fact.NodeStarting(N2), started(N2), rebuildOfSecond(RepairPhase.COMPLETED));
+    assertThat(checker.agreement().agree()).isNull();
+
+    agreeAtSeven();
+    assertThat(checker.agreement()).isEqualTo(new DigestAgreement.Agreement(true, 7L));
+  }
+
+  private static Fact secondDiffers(long index) {
+    return new Fact.ReplicasDiffer(
+        index,
+        List.of(new DigestGroup("cc", List.of(N1, N3)), new DigestGroup("dd", List.of(N2))),
+        List.of(N2));
+  }
+
+  private static Fact rebuildOfSecond(RepairPhase phase) {
+    return new Fact.RepairChanged(N2, RepairKind.REBUILD, phase, Phrase.EMPTY, null);
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.recovery;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.DigestAgreement;
+import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -267,7 +268,7 @@ final class DamageRun {
 
   private boolean digestsAgree() {
     synchronized (digests) {
-      return Boolean.TRUE.equals(digests.agreement().agree());
+      return digests.result().verdict() == Verdict.HOLDS;
     }
   }
 
