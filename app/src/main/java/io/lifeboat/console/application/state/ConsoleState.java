@@ -277,7 +277,19 @@ public record ConsoleState(
       for (NodeLog other : logs.logs().values()) {
         log = log.includeReplicated(other, service.term());
       }
+      if (!log.isShapeKnown() && service.leaderReady()) {
+        log = log.includeCommitted(commitIndexOfFollowers(node));
+      }
     }
     return log;
+  }
+
+  /** Some engines report no terms of entries, but followers learn of commits from the leader. */
+  private long commitIndexOfFollowers(NodeId leader) {
+    return nodes.stream()
+        .filter(node -> node.term() == service.term() && leader.equals(node.leaderBelief()))
+        .mapToLong(NodeView::commitIndex)
+        .max()
+        .orElse(0);
   }
 }

@@ -49,6 +49,12 @@ public record NodeLog(
         : this;
   }
 
+  NodeLog includeCommitted(long index) {
+    return index > commitIndex
+        ? withIndices(Math.max(lastIndex, index), index, appliedIndex)
+        : this;
+  }
+
   public NodeLog withIndices(long last, long commit, long applied) {
     return new NodeLog(node, firstIndex, snapshotIndex, last, commit, applied, runs, fetched);
   }

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SlotRow;
 import io.lifeboat.cluster.model.SlotState;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeLog;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.text.Text;
@@ -65,11 +66,12 @@ record LogTails(List<Row> rows, boolean isBroken) {
    * entries between the halves are left out.
    */
   private static List<Long> indices(ConsoleState state, List<NodeView> nodes, int columns) {
-    long end = nodes.stream().mapToLong(NodeView::lastLogIndex).max().orElse(0);
+    long end =
+        nodes.stream().mapToLong(node -> state.logOf(node.node()).lastIndex()).max().orElse(0);
     long shortest =
         nodes.stream()
-            .filter(node -> node.lastLogIndex() > 0 && isLagging(node, state, end))
-            .mapToLong(NodeView::lastLogIndex)
+            .filter(node -> isLagging(node, state, end))
+            .mapToLong(node -> state.logOf(node.node()).lastIndex())
             .max()
             .orElse(end);
     long first = Math.max(1, end - columns + 1);
@@ -83,41 +85,41 @@ record LogTails(List<Row> rows, boolean isBroken) {
 
   /** Nodes report at different moments, so a follower that keeps up may seem a little behind. */
   private static boolean isLagging(NodeView node, ConsoleState state, long end) {
-    return !node.isAvailable()
-        || end - node.lastLogIndex() > state.client().acknowledgedPerSecond();
+    long last = state.logOf(node.node()).lastIndex();
+    return last > 0 && (!node.isAvailable() || end - last > state.client().acknowledgedPerSecond());
   }
 
   private static Row row(ConsoleState state, NodeView node, List<Long> indices) {
+    NodeLog log = state.logOf(node.node());
     ReplicaChecksum replica = ReplicaChecksum.of(state, node);
     boolean differs = replica.standing().isTrouble();
     Text checksum = replica.brief();
     return new Row(
         node.node(),
-        indices.stream().map(index -> entry(state, node, index)).toList(),
+        indices.stream().map(index -> entry(state, node, log, index)).toList(),
         checksum,
         differs,
         node.canParticipate(),
-        node.lastLogIndex(),
-        Text.of(
-            PictureMsg.LOGS_ROW, node.node(), node.lastLogIndex(), node.commitIndex(), checksum));
+        log.lastIndex(),
+        Text.of(PictureMsg.LOGS_ROW, node.node(), log.lastIndex(), log.commitIndex(), checksum));
   }
 
-  private static Entry entry(ConsoleState state, NodeView node, long index) {
-    if (index > node.lastLogIndex()) {
+  private static Entry entry(ConsoleState state, NodeView node, NodeLog log, long index) {
+    if (index > log.lastIndex()) {
       return Entry.NONE;
     }
     NodeId leader = state.service().leader();
     if (state.run().algorithm() == Algorithm.PAXOS) {
-      return slot(state.logs().slots().rows().get(node.node()), node, index, leader != null);
+      return slot(state.logs().slots().rows().get(node.node()), node, log, index, leader != null);
     }
     if (!state.run().engine().has(EngineKind.Trait.VISIBLE_LOG)) {
       // The terms of its entries are not known.
-      return index > node.commitIndex()
+      return index > log.commitIndex()
           ? Entry.UNCOMMITTED
-          : slot(null, node, index, leader != null);
+          : slot(null, node, log, index, leader != null);
     }
-    OptionalLong term = state.logOf(node.node()).termAt(index);
-    if (index > node.commitIndex()) {
+    OptionalLong term = log.termAt(index);
+    if (index > log.commitIndex()) {
       OptionalLong leaders = leader == null ? term : state.logOf(leader).termAt(index);
       return term.isPresent() && leaders.isPresent() && !term.equals(leaders)
           ? Entry.CONFLICT
@@ -131,9 +133,10 @@ record LogTails(List<Row> rows, boolean isBroken) {
   }
 
   /** A decree has no ballot, so only the state of its slot is shown. */
-  private static Entry slot(@Nullable SlotRow row, NodeView node, long index, boolean isLed) {
+  private static Entry slot(
+      @Nullable SlotRow row, NodeView node, NodeLog log, long index, boolean isLed) {
     SlotState slot =
-        index <= node.commitIndex() ? SlotState.DECIDED : row == null ? null : row.at(index);
+        index <= log.commitIndex() ? SlotState.DECIDED : row == null ? null : row.at(index);
     return switch (slot) {
       case DECIDED, NO_OP -> isLed && node.isAvailable() ? Entry.CURRENT : Entry.EARLIER;
       case ACCEPTED -> Entry.UNCOMMITTED;

@@ -59,8 +59,9 @@ public final class SlotsPanel extends Sheet {
 
   public void show(ConsoleState state) {
     SlotsView slots = state.logs().slots();
+    List<SlotRow> current = SlotWindow.rows(state);
     List<NodeId> holed =
-        slots.rows().values().stream()
+        current.stream()
             .filter(row -> row.count(SlotState.HOLE) > 0)
             .map(SlotRow::node)
             .sorted()
@@ -69,7 +70,7 @@ public final class SlotsPanel extends Sheet {
         holed.isEmpty() ? i18n.text(PaxosMsg.SLOTS) : i18n.text(PaxosMsg.SLOTS_WITH_HOLES, holed),
         !holed.isEmpty());
     live.show(
-        toNamedRows(slots.rows().values()).stream().map(row -> withStatus(row, state)).toList(),
+        toNamedRows(current).stream().map(row -> withStatus(row, state)).toList(),
         SlotWindow.firstShown(state));
     Fact.SlotsTakenOver last = slots.takeover();
     Labels.setShown(takeover, last != null);

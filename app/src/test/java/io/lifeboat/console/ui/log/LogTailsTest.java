@@ -8,11 +8,16 @@ import static io.lifeboat.console.ui.log.LogTails.Entry.UNCOMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SlotRow;
+import io.lifeboat.cluster.model.SlotState;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.console.application.state.Facts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class LogTailsTest {
   private static final int COLUMNS = 6;
@@ -73,5 +78,48 @@ class LogTailsTest {
         .containsExactly(EARLIER, EARLIER, EARLIER, NONE, NONE, NONE);
     assertThat(ends.rows().get(1).entries())
         .containsExactly(EARLIER, EARLIER, EARLIER, CURRENT, CURRENT, CURRENT);
+  }
+
+  @Test
+  void followerWithNewerReportIsNotAheadOfLeader() {
+    Facts facts = Facts.healthy(3).ready(2, 2);
+    log(facts, 1, 10, 20, 20);
+    log(facts, 2, 10, 20, 20);
+    log(facts, 3, 10, 24, 25);
+
+    LogTails.Row leader = LogTails.of(facts.state(), COLUMNS).rows().get(1);
+
+    assertThat(leader.entries())
+        .containsExactly(CURRENT, CURRENT, CURRENT, CURRENT, CURRENT, UNCOMMITTED);
+    assertThat(leader.lastIndex()).isEqualTo(25);
+  }
+
+  @Test
+  void leaderThatLacksEntriesOfEarlierTermIsDrawnWithoutThem() {
+    Facts facts = Facts.healthy(3).ready(2, 2);
+    log(facts, 1, 22, 22, 22);
+    log(facts, 2, 10, 20, 20);
+
+    assertThat(LogTails.of(facts.state(), COLUMNS).rows().get(1).entries())
+        .endsWith(CURRENT, NONE, NONE);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PAXOS", "ETCD"})
+  void leaderHasWhatItsOwnFollowersCommitted(EngineKind engine) {
+    Facts facts = Facts.starting(3, engine).ready(2, 2);
+    facts.levels(1, 1, 0, 25).levels(2, 2, 2, 20).levels(3, 2, 2, 24);
+
+    assertThat(LogTails.of(facts.state(), COLUMNS).rows().get(1).entries())
+        .containsExactly(CURRENT, CURRENT, CURRENT, CURRENT, CURRENT, NONE);
+  }
+
+  @Test
+  void slotGridShowsLeaderWithSlotsThatItsFollowersDecided() {
+    Facts facts = Facts.starting(3, EngineKind.PAXOS).ready(2, 2).levels(2, 2, 2, 20);
+    facts.add(new Fact.Slots(SlotRow.of(NodeId.of(2), 21, 22, _ -> SlotState.ACCEPTED)));
+
+    assertThat(SlotWindow.rows(facts.levels(3, 2, 2, 24).state()))
+        .containsExactly(SlotRow.of(NodeId.of(2), 21, 24, _ -> SlotState.DECIDED));
   }
 }
