@@ -126,6 +126,7 @@ class EveryScenarioPlayedTest {
                 "wrong-leader-rebuilt-follower",
                 "dispute-deletes-nothing",
                 "needed-copy-stays",
+                "dispute-checksum-ok",
                 "repair-waits-for-entries",
                 "empty-stale-read",
                 "restore-resets-switches"),

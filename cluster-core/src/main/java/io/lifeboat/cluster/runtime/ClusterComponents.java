@@ -252,7 +252,8 @@ final class ClusterComponents {
         new DegradationController(
             context,
             gateway,
-            new HealthGauge(context, gateway, this::isKnownDamaged),
+            new HealthGauge(
+                context, gateway, node -> isKnownDamaged(node) || arbiter.isInDoubt(node)),
             new PolicyHost(ScriptEngines::new, () -> facts.nowMicros() / 1_000),
             settings,
             InstantSource.system());

@@ -28,7 +28,7 @@ public final class HealthGauge {
 
   private final ClusterContext context;
   private final Gateway gateway;
-  private final Predicate<NodeId> isDamaged;
+  private final Predicate<NodeId> isInDoubt;
   private final QueuePeak queue = new QueuePeak();
   private double diskFree = 1;
   private long diskLookedMicros = -DISK_EVERY_MICROS;
@@ -36,10 +36,10 @@ public final class HealthGauge {
   private long recentLookedMicros = -RECENT_EVERY_MICROS;
   private long confirmedMicros;
 
-  public HealthGauge(ClusterContext context, Gateway gateway, Predicate<NodeId> isDamaged) {
+  public HealthGauge(ClusterContext context, Gateway gateway, Predicate<NodeId> isInDoubt) {
     this.context = context;
     this.gateway = gateway;
-    this.isDamaged = isDamaged;
+    this.isInDoubt = isInDoubt;
   }
 
   /**
@@ -101,7 +101,7 @@ public final class HealthGauge {
 
   private boolean isCorrupted(NodeHandle handle) {
     NodeProcess process = handle.process();
-    return isDamaged.test(handle.node()) || (process != null && process.probe().isCorrupted());
+    return isInDoubt.test(handle.node()) || (process != null && process.probe().isCorrupted());
   }
 
   private static long commitLag(NodeHandle leader) {
