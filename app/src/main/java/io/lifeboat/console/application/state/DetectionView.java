@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.Fact.ReplicasDiffer;
 import io.lifeboat.cluster.model.BackupInfo;
@@ -7,6 +8,7 @@ import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.quorum.KnownDamage;
 import io.lifeboat.cluster.quorum.StateVerdict;
 import java.util.List;
@@ -71,12 +73,25 @@ public record DetectionView(
    *
    * @param foundMicros when the damage was found, or null when none was known
    * @param endedMicros when it ended, or null while it is in progress
+   * @param cause the command that started it
+   * @param isObsolete whether the node has since been given up, or found intact without it
    */
   public record RepairView(
       Fact.RepairChanged last,
       long startedMicros,
       @Nullable Long foundMicros,
-      @Nullable Long endedMicros) {}
+      @Nullable Long endedMicros,
+      @Nullable CommandId cause,
+      boolean isObsolete) {
+    /** Whether it failed, and the node still needs it. */
+    public boolean isOutstanding() {
+      return last.phase() == RepairPhase.FAILED && !isObsolete;
+    }
+
+    public RepairView asObsolete() {
+      return new RepairView(last, startedMicros, foundMicros, endedMicros, cause, true);
+    }
+  }
 
   /**
    * A backup.

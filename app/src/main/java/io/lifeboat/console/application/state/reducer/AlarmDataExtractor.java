@@ -7,7 +7,6 @@ import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
-import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.console.application.state.ClusterEvent;
@@ -146,7 +145,7 @@ final class AlarmDataExtractor {
   }
 
   private static boolean hasRepairFailed(DetectionView.@Nullable RepairView repair) {
-    return repair != null && repair.last().phase() == RepairPhase.FAILED;
+    return repair != null && repair.isOutstanding();
   }
 
   private static Set<NodeId> nodes(ConsoleState state, Predicate<NodeView> which) {

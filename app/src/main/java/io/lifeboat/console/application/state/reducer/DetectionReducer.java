@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.reducer;
 
+import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.LinkSuspicion;
@@ -28,6 +29,11 @@ final class DetectionReducer {
   static DetectionView withDamage(DetectionView before, KnownDamage damage) {
     Draft draft = new Draft(before);
     draft.damage = damage;
+    for (NodeId node : before.waits().keySet()) {
+      if (before.isDamaged(node) && !damage.isDetected(node)) {
+        draft.waits = draft.waits.without(node);
+      }
+    }
     damage
         .files()
         .forEach(
@@ -96,22 +102,24 @@ final class DetectionReducer {
                 each ->
                     each.getValue().integrity() == Integrity.INTACT
                         || f.nodes().contains(each.getKey()));
-    return with(
-        before,
-        draft -> {
-          if (settled) {
-            draft.difference = null;
-            draft.keys = List.of();
-          }
-        });
+    return settled ? withoutDifference(before) : before;
+  }
+
+  static DetectionView withoutDifference(DetectionView before) {
+    return withDifference(before, null, List.of());
   }
 
   static DetectionView onReplicasDiffer(DetectionView before, Fact.ReplicasDiffer f) {
+    return withDifference(before, f, List.of());
+  }
+
+  static DetectionView withDifference(
+      DetectionView before, Fact.@Nullable ReplicasDiffer difference, List<Fact.KeysDiffer> keys) {
     return with(
         before,
         draft -> {
-          draft.difference = f;
-          draft.keys = List.of();
+          draft.difference = difference;
+          draft.keys = keys;
         });
   }
 
@@ -124,20 +132,30 @@ final class DetectionReducer {
 
   // Recovery
 
-  static DetectionView onRepairChanged(DetectionView v, Fact.RepairChanged f, long at) {
+  static DetectionView onRepairChanged(
+      DetectionView v, Fact.RepairChanged f, long at, @Nullable CommandId cause) {
     RepairView before = v.repairs().get(f.node());
     RepairView repair =
         new RepairView(
             f,
             f.phase() == RepairPhase.STARTED || before == null ? at : before.startedMicros(),
             f.foundMicros(),
-            f.phase() == RepairPhase.STARTED ? null : at);
+            f.phase() == RepairPhase.STARTED ? null : at,
+            cause,
+            f.phase() != RepairPhase.STARTED && before != null && before.isObsolete());
     return with(
         v,
         draft -> {
           draft.repairs = draft.repairs.with(f.node(), repair);
           draft.waits = draft.waits.without(f.node());
         });
+  }
+
+  static DetectionView withObsoleteRepair(DetectionView v, NodeId node) {
+    RepairView repair = v.repairs().get(node);
+    return repair == null
+        ? v
+        : with(v, draft -> draft.repairs = draft.repairs.with(node, repair.asObsolete()));
   }
 
   static DetectionView onRepairWaiting(DetectionView v, Fact.RepairWaiting f) {

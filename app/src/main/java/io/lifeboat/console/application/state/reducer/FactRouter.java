@@ -125,7 +125,8 @@ record FactRouter(StateBuilder draft) {
       }
       case Fact.KeysDiffer f -> draft.detection = DetectionReducer.onKeysDiffer(draft.detection, f);
       case Fact.RepairChanged f -> {
-        draft.detection = DetectionReducer.onRepairChanged(draft.detection, f, draft.at);
+        draft.detection =
+            DetectionReducer.onRepairChanged(draft.detection, f, draft.at, draft.cause);
         draft.addMark(TimelineMark.Kind.REPAIR, f.node());
       }
       case Fact.BackupWritten f ->

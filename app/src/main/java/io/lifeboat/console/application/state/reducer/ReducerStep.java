@@ -46,6 +46,7 @@ final class ReducerStep {
     router.route(record);
     draft.logs = draft.logs.with(draft.logs.committed().next(record.fact()));
     draft.detection = DetectionReducer.updateReplicas(draft.detection, record.fact(), draft.at);
+    draft.detection = ObsoleteDamageReducer.next(draft.detection, record, draft.cluster);
     if (draft.digests.isOverdue(draft.at)) {
       draft.digests = draft.digests.withoutWaiting();
       draft.digestsChanged = true;

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state.reducer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BackupInfo;
@@ -11,6 +12,8 @@ import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -104,6 +107,67 @@ class DetectionReducerTest {
     assertThat(view.difference()).isNull();
     assertThat(view.isDamaged(N3)).isFalse();
     assertThat(view.stateOf(N3).index()).isEqualTo(720);
+  }
+
+  @Test
+  void differenceLastsWhileTwoStatesRemain() {
+    Facts facts = Facts.healthy(3).add(DamageRun.differ(600, List.of()));
+
+    assertThat(facts.add(new Fact.NodeRemoved(N3)).state().detection().difference().groups())
+        .hasSize(2);
+    assertThat(facts.add(new Fact.NodeRemoved(N2)).state().detection().difference()).isNull();
+  }
+
+  @Test
+  void failedRepairEndsWhenOperatorRemovesNode() {
+    Facts facts = failedRepair();
+
+    assertThat(isOutstanding(facts.add(new Fact.NodeRemoved(N3), "c1")))
+        .as("removed by the rebuild")
+        .isTrue();
+    assertThat(isOutstanding(facts.add(new Fact.NodeRemoved(N3)))).as("not added again").isTrue();
+    assertThat(isOutstanding(facts.add(new Fact.NodeRemoved(N3), "c2"))).isFalse();
+  }
+
+  @Test
+  void failedRepairEndsWhenNodeIsFoundIntact() {
+    Facts facts =
+        failedRepair()
+            .add(DamageRun.scrubbed(3, ScanOccasion.ON_DEMAND, 0))
+            .add(new Fact.ReplicasAgree(700, "00ff", List.of(N1, N2)));
+    assertThat(isOutstanding(facts)).isTrue();
+
+    facts.add(new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)));
+    assertThat(isOutstanding(facts)).isFalse();
+
+    facts.add(rebuild(RepairPhase.STARTED), "c2").add(rebuild(RepairPhase.FAILED), "c2");
+    assertThat(isOutstanding(facts)).as("another failure").isTrue();
+  }
+
+  private static Facts failedRepair() {
+    return Facts.healthy(3)
+        .add(DamageRun.differ(600, List.of(N3)))
+        .add(rebuild(RepairPhase.STARTED), "c1")
+        .add(rebuild(RepairPhase.FAILED), "c1");
+  }
+
+  private static Fact rebuild(RepairPhase phase) {
+    return new Fact.RepairChanged(N3, RepairKind.REBUILD, phase, "no leader", null);
+  }
+
+  private static boolean isOutstanding(Facts facts) {
+    return facts.state().detection().repairs().get(N3).isOutstanding();
+  }
+
+  @Test
+  void waitForRepairEndsWithDamage() {
+    Fact damage = DamageRun.damage(ScanOccasion.ON_DEMAND);
+    Fact wait = new Fact.RepairWaiting(N2, Explanation.REPAIR_NEEDS_LEADER.of());
+
+    assertThat(after(damage, wait, damage).waits()).containsOnlyKeys(N2);
+    assertThat(after(damage, wait, new Fact.NodeRemoved(N2)).waits()).isEmpty();
+    assertThat(after(damage, wait, DamageRun.scrubbed(2, ScanOccasion.ON_DEMAND, 0)).waits())
+        .isEmpty();
   }
 
   @Test

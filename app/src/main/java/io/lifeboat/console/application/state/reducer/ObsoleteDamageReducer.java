@@ -1,0 +1,77 @@
+package io.lifeboat.console.application.state.reducer;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.fact.ClusterState;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.DigestGroup;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.console.application.state.DetectionView;
+import io.lifeboat.console.application.state.DetectionView.RepairView;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Ends differences and failed repairs whose cause has gone without a repair. */
+final class ObsoleteDamageReducer {
+  private ObsoleteDamageReducer() {}
+
+  static DetectionView next(DetectionView view, FactRecord record, ClusterState cluster) {
+    return switch (record.fact()) {
+      case Fact.NodeRemoved f when !isPartOfRepair(view.repairs().get(f.node()), record.cause()) ->
+          withoutReplica(DetectionReducer.withObsoleteRepair(view, f.node()), f.node());
+      case Fact.QuorumRecovered f ->
+          DetectionReducer.withoutDifference(DetectionReducer.withObsoleteRepair(view, f.node()));
+      case Fact.HistoryRestarted _ -> DetectionReducer.withoutDifference(view);
+      case Fact.ReplicasAgree f -> onChecked(view, f.nodes(), cluster);
+      // Intact files say nothing about a disputed state.
+      case Fact.NodeScrubbed f when view.difference() == null ->
+          onChecked(view, List.of(f.node()), cluster);
+      default -> view;
+    };
+  }
+
+  /** A rebuild removes its node. So does a refused attempt to add it again, without a cause. */
+  private static boolean isPartOfRepair(@Nullable RepairView repair, @Nullable CommandId cause) {
+    return repair != null
+        && repair.last().phase() != RepairPhase.COMPLETED
+        && (cause == null || cause.equals(repair.cause()));
+  }
+
+  private static DetectionView onChecked(
+      DetectionView view, List<NodeId> nodes, ClusterState cluster) {
+    DetectionView next = view;
+    for (NodeId node : nodes) {
+      RepairView repair = view.repairs().get(node);
+      if (repair != null
+          && repair.isOutstanding()
+          && !view.isDamaged(node)
+          && cluster.topology().running().contains(node)) {
+        next = DetectionReducer.withObsoleteRepair(next, node);
+      }
+    }
+    return next;
+  }
+
+  private static DetectionView withoutReplica(DetectionView view, NodeId node) {
+    Fact.ReplicasDiffer before = view.difference();
+    if (before == null) {
+      return view;
+    }
+    List<DigestGroup> groups =
+        before.groups().stream()
+            .filter(group -> !group.nodes().equals(List.of(node)))
+            .map(group -> new DigestGroup(group.digest(), without(group.nodes(), node)))
+            .toList();
+    return groups.size() < 2
+        ? DetectionReducer.withoutDifference(view)
+        : DetectionReducer.withDifference(
+            view,
+            new Fact.ReplicasDiffer(before.index(), groups, without(before.suspects(), node)),
+            view.keys().stream().filter(keys -> !keys.node().equals(node)).toList());
+  }
+
+  private static List<NodeId> without(List<NodeId> nodes, NodeId node) {
+    return nodes.stream().filter(other -> !other.equals(node)).toList();
+  }
+}
