@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * replaces. Runs on the conductor's thread, except for work with files.
  */
 public final class RepairService {
+  private static final long VOTE_POLL_MS = 100;
+
   private final ClusterContext context;
   private final MembershipChanges membership;
   private final NodeProcesses processes;
@@ -52,6 +54,9 @@ public final class RepairService {
   private final Map<NodeId, Long> outvotedMicros = new ConcurrentHashMap<>();
 
   private final Map<NodeId, Long> suspects = new ConcurrentHashMap<>();
+
+  /** The command of each node's latest repair. An earlier one no longer reports. */
+  private final Map<NodeId, CommandId> latest = new ConcurrentHashMap<>();
 
   private @Nullable NodeId underWay;
 
@@ -92,6 +97,14 @@ public final class RepairService {
       Phrase detail,
       CommandId id,
       @Nullable Long found) {
+    if (phase == RepairPhase.STARTED) {
+      latest.put(handle.node(), id);
+    } else if (!id.equals(latest.get(handle.node()))) {
+      return;
+    }
+    if (phase == RepairPhase.COMPLETED) {
+      guard.confirmRepair();
+    }
     context.publish(new Fact.RepairChanged(handle.node(), kind, phase, detail, found), id);
   }
 
@@ -113,10 +126,6 @@ public final class RepairService {
           Outcome end = error == null ? outcome : new Outcome.Info(Outcomes.reasonOf(error));
           underWay = null;
           boolean done = end instanceof Outcome.Ok;
-          if (done) {
-
-            var _ = guard.settle();
-          }
           publishPhase(
               handle,
               kind,
@@ -163,8 +172,6 @@ public final class RepairService {
     if (risk.isPresent()) {
       return Outcomes.fail(FailReason.UNSAFE, risk.get());
     }
-    boolean copiesState = context.engine.has(Engine.Capability.STATE_COPY);
-    StateCopyRebuild copy = new StateCopyRebuild(context, processes, this::forgetDamage);
     Optional<Outcome.Fail> refused =
         context.refusal(new OperatorCommand.RebuildNode(handle.node()));
     if (refused.isPresent()) {
@@ -191,17 +198,41 @@ public final class RepairService {
             .map(damage -> ScanFindings.refusalReason(damage.scan()))
             .orElse(Phrase.EMPTY);
     publishPhase(handle, RepairKind.REBUILD, RepairPhase.STARTED, why, id, found);
+    if (context.engine.has(Engine.Capability.STATE_COPY)) {
+      return rebuildInPlace(id, handle, found);
+    }
     CompletableFuture<Outcome> rebuilt =
-        copiesState
-            ? copy.rebuild(id, handle)
-            : membership
-                .remove(id, handle.node(), () -> joinAsNewMember(id, handle, found, true))
-                .thenCompose(
-                    removed ->
-                        removed instanceof Outcome.Ok
-                            ? joinAsNewMember(id, handle, found, false)
-                            : CompletableFuture.completedFuture(removed));
+        membership
+            .remove(id, handle.node(), () -> joinAsNewMember(id, handle, found, true))
+            .thenCompose(
+                removed ->
+                    removed instanceof Outcome.Ok
+                        ? joinAsNewMember(id, handle, found, false)
+                        : CompletableFuture.completedFuture(removed));
     return trackRepair(id, handle, RepairKind.REBUILD, rebuilt, found);
+  }
+
+  private CompletableFuture<Outcome> rebuildInPlace(
+      CommandId id, NodeHandle handle, @Nullable Long found) {
+    CompletableFuture<Phrase> written = new CompletableFuture<>();
+    var copy = new StateCopyRebuild(context, processes, this::forgetDamage, written::complete);
+    return trackRepair(id, handle, RepairKind.REBUILD, copy.rebuild(id, handle), found)
+        .thenApply(
+            outcome -> {
+              if (!(outcome instanceof Outcome.Ok) && written.isDone()) {
+                completeOnceVoting(id, handle, written.join(), found);
+              }
+              return outcome;
+            });
+  }
+
+  private void completeOnceVoting(
+      CommandId id, NodeHandle handle, Phrase detail, @Nullable Long found) {
+    if (StateCopyRebuild.isActiveVoter(handle) && !isKnownDamaged(handle.node())) {
+      publishPhase(handle, RepairKind.REBUILD, RepairPhase.COMPLETED, detail, id, found);
+    } else if (id.equals(latest.get(handle.node()))) {
+      context.schedule(VOTE_POLL_MS, () -> completeOnceVoting(id, handle, detail, found));
+    }
   }
 
   private void forgetDamage(NodeId node) {
@@ -238,7 +269,7 @@ public final class RepairService {
         .whenComplete(
             (outcome, error) -> {
               if (isLate || !(outcome instanceof Outcome.Ok)) {
-                rejoining.whenJoined().thenRun(reportLate);
+                rejoining.whenJoined().thenRunAsync(reportLate, context::run);
               }
             });
   }
@@ -345,12 +376,19 @@ public final class RepairService {
     arbiter.onStateReplaced(node);
   }
 
-  /** Notes when a comparison outvotes a replica. Callable from any thread. */
+  /**
+   * Notes when a replica is outvoted, and when its damage ends with its cluster or membership.
+   * Callable from any thread.
+   */
   public void onFact(Fact fact) {
     if (fact instanceof Fact.ReplicasDiffer differ) {
       differ
           .suspects()
           .forEach(node -> outvotedMicros.putIfAbsent(node, context.facts.nowMicros()));
+    } else if (fact instanceof Fact.NodeRemoved removed) {
+      forgetDamage(removed.node());
+    } else if (fact instanceof Fact.QuorumRecovered recovered) {
+      forgetDamage(recovered.node());
     }
   }
 

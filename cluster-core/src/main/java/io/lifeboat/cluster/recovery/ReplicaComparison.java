@@ -86,9 +86,15 @@ public final class ReplicaComparison {
     this.computing = computing;
   }
 
-  /** Identifies a difference without its index and digests, which change while it persists. */
+  /**
+   * Identifies a difference without its index and digests, which change while it persists. A new
+   * process starts without a verdict, so its difference is a new one.
+   */
   private record ReportedDifference(
-      List<List<NodeId>> groups, List<NodeId> suspects, List<List<String>> keys) {}
+      List<List<NodeId>> groups,
+      List<NodeId> suspects,
+      List<List<String>> keys,
+      List<Replica> processes) {}
 
   /** The keys that differ between two replicas. */
   private record PairDifference(
@@ -238,6 +244,10 @@ public final class ReplicaComparison {
 
   // Reporting
 
+  boolean hasReportedDifference() {
+    return reported != null;
+  }
+
   private Outcome publishResult(ComparisonResult judged, @Nullable CommandId cause) {
     DigestBarrier.MarkResult marked = judged.marked;
     DigestVerdict verdict = judged.verdict;
@@ -282,7 +292,8 @@ public final class ReplicaComparison {
                 .map(
                     pair ->
                         pair.differences.differences().stream().map(each -> each.key()).toList())
-                .toList());
+                .toList(),
+            compared);
     if (cause == null && now.equals(reported)) {
       return;
     }

@@ -58,8 +58,6 @@ public final class StateCopyGuard {
   public void onFact(Fact fact) {
     if (fact instanceof Fact.StateReceived received) {
       storeCopiedIndex(received.node(), arbiter.onStateCopied(received.node(), received.index()));
-    } else if (fact instanceof Fact.QuorumRecovered recovered) {
-      arbiter.onStateReplaced(recovered.node());
     } else if (fact instanceof Fact.NodeRemoved removed) {
       arbiter.onRemoved(removed.node());
       storeCopiedIndex(removed.node(), 0);
@@ -146,6 +144,11 @@ public final class StateCopyGuard {
         .map(newest -> awaitDigests(newest.node(), newest.probe().lastIndex()))
         .orElseGet(() -> CompletableFuture.completedFuture(null))
         .thenCompose(reported -> compareIf(isVerdictOutdated()));
+  }
+
+  /** Only a comparison ends a reported difference, and the background scan may be off. */
+  void confirmRepair() {
+    var _ = settle().thenCompose(settled -> compareIf(comparison.hasReportedDifference()));
   }
 
   private boolean isVerdictOutdated() {

@@ -25,9 +25,14 @@ import java.util.stream.Stream;
  * is wiped and must rejoin. Runs on the conductor's thread.
  *
  * @param whenReplaced called when the node runs with its new file
+ * @param whenWritten called with the report of success once its file was replaced. The node then
+ *     completes the rebuild by itself, whatever the outcome of the command
  */
 record StateCopyRebuild(
-    ClusterContext context, NodeProcesses processes, Consumer<NodeId> whenReplaced) {
+    ClusterContext context,
+    NodeProcesses processes,
+    Consumer<NodeId> whenReplaced,
+    Consumer<Phrase> whenWritten) {
 
   private static final long VOTE_LIMIT_MS = 20_000;
 
@@ -48,7 +53,7 @@ record StateCopyRebuild(
     return context.nodeHandles().stream().filter(other -> other != handle);
   }
 
-  private static boolean isActiveVoter(NodeHandle handle) {
+  static boolean isActiveVoter(NodeHandle handle) {
     Role role = handle.report().role();
     return handle.isRunning() && role != Role.PROMOTABLE && role != Role.INACTIVE;
   }
@@ -61,14 +66,12 @@ record StateCopyRebuild(
         Collections.max(
             context.topology().sourcesFor(handle.node()),
             Comparator.comparingLong(other -> context.nodeHandle(other).report().appliedIndex()));
+    Phrase detail = Explanation.STATE_COPIED.of(donor);
     return CompletableFuture.runAsync(() -> ReplacedFiles.copy(context.data, handle.node()))
         .thenCompose(kept -> host.copyStateOf(donor))
-        .thenRun(
-            () -> context.effects.recordChange(id, Explanation.DID_REPLACE_FILE, handle.node()))
+        .thenRun(() -> onFileReplaced(id, handle, detail))
         .thenComposeAsync(copied -> processes.restart(id, handle, 0), context::run)
-        .thenComposeAsync(
-            started -> awaitVote(handle, started, Explanation.STATE_COPIED.of(donor)),
-            context::run);
+        .thenComposeAsync(started -> awaitVote(handle, started, detail), context::run);
   }
 
   // Without its promises
@@ -101,20 +104,25 @@ record StateCopyRebuild(
                 .filter(StateCopyRebuild::hasNoProcess)
                 .map(NodeHandle::node)
                 .toList()));
+    Phrase detail = Explanation.PAXOS_REJOINED.of();
     return processes
         .startManually(id, handle)
         .whenComplete(
             (started, error) -> {
               // This also withdraws the order if the start has failed before the wipe.
               if (handle.takeWipe() == null) {
-                context.effects.recordChange(id, Explanation.DID_REPLACE_FILE, handle.node());
+                onFileReplaced(id, handle, detail);
               }
             })
-        .thenComposeAsync(
-            started -> awaitVote(handle, started, Explanation.PAXOS_REJOINED.of()), context::run);
+        .thenComposeAsync(started -> awaitVote(handle, started, detail), context::run);
   }
 
   // Until it votes
+
+  private void onFileReplaced(CommandId id, NodeHandle handle, Phrase detail) {
+    context.effects.recordChange(id, Explanation.DID_REPLACE_FILE, handle.node());
+    whenWritten.accept(detail);
+  }
 
   private CompletableFuture<Outcome> awaitVote(NodeHandle handle, Outcome started, Phrase detail) {
     if (!(started instanceof Outcome.Ok)) {
