@@ -127,6 +127,7 @@ class EveryScenarioPlayedTest {
                 "dispute-deletes-nothing",
                 "needed-copy-stays",
                 "dispute-checksum-ok",
+                "recovered-without-vote",
                 "repair-waits-for-entries",
                 "empty-stale-read",
                 "restore-resets-switches"),

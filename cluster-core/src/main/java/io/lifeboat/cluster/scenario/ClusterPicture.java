@@ -61,6 +61,10 @@ public final class ClusterPicture {
     commands.onSubmitted(id, command);
   }
 
+  ClusterState state() {
+    return state;
+  }
+
   InFlightCommands commands() {
     return commands;
   }

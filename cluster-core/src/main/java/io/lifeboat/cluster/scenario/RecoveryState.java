@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.DegradeSwitch;
@@ -55,6 +56,11 @@ final class RecoveryState {
   private final Set<NodeId> repairs = new TreeSet<>();
   private final Set<NodeId> damaged = new TreeSet<>();
   private final Set<DegradeSwitch> forced = EnumSet.noneOf(DegradeSwitch.class);
+  private final Map<NodeId, CommandId> repairCommands = new HashMap<>();
+
+  /** The nodes that a rebuild has removed, until they vote. It continues after a failure. */
+  private final Set<NodeId> rejoining = new TreeSet<>();
+
   private boolean levelChosen;
   private boolean autoRepair;
 
@@ -64,6 +70,7 @@ final class RecoveryState {
 
   void accept(FactRecord record) {
     recordDamage(record.fact());
+    recordRejoining(record.fact(), record.cause());
     switch (record.fact()) {
       case Fact.NodeLevels now -> levels.put(now.node(), now);
       case Fact.ConfigurationChanged changed -> configurations.put(changed.node(), changed);
@@ -95,6 +102,24 @@ final class RecoveryState {
     }
   }
 
+  private void recordRejoining(Fact fact, @Nullable CommandId cause) {
+    switch (fact) {
+      case Fact.RepairChanged repair when repair.phase() == RepairPhase.COMPLETED ->
+          rejoining.remove(repair.node());
+      case Fact.RepairChanged repair when cause != null -> repairCommands.put(repair.node(), cause);
+      case Fact.NodeRemoved removed
+          when cause != null && cause.equals(repairCommands.get(removed.node())) ->
+          rejoining.add(removed.node());
+      case Fact.NodeRemoved removed -> rejoining.remove(removed.node());
+      case Fact.ConfigurationChanged own
+          when voters(own).contains(own.node()) && picture.members().contains(own.node()) ->
+          rejoining.remove(own.node());
+      default -> {
+        // Other facts neither remove a node nor give it a vote.
+      }
+    }
+  }
+
   private void recordDamage(Fact fact) {
     switch (fact) {
       case Fact.FaultChanged fault
@@ -104,6 +129,7 @@ final class RecoveryState {
       case Fact.RepairChanged repair when repair.phase() == RepairPhase.COMPLETED ->
           damaged.remove(repair.node());
       case Fact.NodeRemoved removed -> damaged.remove(removed.node());
+      case Fact.QuorumRecovered recovered -> damaged.remove(recovered.node());
       default -> {
         // Damage that no fault injected explains nothing.
       }
@@ -126,13 +152,14 @@ final class RecoveryState {
     return known == null ? 0 : known.commitIndex();
   }
 
-  /** Describes each member that lacks this index, or the leader's configuration. */
+  /** Describes each member that lacks this index, the leader's configuration or its vote. */
   List<String> describeLaggingMembers(long index, Function<Phrase, String> wording) {
     List<String> behind = new ArrayList<>();
     Set<NodeId> up = liveNodes();
     Set<NodeId> expected = members();
-    // Nothing was asked to repair these.
-    expected.removeIf(node -> damaged.contains(node) && !autoRepair && !repairs.contains(node));
+    // The leader may not have added a new node yet.
+    up.stream().filter(this::lacksVote).forEach(expected::add);
+    expected.removeIf(this::isLeftDamaged);
     for (NodeId node : expected) {
       Fact.NodeLevels known = levels.get(node);
       if (repairs.contains(node)) {
@@ -145,9 +172,29 @@ final class RecoveryState {
         behind.add(node + " was at index " + (known == null ? 0 : known.appliedIndex()));
       } else if (up.contains(node) && !membersOf(node).equals(membersOf(picture.leader()))) {
         behind.add(node + " had a different configuration");
+      } else if (up.contains(node) && lacksVote(node)) {
+        behind.add(node + " could not vote yet");
       }
     }
+    // An engine may refuse a new member while another one is away.
+    if (absentMembers().isEmpty()) {
+      rejoining.stream()
+          .filter(node -> !picture.members().contains(node) && !picture.isolated().contains(node))
+          .forEach(node -> behind.add(node + " had not joined again"));
+    }
     return behind;
+  }
+
+  /** Whether nothing was asked to repair this node. A recovering acceptor has a new file. */
+  private boolean isLeftDamaged(NodeId node) {
+    return damaged.contains(node)
+        && !autoRepair
+        && !repairs.contains(node)
+        && !picture.state().isRecoveringAcceptor(node);
+  }
+
+  private boolean lacksVote(NodeId node) {
+    return picture.state().topology().learners().contains(node) || rejoining.contains(node);
   }
 
   private List<Member> membersOf(@Nullable NodeId node) {
@@ -252,6 +299,11 @@ final class RecoveryState {
             .collect(Collectors.joining(", "));
     if (!active.isEmpty()) {
       return Optional.of("Faults are still active: " + active + ".");
+    }
+    if (stage == RecoveryResult.Stage.MEMBER_BEHIND
+        && !absentMembers().isEmpty()
+        && liveNodes().stream().anyMatch(picture.state()::isRecoveringAcceptor)) {
+      return Optional.of("A wiped acceptor waits for members that are down or isolated.");
     }
     return stage == RecoveryResult.Stage.NO_WRITE && (levelChosen || !forced.isEmpty())
         ? Optional.of("An operator has reduced the service.")

@@ -74,6 +74,23 @@ class RecoversCheckTest {
   }
 
   @Test
+  void detectsMemberThatCannotVote() throws Exception {
+    List<Member> members =
+        List.of(
+            new Member(NodeId.of(1), MemberType.VOTER),
+            new Member(NodeId.of(2), MemberType.VOTER),
+            new Member(NodeId.of(3), MemberType.PROMOTABLE));
+    Runnable demote =
+        () ->
+            members.forEach(
+                each -> cluster.tell(new Fact.ConfigurationChanged(each.node(), 1, 1, members)));
+
+    RunResult result = run("", 2_000, c -> c.afterStart = demote);
+
+    assertFailed(result, RecoveryResult.Stage.MEMBER_BEHIND, "but n3 could not vote yet.");
+  }
+
+  @Test
   void removedNodeNeedNotCatchUp() throws Exception {
     applying = List.of(1, 2);
 
