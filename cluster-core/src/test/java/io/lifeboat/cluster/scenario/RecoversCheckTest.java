@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
+import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -14,6 +15,8 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.cluster.model.RepairPhase;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -88,6 +91,25 @@ class RecoversCheckTest {
     RunResult result = run("", 2_000, c -> c.afterStart = demote);
 
     assertFailed(result, RecoveryResult.Stage.MEMBER_BEHIND, "but n3 could not vote yet.");
+  }
+
+  @Test
+  void detectsNodeThatRebuildHasLeftOutside() throws Exception {
+    applying = List.of(1, 2);
+    NodeId node = NodeId.of(3);
+    CommandId id = new CommandId("repair-1");
+    Runnable interrupt =
+        () -> {
+          cluster.tell(
+              new Fact.RepairChanged(node, RepairKind.REBUILD, RepairPhase.STARTED, "", null), id);
+          cluster.tell(new Fact.NodeRemoved(node), id);
+          cluster.tell(
+              new Fact.RepairChanged(node, RepairKind.REBUILD, RepairPhase.FAILED, "", null), id);
+        };
+
+    RunResult result = run("", 2_000, c -> c.afterStart = interrupt);
+
+    assertFailed(result, RecoveryResult.Stage.MEMBER_BEHIND, "but n3 had not joined again.");
   }
 
   @Test
