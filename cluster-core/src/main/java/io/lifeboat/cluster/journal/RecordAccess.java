@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.journal;
 
+import io.lifeboat.cluster.model.Finding;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -54,6 +55,26 @@ public final class RecordAccess {
           ? readBytes(file, offset + SegmentReader.RECORD_HEADER, bytes.lengthAt(offset))
           : null;
     }
+  }
+
+  /**
+   * The content of a record behind a damaged one in the same file, whose length field may be wrong;
+   * null when it is missing or damaged.
+   */
+  public static @Nullable ByteBuffer readContentBehind(Path directory, Finding damaged, long index)
+      throws IOException {
+    Long from = damaged.index();
+    for (SegmentFile.Name name : SegmentFile.list(directory)) {
+      if (from != null && name.file().endsWith(damaged.file())) {
+        int position = (int) (damaged.offset() + damaged.length());
+        try (SegmentFile segment =
+            SegmentFile.open(new SegmentFile.Bookmark(name, from + 1, position))) {
+          byte[] entry = segment.entry(index);
+          return entry == null ? null : ByteBuffer.wrap(entry).asReadOnlyBuffer();
+        }
+      }
+    }
+    return null;
   }
 
   /** Some bytes of a file. */

@@ -62,8 +62,7 @@ public final class RecordRepairPolicy {
   /**
    * Decides about one record.
    *
-   * @param copies the content of the entry at this index, from each peer that knows it to be
-   *     committed
+   * @param copies the content of the committed entry at this index, from each peer that has it
    * @param members the members of the cluster, including the damaged one
    */
   public static Decision decide(DamagedRecord damaged, List<ByteBuffer> copies, int members) {

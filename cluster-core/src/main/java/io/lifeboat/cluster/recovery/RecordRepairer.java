@@ -2,9 +2,7 @@ package io.lifeboat.cluster.recovery;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.filescan.ScanFindings;
-import io.lifeboat.cluster.journal.ChecksumFileDamagedException;
 import io.lifeboat.cluster.journal.RecordAccess;
-import io.lifeboat.cluster.journal.StoredChecksums;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.ScanResult;
@@ -24,21 +22,14 @@ import org.jspecify.annotations.Nullable;
  * Repairs all damaged records of a stopped node, or none: {@link RecordRepairPolicy} decides on
  * each record before anything is written. The files of peers are only read.
  */
-public final class RecordRepairer {
+final class RecordRepairer {
   private static final int SEARCHED = 256;
 
   private final Path directory;
   private final ScanResult scan;
-  private final List<Peer> peers;
+  private final List<PeerLog> peers;
   private final int members;
   private final Map<Long, Finding> damaged = new HashMap<>();
-
-  /**
-   * The files of a running peer.
-   *
-   * @param committed the highest index that it knows to be committed
-   */
-  public record Peer(Path directory, long committed) {}
 
   /**
    * The result.
@@ -47,11 +38,11 @@ public final class RecordRepairer {
    * @param refused why no record was written; null when they were
    * @param detail how the content was proven, in English
    */
-  public record Result(int repaired, @Nullable Phrase refused, Phrase detail) {}
+  record Result(int repaired, @Nullable Phrase refused, Phrase detail) {}
 
   private record Patch(Path file, long offset, ByteBuffer bytes) {}
 
-  private RecordRepairer(Path directory, ScanResult scan, List<Peer> peers, int members) {
+  private RecordRepairer(Path directory, ScanResult scan, List<PeerLog> peers, int members) {
     this.directory = directory;
     this.scan = scan;
     this.peers = peers;
@@ -64,8 +55,8 @@ public final class RecordRepairer {
    * @param members the members of the cluster, including the damaged one
    * @param beforeWriting runs once it is certain that files will change
    */
-  public static Result repair(
-      Path directory, ScanResult scan, List<Peer> peers, int members, Runnable beforeWriting)
+  static Result repair(
+      Path directory, ScanResult scan, List<PeerLog> peers, int members, Runnable beforeWriting)
       throws IOException {
     return new RecordRepairer(directory, scan, peers, members).run(beforeWriting);
   }
@@ -95,7 +86,7 @@ public final class RecordRepairer {
               ? Explanation.NO_RECORD_DAMAGED.of()
               : Explanation.TOO_MUCH_DAMAGED.of());
     }
-    long known = knownCommitIndex();
+    long known = PeerLog.storedCommitIndex(directory);
     List<Patch> patches = new ArrayList<>();
     Phrase proof = Phrase.EMPTY;
     for (Map.Entry<Long, Finding> entry : damaged.entrySet()) {
@@ -105,7 +96,8 @@ public final class RecordRepairer {
       RecordRepairPolicy.DamagedRecord record =
           new RecordRepairPolicy.DamagedRecord(
               entry.getKey(), place, known, findLaterRecordInSameTerm(finding));
-      switch (RecordRepairPolicy.decide(record, readPeerCopies(entry.getKey()), members)) {
+      switch (RecordRepairPolicy.decide(
+          record, PeerLog.committedCopies(peers, entry.getKey()), members)) {
         case RecordRepairPolicy.Decision.Refused(Phrase why) -> {
           return refusal(why);
         }
@@ -124,27 +116,6 @@ public final class RecordRepairer {
 
   private static Result refusal(Phrase why) {
     return new Result(0, why, Phrase.EMPTY);
-  }
-
-  private long knownCommitIndex() throws IOException {
-    try {
-      Optional<StoredChecksums> seals = StoredChecksums.read(directory);
-      return seals.map(StoredChecksums::committed).orElse(0L);
-    } catch (ChecksumFileDamagedException e) {
-      return 0;
-    }
-  }
-
-  private List<ByteBuffer> readPeerCopies(long index) throws IOException {
-    List<ByteBuffer> copies = new ArrayList<>();
-    for (Peer peer : peers) {
-      ByteBuffer content =
-          index <= peer.committed() ? RecordAccess.readContent(peer.directory(), index) : null;
-      if (content != null) {
-        copies.add(content);
-      }
-    }
-    return copies;
   }
 
   /** The next intact record after a damaged one, if its term is the committed one. */
@@ -168,8 +139,9 @@ public final class RecordRepairer {
     return content != null && hasCommittedTerm(next, content) ? (Long) next : null;
   }
 
-  private boolean hasCommittedTerm(long index, ByteBuffer content) throws IOException {
-    ByteBuffer agreed = RecordRepairPolicy.majorityCopy(readPeerCopies(index), members);
+  private boolean hasCommittedTerm(long index, ByteBuffer content) {
+    ByteBuffer agreed =
+        RecordRepairPolicy.majorityCopy(PeerLog.committedCopies(peers, index), members);
     Long committed = agreed == null ? null : RecordAccess.term(agreed);
     return committed != null && committed.equals(RecordAccess.term(content));
   }

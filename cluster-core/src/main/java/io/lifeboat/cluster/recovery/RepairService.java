@@ -295,13 +295,10 @@ public final class RepairService {
   }
 
   private CompletableFuture<Outcome> writeRecords(CommandId id, NodeHandle handle) {
-    List<RecordRepairer.Peer> peers =
-        context.runningNodes().stream()
-            .filter(other -> other != handle && findings.damage(other.node()).isEmpty())
-            .map(
-                other ->
-                    new RecordRepairer.Peer(
-                        context.data.of(other.node()), other.report().commitIndex()))
+    List<PeerLog> peers =
+        context.nodeHandles().stream()
+            .filter(other -> other != handle && !other.isRemoved())
+            .map(other -> new PeerLog(context.data.of(other.node()), other.report().commitIndex()))
             .toList();
     int members = context.members().size();
     return scanner
@@ -326,8 +323,7 @@ public final class RepairService {
   }
 
   private RecordRepairer.Result repairFromPeers(
-      NodeHandle handle, ScanResult scan, List<RecordRepairer.Peer> peers, int members)
-      throws IOException {
+      NodeHandle handle, ScanResult scan, List<PeerLog> peers, int members) throws IOException {
 
     return RecordRepairer.repair(
         context.data.of(handle.node()),

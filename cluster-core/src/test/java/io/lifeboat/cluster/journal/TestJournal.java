@@ -30,7 +30,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Files of a node written with the engine's own journal, snapshot store and vote file. */
-final class TestJournal implements AutoCloseable {
+public final class TestJournal implements AutoCloseable {
   static final int SEGMENT_BYTES = 16 * 1024;
   private static final long WHEN = 1_700_000_000_000L;
 
@@ -57,7 +57,7 @@ final class TestJournal implements AutoCloseable {
   }
 
   /** Three segments and a bit, a vote in term 3, a configuration. */
-  static void write(Path directory) {
+  public static void write(Path directory) {
     try (TestJournal journal = new TestJournal(directory)) {
       journal.initialize(1);
       journal.put(1, 60, 20, 200);
