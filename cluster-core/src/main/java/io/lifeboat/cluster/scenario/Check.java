@@ -12,6 +12,7 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityFacts;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
+import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.RepairPhase;

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
+import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.List;

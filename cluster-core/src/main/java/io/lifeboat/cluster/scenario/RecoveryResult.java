@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.checker.Verdict;
+import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
 
 /**
  * Whether a cluster came back after its faults: a leader, an acknowledged write, and members that
@@ -14,9 +15,6 @@ import io.lifeboat.cluster.checker.Verdict;
  */
 public record RecoveryResult(
     Stage reached, String evidence, boolean explained, long waitedMs, long threadsLateMs) {
-  /** The machine counts as overloaded if threads were late for this part of the time, or more. */
-  private static final int OVERLOAD_DIVISOR = 10;
-
   /** How far the cluster came. */
   public enum Stage {
     NO_LEADER,
@@ -45,6 +43,6 @@ public record RecoveryResult(
   }
 
   private boolean isOverloaded() {
-    return threadsLateMs > 0 && threadsLateMs * OVERLOAD_DIVISOR >= waitedMs;
+    return SchedulingDelayMeter.isOverloaded(threadsLateMs, waitedMs);
   }
 }

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
+import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
 import io.lifeboat.cluster.model.RequestPriority;
 import java.util.Locale;
 import java.util.function.Function;

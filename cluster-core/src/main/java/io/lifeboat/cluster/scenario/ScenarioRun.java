@@ -3,6 +3,7 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.checker.AuditedCluster;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.Phrase;

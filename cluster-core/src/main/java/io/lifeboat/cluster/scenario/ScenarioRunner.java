@@ -2,14 +2,13 @@ package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.AuditedCluster;
+import io.lifeboat.cluster.concurrent.Closing;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a scenario with a new cluster. It waits for the first acknowledged write, carries out the
@@ -17,8 +16,6 @@ import org.slf4j.LoggerFactory;
  * evaluates the checks. Every wait has a time limit; what is not known by then stays "not known".
  */
 public final class ScenarioRunner {
-  private static final Logger LOG = LoggerFactory.getLogger(ScenarioRunner.class);
-
   private final Function<ClusterConfig, ? extends AuditedCluster> clusters;
   private final RunLimits limits;
   private final Supplier<AlarmWatch> alarms;
@@ -107,17 +104,7 @@ public final class ScenarioRunner {
           });
       return run.run();
     } finally {
-      close(cluster);
-    }
-  }
-
-  private void close(AuditedCluster cluster) throws InterruptedException {
-    Thread closer = new Thread(cluster::close, "scenario-close");
-    closer.setDaemon(true);
-    closer.start();
-    closer.join(limits.closeMs());
-    if (closer.isAlive()) {
-      LOG.warn("the cluster was not closed within {} ms", limits.closeMs());
+      Closing.within(limits.closeMs(), cluster::close);
     }
   }
 }

@@ -1,4 +1,4 @@
-package io.lifeboat.cluster.scenario;
+package io.lifeboat.cluster.concurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

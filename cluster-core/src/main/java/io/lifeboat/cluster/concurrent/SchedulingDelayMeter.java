@@ -1,4 +1,4 @@
-package io.lifeboat.cluster.scenario;
+package io.lifeboat.cluster.concurrent;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -9,17 +9,20 @@ import java.util.concurrent.locks.LockSupport;
  * rate, and the delays are added up. On an overloaded machine, long times say little about the
  * cluster.
  */
-final class SchedulingDelayMeter implements AutoCloseable {
+public final class SchedulingDelayMeter implements AutoCloseable {
   private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /** Timers are not exact, so shorter delays do not count. */
   private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
+  /** The machine counts as overloaded if threads were late for this part of the time, or more. */
+  private static final int OVERLOAD_DIVISOR = 10;
+
   private final AtomicLong lateNanos = new AtomicLong();
   private volatile boolean closed;
 
   /** Starts measuring. */
-  static SchedulingDelayMeter start() {
+  public static SchedulingDelayMeter start() {
     SchedulingDelayMeter meter = new SchedulingDelayMeter();
     Thread.ofPlatform().name("processor-wait").daemon(true).start(meter::measure);
     return meter;
@@ -43,12 +46,17 @@ final class SchedulingDelayMeter implements AutoCloseable {
   }
 
   /** The sum of all delays so far. */
-  long totalMs() {
+  public long totalMs() {
     return TimeUnit.NANOSECONDS.toMillis(lateNanos.get());
   }
 
+  /** Whether these delays make the timeout of a wait meaningless. */
+  public static boolean isOverloaded(long lateMs, long waitedMs) {
+    return lateMs > 0 && lateMs * OVERLOAD_DIVISOR >= waitedMs;
+  }
+
   /** The sentence for a verdict that an overloaded machine prevents. */
-  static String describeOverload(long lateMs) {
+  public static String describeOverload(long lateMs) {
     return "But this machine was too busy for reliable timing: threads ran a total of "
         + lateMs
         + " ms late.";
