@@ -4,7 +4,6 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.AuditedCluster;
 import io.lifeboat.cluster.scenario.AlarmWatch;
 import io.lifeboat.cluster.scenario.RunLimits;
-import io.lifeboat.cluster.scenario.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,14 +109,13 @@ public final class Hunt {
       Supplier<AlarmWatch> alarms,
       Path folder,
       HuntListener listener) {
-    ScenarioRunner runner =
-        new ScenarioRunner(clusters, limits.withOutcomeMs(OUTCOME_FACTOR * limits.outcomeMs()));
+    RunLimits patient = limits.withOutcomeMs(OUTCOME_FACTOR * limits.outcomeMs());
     int cores = Runtime.getRuntime().availableProcessors();
     int most = Math.clamp(settings.processes() ? cores / 2 : cores * RUNS_PER_CORE, 1, MAX_AT_ONCE);
     return new Hunt(
         settings,
         listener,
-        new TrialRunner(runner, traces, preview, alarms, folder),
+        new TrialRunner(clusters, patient, traces, preview, alarms, folder),
         most,
         CpuHeadroom.ofThisMachine(),
         System::nanoTime);

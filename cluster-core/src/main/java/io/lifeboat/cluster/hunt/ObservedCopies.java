@@ -126,6 +126,11 @@ final class ObservedCopies {
     damage.values().removeIf(fault -> fault.targets().contains(node) && kinds.test(fault.fault()));
   }
 
+  /** The nodes that were started and not removed, whether they vote or not. */
+  Set<NodeId> members() {
+    return Set.copyOf(members);
+  }
+
   /** The members that have caught up and are not certainly damaged. */
   List<NodeId> possibleCopies() {
     return members.stream()

@@ -71,6 +71,15 @@ final class ObservedQuorum {
     return voters;
   }
 
+  /** The node that was elected last. */
+  @Nullable NodeId leader() {
+    return leader;
+  }
+
+  boolean isUp(NodeId node) {
+    return up.contains(node);
+  }
+
   boolean exists() {
     return existsAmong(voters);
   }

@@ -31,7 +31,10 @@ public record Symptom(Kind kind, String subject, String variant, String evidence
     REFUSAL_HAD_EFFECT,
     SWITCH_CONTRADICTED,
     RECOVERY,
+    BAD_BACKUP,
+    FAILURE_NOT_TOLERATED,
     FAILURE_UNANNOUNCED,
+    STALE_ALARM,
     ENDLESS_COMMAND,
     STACK_TRACE
   }

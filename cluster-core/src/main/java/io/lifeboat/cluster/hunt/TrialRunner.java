@@ -1,10 +1,18 @@
 package io.lifeboat.cluster.hunt;
 
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.checker.AuditedCluster;
+import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
+import io.lifeboat.cluster.concurrent.Closing;
+import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.scenario.AlarmWatch;
+import io.lifeboat.cluster.scenario.Check;
+import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.RunResult;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
@@ -13,11 +21,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,34 +35,49 @@ import org.jspecify.annotations.Nullable;
  * @param folder for the recordings
  */
 record TrialRunner(
-    ScenarioRunner runner,
+    Function<ClusterConfig, ? extends AuditedCluster> clusters,
+    RunLimits limits,
     StackTraceCollector traces,
     LossPreview preview,
     Supplier<AlarmWatch> alarms,
     Path folder)
     implements TrialPool.Runner {
+  /** Longer than a recovery may take, and than any alarm's window and off-delay. */
+  private static final long INSPECTION_WAIT_MS = 20_000;
+
   @Override
   public Trial run(Plan plan, boolean whole) throws IOException, InterruptedException {
     Scenario scenario = plan.scenario();
     Path recording = Files.createTempFile(folder, "run-", ".part");
     long beganNanos = System.nanoTime();
     RunResult result;
-    List<FactRecord> heard = Collections.synchronizedList(new ArrayList<>());
+    Inspection.Answer answer;
+    FactLog heard = new FactLog();
     StackTraceCollector.Capture watch = traces.startCapture();
     try (watch;
         HistoryWriter history = HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES)) {
       FactListener both =
           record -> {
-            heard.add(record);
+            heard.onFact(record);
             history.onFact(record);
           };
-      result = runner.runWithDetails(scenario, scenario.config(plan.seed()), both, !whole);
+      ClusterConfig config = scenario.config(plan.seed());
+      AuditedCluster cluster = clusters.apply(config);
+      try {
+        result =
+            new ScenarioRunner(_ -> new BorrowedCluster(cluster), limits)
+                .runWithDetails(scenario, config, both, !whole);
+        answer = inspect(cluster, result, heard);
+      } finally {
+        Closing.within(limits.closeMs(), cluster::close);
+      }
     } catch (InterruptedException e) {
       Files.deleteIfExists(recording);
       throw e;
     }
-    List<FactRecord> facts = List.copyOf(heard);
+    List<FactRecord> facts = Inspection.factsBefore(heard.after(0));
     List<Symptom> symptoms = new ArrayList<>(Oracles.judge(result, facts, preview, alarms.get()));
+    symptoms.addAll(answer.symptoms());
     symptoms.addAll(watch.attributedTraces());
     boolean kept = !symptoms.isEmpty() || !watch.ambiguousTraces().isEmpty();
     if (!kept) {
@@ -64,13 +87,41 @@ record TrialRunner(
         plan,
         symptoms,
         watch.ambiguousTraces(),
-        symptoms.isEmpty() ? inconclusiveReason(result, facts) : null,
+        symptoms.isEmpty() ? inconclusiveReason(result, facts, answer) : null,
         idleSteps(plan, result),
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos),
         kept ? recording : null);
   }
 
-  private static @Nullable String inconclusiveReason(RunResult result, List<FactRecord> facts) {
+  /** Other checks may be undecided: a shrunk plan often gives them nothing to judge. */
+  private Inspection.Answer inspect(Cluster cluster, RunResult result, FactLog heard)
+      throws InterruptedException {
+    List<CheckResult> checks = Oracles.guaranteeChecks(result, heard.after(0));
+    boolean recovered =
+        checks.stream()
+            .anyMatch(
+                check ->
+                    check.name().equals(Check.Recovers.NAME) && check.verdict() == Verdict.HOLDS);
+    if (!recovered || checks.stream().anyMatch(check -> check.verdict() == Verdict.BROKEN)) {
+      return Inspection.Answer.undecided("The run has not recovered, or has broken a check.");
+    }
+    if (!result.unanswered().isEmpty()) {
+      return Inspection.Answer.undecided("A command has not ended.");
+    }
+    try (SchedulingDelayMeter delays = SchedulingDelayMeter.start()) {
+      return new Inspection(
+              cluster.config().engine(),
+              command -> cluster.submit(command).id(),
+              heard,
+              alarms.get(),
+              INSPECTION_WAIT_MS,
+              delays::totalMs)
+          .ask();
+    }
+  }
+
+  private static @Nullable String inconclusiveReason(
+      RunResult result, List<FactRecord> facts, Inspection.Answer answer) {
     String obstacle = result.report().obstacle();
     return obstacle != null
         ? obstacle
@@ -78,7 +129,7 @@ record TrialRunner(
             .filter(check -> check.verdict() != Verdict.HOLDS)
             .map(check -> check.name() + ": " + check.evidence())
             .findFirst()
-            .orElse(null);
+            .orElse(answer.doubt());
   }
 
   private static Set<Integer> idleSteps(Plan plan, RunResult result) {

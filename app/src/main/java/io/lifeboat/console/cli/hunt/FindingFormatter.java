@@ -26,6 +26,9 @@ final class FindingFormatter {
       case REFUSAL_HAD_EFFECT -> Text.of(HuntMsg.REFUSAL_HAD_EFFECT, evidence);
       case SWITCH_CONTRADICTED -> Text.of(HuntMsg.SWITCH_CONTRADICTED, evidence);
       case FAILURE_UNANNOUNCED -> Text.of(HuntMsg.FAILURE_UNANNOUNCED, evidence);
+      case STALE_ALARM -> Text.of(HuntMsg.STALE_ALARM, evidence);
+      case BAD_BACKUP -> Text.of(HuntMsg.BAD_BACKUP, evidence);
+      case FAILURE_NOT_TOLERATED -> Text.of(HuntMsg.FAILURE_NOT_TOLERATED, evidence);
       case ENDLESS_COMMAND -> Text.of(HuntMsg.ENDLESS_COMMAND, symptom.subject());
       case STACK_TRACE ->
           symptom.variant().isEmpty()

@@ -1,0 +1,174 @@
+package io.lifeboat.cluster.hunt;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.CertificateInfo;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.ScanVerdict;
+import io.lifeboat.cluster.model.SwitchPosition;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is still wrong with a cluster that serves again, according to the facts. It shares no code
+ * with the console's alarms, because it is used to check them.
+ */
+final class ObservedHealth {
+  private static final long MINUTE_MICROS = 60_000_000;
+  private static final int FLAPPING_ELECTIONS = 3;
+
+  /** The state of nodes and copies tells what is left of these. */
+  private static final Set<FaultKind> NODE_FAULTS =
+      EnumSet.of(
+          FaultKind.KILL,
+          FaultKind.FILES,
+          FaultKind.WIPED_DISK,
+          FaultKind.STATE,
+          FaultKind.WRONG_APPLY);
+
+  private final ObservedQuorum quorum = new ObservedQuorum();
+  private final ObservedCopies copies = new ObservedCopies();
+  private final Set<NodeId> badFiles = new HashSet<>();
+  private final Set<NodeId> badState = new HashSet<>();
+  private final Set<NodeId> disputing = new HashSet<>();
+  private final Set<NodeId> quarantined = new HashSet<>();
+  private final Set<NodeId> failedRepairs = new HashSet<>();
+  private final Set<NodeId> fullDisks = new HashSet<>();
+  private final Set<NodeId> slowDisks = new HashSet<>();
+  private final Set<String> storeAlarms = new HashSet<>();
+  private final Set<String> inForce = new TreeSet<>();
+  private final List<Long> electionMicros = new ArrayList<>();
+  private Fact.Certificates certificates = new Fact.Certificates(List.of(), List.of(), Map.of());
+  private boolean outOfSpace;
+  private long nowMicros;
+
+  void accept(FactRecord record) {
+    quorum.accept(record.fact());
+    copies.accept(record.fact());
+    recordDamage(record.fact());
+    nowMicros = record.atMicros();
+    switch (record.fact()) {
+      case Fact.LeaderElected _ -> electionMicros.add(nowMicros);
+      case Fact.DiskSpace f -> set(fullDisks, f.node(), f.freeBytes() < f.neededBytes());
+      case Fact.DiskLatency f -> set(slowDisks, f.node(), f.slow());
+      case Fact.Certificates f -> certificates = f;
+      case Fact.SpaceAlarm f -> outOfSpace = f.raised();
+      case Fact.StoreAlarm f -> set(storeAlarms, f.type() + " " + f.subject(), f.raised());
+      case Fact.FaultChanged f when !NODE_FAULTS.contains(f.fault()) ->
+          set(inForce, Json.externalName(f.fault()) + " " + f.id(), f.phase().isActive());
+      case Fact.DegradeSwitchChanged f ->
+          set(inForce, Json.externalName(f.name()), f.position() != SwitchPosition.AUTO);
+      case Fact.ServiceLevelChanged f -> set(inForce, "a chosen level", f.chosen() != null);
+      default -> {
+        // Other facts report nothing that outlasts a recovery.
+      }
+    }
+  }
+
+  private void recordDamage(Fact fact) {
+    switch (fact) {
+      case Fact.DamageFound f -> {
+        badFiles.add(f.node());
+        // It may be a value in memory, which a scan of the files does not clear.
+        badState.add(f.node());
+      }
+      case Fact.NodeScrubbed f when f.verdict() != ScanVerdict.NO_JOURNAL ->
+          set(badFiles, f.node(), f.verdict() == ScanVerdict.DAMAGED);
+      case Fact.NodeQuarantined f -> quarantined.add(f.node());
+      case Fact.NodeStarted f -> quarantined.remove(f.node());
+      case Fact.ReplicasDiffer f when f.suspects().isEmpty() ->
+          f.groups().forEach(group -> disputing.addAll(group.nodes()));
+      case Fact.ReplicasDiffer f -> badState.addAll(f.suspects());
+      case Fact.ReplicasAgree f -> {
+        f.nodes().forEach(badState::remove);
+        if (f.nodes().containsAll(disputing)) {
+          disputing.clear();
+        }
+      }
+      case Fact.RepairChanged f when f.phase() == RepairPhase.FAILED -> failedRepairs.add(f.node());
+      case Fact.RepairChanged f when f.phase() == RepairPhase.COMPLETED -> forget(f.node());
+      case Fact.NodeRemoved f -> forget(f.node());
+      default -> {
+        // Other facts neither show nor end damage.
+      }
+    }
+  }
+
+  private void forget(NodeId node) {
+    Stream.of(badFiles, badState, disputing, quarantined, failedRepairs)
+        .forEach(nodes -> nodes.remove(node));
+  }
+
+  private static <T> void set(Set<T> items, T item, boolean present) {
+    if (present) {
+      items.add(item);
+    } else {
+      items.remove(item);
+    }
+  }
+
+  /** The faults and overrides that would explain almost any alarm or refusal. */
+  List<String> inForce() {
+    return List.copyOf(inForce);
+  }
+
+  /** Whether the alarm may stay while the cluster serves and nothing is {@link #inForce}. */
+  boolean hasCause(String alarm) {
+    return switch (alarm) {
+      // It never clears, and the checks judge its cause.
+      case "safety-broken" -> true;
+      case "node-down", "quorum-margin-zero" -> !members().stream().allMatch(quorum::isUp);
+      case "degraded", "emergency" -> !members().stream().allMatch(this::isSound);
+      case "corruption-found" -> !badFiles.isEmpty() || !quarantined.isEmpty();
+      case "quarantined" -> !quarantined.isEmpty();
+      case "replica-differs" -> !badState.isEmpty();
+      case "cannot-tell" -> disputing.size() > 1;
+      case "repair-failed" ->
+          failedRepairs.stream()
+              .anyMatch(node -> !isSound(node) || !quorum.voters().contains(node));
+      case "leader-flapping" ->
+          electionMicros.stream().filter(at -> nowMicros - at <= MINUTE_MICROS).count()
+              >= FLAPPING_ELECTIONS;
+      case "disk-full" -> members().stream().anyMatch(fullDisks::contains);
+      case "slow-disk" -> members().stream().anyMatch(slowDisks::contains);
+      case "certificate-refused" -> !certificates.refused().isEmpty();
+      case "certificate-expiring" ->
+          certificates.all().stream().anyMatch(CertificateInfo::needsRenewal);
+      case "no-space" -> outOfSpace;
+      case "store-corrupt", "store-alarm" -> !storeAlarms.isEmpty();
+      default -> false;
+    };
+  }
+
+  /** Includes those without a vote, because an operator counts on them. */
+  Set<NodeId> members() {
+    Set<NodeId> members = new TreeSet<>(copies.members());
+    members.addAll(quorum.voters());
+    return members;
+  }
+
+  @Nullable NodeId leader() {
+    return quorum.leader();
+  }
+
+  /** Whether most members are up and have no known damage. */
+  boolean hasSoundMajority() {
+    return 2 * members().stream().filter(this::isSound).count() > members().size();
+  }
+
+  private boolean isSound(NodeId node) {
+    return quorum.isUp(node)
+        && copies.possibleCopies().contains(node)
+        && !(disputing.size() > 1 && disputing.contains(node))
+        && Stream.of(badFiles, badState, fullDisks).noneMatch(nodes -> nodes.contains(node));
+  }
+}
