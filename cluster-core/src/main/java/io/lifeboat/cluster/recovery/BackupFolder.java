@@ -11,7 +11,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,9 +20,6 @@ import java.util.stream.Stream;
  * all entries before it uses them.
  */
 public final class BackupFolder {
-  /** The name of a backup's folder: date, time and log index. */
-  static final Pattern NAME = Pattern.compile("[0-9]{8}-[0-9]{6}-i[0-9]{1,19}");
-
   private static final Pattern ENTRIES_FILE = Pattern.compile("entries-[0-9]{4,6}\\.jsonl");
 
   /**
@@ -47,7 +43,7 @@ public final class BackupFolder {
   }
 
   public static boolean isBackupName(String name) {
-    return NAME.matcher(name).matches();
+    return BackupNames.FORM.matcher(name).matches();
   }
 
   /** The names of all backups in a folder, the oldest first. */
@@ -60,7 +56,7 @@ public final class BackupFolder {
           .filter(folder -> Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS))
           .map(folder -> folder.getFileName().toString())
           .filter(BackupFolder::isBackupName)
-          .sorted(Comparator.naturalOrder())
+          .sorted(BackupNames.OLDEST_FIRST)
           .toList();
     }
   }

@@ -43,7 +43,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class BackupService {
   static final String FOLDER = "backups";
-  static final long EVERY_MS = 60_000;
   static final int KEPT = 10;
   private static final Logger LOG = LoggerFactory.getLogger(BackupService.class);
   private static final long MARK_LIMIT_MS = 15_000;
@@ -58,8 +57,7 @@ public final class BackupService {
   private final WriteLedger writes;
   private final AtomicBoolean busy = new AtomicBoolean();
   private final AtomicBoolean cleaning = new AtomicBoolean();
-  private volatile long lastIndex;
-  private long lastMicros;
+  private final BackupSchedule schedule = new BackupSchedule();
 
   public BackupService(
       ClusterContext context,
@@ -132,13 +130,16 @@ public final class BackupService {
     cleanUpRestore();
     long now = context.facts.nowMicros();
     if (isOn.test(SwitchName.SCHEDULED_BACKUP)
-        && now - lastMicros >= EVERY_MS * 1_000
         && !busy.get()
         && context.leader().isPresent()
-        && lastWrite() > lastIndex) {
-      lastMicros = now;
+        && schedule.isDue(now, lastWrite())) {
+      schedule.onStarted(now);
       submit(() -> write(null));
     }
+  }
+
+  public void onQuorumRecovered() {
+    schedule.onQuorumRecovered(context.facts.nowMicros());
   }
 
   /** Leaves {@link #busy} alone: a command that comes meanwhile waits for the thread. */
@@ -166,7 +167,7 @@ public final class BackupService {
   }
 
   public CompletableFuture<Outcome> backUp(CommandId id) {
-    lastMicros = context.facts.nowMicros();
+    schedule.onStarted(context.facts.nowMicros());
     return submit(() -> write(id));
   }
 
@@ -191,6 +192,7 @@ public final class BackupService {
       return new Outcome.Fail(FailReason.NOTHING_TO_DO, Explanation.NOTHING_TO_BACK_UP.of());
     }
     BackupInfo info = writeAndVerify(replica, cause);
+    schedule.onWritten(began, info.index());
     announce(new Fact.BackupWritten(info, context.facts.nowMicros() - began), cause);
     if (cause == null) {
       new BackupWriter(folder).pruneScheduled(KEPT);
@@ -210,7 +212,7 @@ public final class BackupService {
   private BackupInfo writeAndVerify(ReplicaTree replica, @Nullable CommandId cause)
       throws IOException {
     Instant now = Instant.now();
-    String name = BackupWriter.nameOf(now, replica.index());
+    String name = new BackupWriter(folder).nextName(now, replica.index());
     try {
       new BackupWriter(folder)
           .write(replica.index(), replica.root(), replica.state().entries(), now, cause == null);
@@ -223,7 +225,6 @@ public final class BackupService {
   }
 
   private void announce(Fact.BackupWritten written, @Nullable CommandId cause) {
-    lastIndex = Math.max(lastIndex, written.backup().index());
     writes.onBackupWritten(written.backup());
     context.publish(written, cause);
   }

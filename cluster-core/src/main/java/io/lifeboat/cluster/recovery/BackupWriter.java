@@ -11,8 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +27,6 @@ public final class BackupWriter {
   static final int FILE_BYTES = 4 << 20;
 
   private static final String UNFINISHED = ".unfinished-";
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private final Path backups;
   private final int fileBytes;
@@ -49,9 +45,9 @@ public final class BackupWriter {
     this.fileBytes = fileBytes;
   }
 
-  /** The name of a backup: the time in UTC, and the log index of its state. */
-  public static String nameOf(Instant created, long index) {
-    return TIME.format(created) + "-i" + index;
+  /** The name that the next backup gets. */
+  String nextName(Instant created, long index) throws IOException {
+    return BackupNames.next(BackupFolder.list(backups), created, index);
   }
 
   /**
@@ -69,7 +65,7 @@ public final class BackupWriter {
       throws IOException {
     Files.createDirectories(backups);
     clearUnfinished();
-    String name = nameOf(created, index);
+    String name = nextName(created, index);
     Path whole = backups.resolve(name);
     if (Files.exists(whole)) {
       throw new FileAlreadyExistsException("there is a backup " + name + " already");

@@ -135,6 +135,11 @@ public final class ReplicaComparison {
     }
   }
 
+  /** The survivor's log may end before the index that was compared last. */
+  public void onQuorumRecovered() {
+    lastIndex = 0;
+  }
+
   /** A larger store is compared less often, so that the cost per second stays the same. */
   static boolean isRoutineDue(long sinceMs, long newEntries, long cost) {
     return sinceMs >= cost / CHARACTERS_PER_MS

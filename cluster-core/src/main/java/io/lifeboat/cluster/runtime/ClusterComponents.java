@@ -288,7 +288,8 @@ final class ClusterComponents {
             comparison,
             repairs,
             backups,
-            new QuorumRecovery(context, processes, sessions, writes, settings::onStoreReplaced),
+            new QuorumRecovery(
+                context, processes, sessions, writes, () -> onQuorumRecovered(settings)),
             faults,
             links,
             processFaults,
@@ -336,6 +337,13 @@ final class ClusterComponents {
       tcp.close();
       throw e;
     }
+  }
+
+  /** Informs the parts that remember an index, because the survivor's may be lower. */
+  private void onQuorumRecovered(ReplicatedSettings settings) {
+    settings.onStoreReplaced();
+    comparison.onQuorumRecovered();
+    backups.onQuorumRecovered();
   }
 
   private boolean isHealthy() {

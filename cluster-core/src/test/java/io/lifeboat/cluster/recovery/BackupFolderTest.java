@@ -154,6 +154,32 @@ class BackupFolderTest {
   }
 
   @Test
+  void listsAndPrunesInOrderOfMakingWhateverClockAndIndex(@TempDir Path backups) throws Exception {
+    long[][] secondAndIndex = {
+      {0, 8}, {0, 16}, {0, 16}, {0, 3}, {-3_600, 20}, {-7_200, 2}, {60, 5}
+    };
+    List<String> made = new ArrayList<>();
+    for (long[] each : secondAndIndex) {
+      Instant clock = NOON.plusSeconds(each[0]);
+      BackupInfo info =
+          new BackupWriter(backups).write(each[1], root(state(1)), state(1), clock, true);
+      assertThat(Instant.parse(info.createdAt())).isEqualTo(clock.minusMillis(500));
+      made.add(info.name());
+    }
+    assertThat(BackupFolder.list(backups)).isEqualTo(made).endsWith("20261123-120100-i5");
+    new BackupWriter(backups).pruneScheduled(3);
+    assertThat(BackupFolder.list(backups)).isEqualTo(made.subList(4, 7));
+  }
+
+  @Test
+  void folderWithImpossibleDateIsNeverTheLatest(@TempDir Path backups) throws Exception {
+    String odd = "99999999-999999-i9999999999999999999";
+    Files.createDirectory(backups.resolve(odd));
+    write(backups, 9, state(1), false);
+    assertThat(BackupFolder.list(backups)).containsExactly(odd, "20261123-120000-i9");
+  }
+
+  @Test
   void ignoresAndDeletesIncompleteBackups(@TempDir Path backups) throws Exception {
     Path left = Files.createDirectories(backups.resolve(".unfinished-20261123-115900-i8"));
     Files.writeString(left.resolve("entries-0001.jsonl"), "{");
