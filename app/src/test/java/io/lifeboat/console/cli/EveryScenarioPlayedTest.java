@@ -129,6 +129,7 @@ class EveryScenarioPlayedTest {
                 "dispute-checksum-ok",
                 "recovered-without-vote",
                 "repair-waits-for-entries",
+                "restore-needs-sound-state",
                 "empty-stale-read",
                 "restore-resets-switches"),
             "--algorithm",

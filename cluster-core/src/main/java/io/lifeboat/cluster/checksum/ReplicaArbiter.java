@@ -81,6 +81,11 @@ public final class ReplicaArbiter {
     endDispute();
   }
 
+  /** Ends a dispute, because every replica applies the restore itself. */
+  public synchronized void onBackupRestored() {
+    endDispute();
+  }
+
   private void endDispute() {
     disputed = NodeSet.NONE;
     disputedSince = Long.MAX_VALUE;

@@ -488,6 +488,9 @@ public enum Explanation implements Template {
   RESTORED_UNDOING("keys restored: {0#}; acknowledged writes undone: {1#}"),
   RESTORED_UNCOUNTED(
       "keys restored: {0#}; it is not known how many acknowledged writes were undone"),
+  DAMAGED_STATE_KEPT(
+      "{0?}; no replica was known to be intact, so the previous data is kept in {1}"),
+  RESTART_AFTER_RESTORE("{0?}; restart {1} to clear the damage in memory"),
 
   // Clients' requests
   READ_VALUE("{0} (index {1#})"),

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.BackupInfo;
@@ -237,10 +238,14 @@ public final class BackupService {
     }
   }
 
-  /** A backup that is reported only when its restore may have replaced the state. */
+  /**
+   * A backup that is reported only when its restore may have replaced the state. Without a trusted
+   * replica, the states of all are kept instead.
+   */
   private final class PreRestoreBackup implements RestoreCoordinator.SafetyBackup {
     private final CommandId cause;
     private Fact.@Nullable BackupWritten written;
+    private @Nullable KeptStates damaged;
 
     PreRestoreBackup(CommandId cause) {
       this.cause = cause;
@@ -251,9 +256,13 @@ public final class BackupService {
       long began = context.facts.nowMicros();
       try {
         DigestBarrier.MarkResult marked = mark();
-        NodeId from = marked.replicas().isEmpty() ? null : trustedReplica(marked);
-        if (from == null) {
+        if (marked.replicas().isEmpty()) {
           return OptionalLong.empty();
+        }
+        NodeId from = trustedReplica(marked);
+        if (from == null) {
+          damaged = KeptStates.write(context.data.root(), marked.replicas());
+          return OptionalLong.of(marked.index());
         }
         ReplicaTree replica = marked.replica(from);
         if (replica.state().size() > 0) {
@@ -280,6 +289,22 @@ public final class BackupService {
         BackupService.this.discard(written.backup().name());
         written = null;
       }
+      if (damaged != null) {
+        try {
+          DataDirectory.deleteRecursively(damaged.folder());
+        } catch (IOException e) {
+          LOG.warn("{} could not be deleted: {}", damaged.folder(), e.toString());
+        }
+        damaged = null;
+      }
+    }
+
+    Outcome appendTo(Outcome restore) {
+      if (damaged == null) {
+        return restore;
+      }
+      Phrase result = damaged.appendTo(restore.explanation());
+      return restore instanceof Outcome.Ok ? new Outcome.Ok(result) : new Outcome.Info(result);
     }
   }
 
@@ -305,11 +330,10 @@ public final class BackupService {
                 submit(
                     () -> {
                       verifyAndReport(backup, id);
-
-                      return restoration.restore(
-                          backup,
-                          replaces ? new PreRestoreBackup(id) : null,
-                          fact -> context.publish(fact, id));
+                      PreRestoreBackup safety = new PreRestoreBackup(id);
+                      return safety.appendTo(
+                          restoration.restore(
+                              backup, replaces ? safety : null, fact -> context.publish(fact, id)));
                     }))
         .orElseGet(() -> rejectUnknownBackup(name));
   }

@@ -140,6 +140,19 @@ public final class ReplicaComparison {
     lastIndex = 0;
   }
 
+  /** A restore replaces what the replicas differed on. Callable from any thread. */
+  public void onFact(Fact fact) {
+    if (fact instanceof Fact.BackupRestored) {
+      arbiter.onBackupRestored();
+      context.run(
+          () -> {
+            if (reported != null) {
+              var _ = compare(null);
+            }
+          });
+    }
+  }
+
   /** A larger store is compared less often, so that the cost per second stays the same. */
   static boolean isRoutineDue(long sinceMs, long newEntries, long cost) {
     return sinceMs >= cost / CHARACTERS_PER_MS

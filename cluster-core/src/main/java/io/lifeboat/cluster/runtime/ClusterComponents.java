@@ -214,6 +214,7 @@ final class ClusterComponents {
     this.comparison =
         new ReplicaComparison(
             context, digestBarrier, copies, arbiter, threads.copies, switchesOn::contains);
+    context.facts.observe(comparison::onFact);
     this.states = new StateCopyGuard(context, comparison, arbiter);
     context.facts.observe(states::onFact);
     this.repairs =

@@ -5,16 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.scenario.ScenarioReport;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -53,5 +59,99 @@ class RestoreClusterTest {
         .extracting(CheckResult::verdict)
         .containsOnly(Verdict.HOLDS);
     assertThat(facts).filteredOn(Fact.BackupRestored.class::isInstance).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "paxos"})
+  void restoreKeepsDisputedStatesAndEndsDispute(String algorithm, @TempDir Path data)
+      throws Exception {
+    List<Fact> facts =
+        run(
+            algorithm,
+            data,
+            """
+            "do": "kill", "target": "n3"
+            "do": "await-recovery", "ms": 30000
+            "do": "client-write", "key": "a", "value": "1"
+            "do": "back-up"
+            "do": "apply-wrongly", "target": "n2", "key": "a"
+            "do": "client-write", "key": "a", "value": "2"
+            "do": "compare"
+            "do": "back-up", "expect": "fail"
+            "do": "restore", "backup": "latest"
+            "do": "client-read", "key": "a", "expectValue": "1"
+            "do": "back-up"
+            """);
+    assertThat(keptValue(data, "n1")).isEqualTo("2");
+    assertThat(keptValue(data, "n2")).isNotEqualTo("2");
+    assertThat(BackupFolder.list(data.resolve("backups"))).hasSize(2);
+    assertThat(results(facts)).anyMatch(result -> result.endsWith("kept in before-restore-1"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "paxos"})
+  void restoreReplacesDamagedMemoryOfAllReplicas(String algorithm, @TempDir Path data)
+      throws Exception {
+    List<Fact> facts =
+        run(
+            algorithm,
+            data,
+            """
+            "do": "client-write", "key": "a", "value": "1"
+            "do": "back-up"
+            "do": "change-state", "target": "n1", "key": "a", "evenIfLast": true
+            "do": "change-state", "target": "n2", "key": "a", "evenIfLast": true
+            "do": "change-state", "target": "n3", "key": "a", "evenIfLast": true
+            "do": "restore", "backup": "latest"
+            "do": "client-read", "key": "a", "expectValue": "1"
+            """);
+    assertThat(keptValue(data, "n1")).isNotEqualTo("1");
+    assertThat(results(facts)).anyMatch(result -> result.contains("before-restore-1; restart"));
+  }
+
+  /** Runs one step for each line, each after the previous one has ended. */
+  private static List<Fact> run(String algorithm, Path data, String lines) throws Exception {
+    String steps =
+        lines
+            .lines()
+            .map(line -> "{\"when\": \"steps-ended\", \"withinMs\": 60000, " + line + "}")
+            .collect(Collectors.joining(","));
+    Scenario scenario =
+        ScenarioParser.parse(
+            "steps.json",
+            """
+            {"name": "steps", "nodes": 3, "algorithm": "%s", "durationMs": 500,
+             "workload": {"enabled": false}, "checks": [{"name": "recovers"}],
+             "steps": [{"atMs": 0, "do": "await-recovery", "ms": 30000}, %s]}
+            """
+                .formatted(algorithm, steps));
+    List<Fact> facts = new CopyOnWriteArrayList<>();
+    ScenarioReport report =
+        new ScenarioRunner(EmbeddedCluster::new, RunLimits.DEFAULT)
+            .run(
+                scenario,
+                scenario.config(2).withDataDirectory(data),
+                record -> facts.add(record.fact()));
+    assertThat(report.verdict()).as("%s", report.checks()).isEqualTo(Verdict.HOLDS);
+    return facts;
+  }
+
+  private static List<String> results(List<Fact> facts) {
+    return facts.stream()
+        .filter(Fact.CommandCompleted.class::isInstance)
+        .map(fact -> ((Fact.CommandCompleted) fact).outcome().explanation().toString())
+        .toList();
+  }
+
+  private static String keptValue(Path data, String node) throws IOException {
+    Path folder = data.resolve("before-restore-1").resolve(node);
+    List<KeyValueEntry> entries = new ArrayList<>();
+    BackupFolder.open(folder.resolve(BackupFolder.list(folder).getFirst())).read(entries::add);
+    return entries.stream()
+        .filter(each -> each.key().equals("a"))
+        .findAny()
+        .orElseThrow()
+        .entry()
+        .value();
   }
 }
