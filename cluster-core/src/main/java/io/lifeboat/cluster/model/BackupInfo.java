@@ -5,7 +5,7 @@ package io.lifeboat.cluster.model;
  *
  * @param name the name of its folder
  * @param index the log index of the saved state
- * @param keys the number of keys
+ * @param keys the number of keys, including those that hold settings
  * @param bytes the size of all files
  * @param createdAt ISO-8601, UTC
  */

@@ -206,7 +206,7 @@ final class DetectionEvents {
             : Text.of(DetectionMsg.WRITES_UNDONE, undone);
     return event(
             Severity.NOTICE,
-            Text.of(DetectionMsg.BACKUP_RESTORED, f.backup().name(), f.backup().keys(), writes),
+            Text.of(DetectionMsg.BACKUP_RESTORED, f.backup().name(), writes),
             Text.of(DetectionMsg.BACKUP_RESTORED_WHY))
         .withCauses(context.commandAsCause());
   }
