@@ -62,6 +62,10 @@ final class RecentEvents {
       case Fact.MessageSent sent when sent.message() == MessageKind.INSTALL ->
           add(record, EventKind.SNAPSHOT_SENT, sent.from(), sent.to());
       case Fact.QuorumRecovered _ -> isRecovering = true;
+      case Fact.HistoryRestarted _ -> {
+        configurationTerm = 0;
+        configurationIndex = 0;
+      }
       case Fact.NodeStarted started -> {
         add(record, EventKind.NODE_STARTED, started.node(), null);
         if (isRecovering) {

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
@@ -84,5 +85,14 @@ class RecentEventsTest {
     long verified = tell(new Fact.LogCompacted(N1, 60, 80), id);
 
     assertThat(first(EventKind.LOG_COMPACTED, 0).sequence()).isEqualTo(verified);
+  }
+
+  @Test
+  void configurationCountsAtLowerIndexAfterHistoryRestart() {
+    tell(new Fact.ConfigurationChanged(N1, 700, 5, List.of()), null);
+    long restarted = tell(new Fact.HistoryRestarted(N2, HistoryOrigin.SNAPSHOT), null);
+    tell(new Fact.ConfigurationChanged(N2, 7, 2, List.of()), null);
+
+    assertThat(first(EventKind.CONFIGURATION_APPENDED, restarted).node()).isEqualTo(N2);
   }
 }

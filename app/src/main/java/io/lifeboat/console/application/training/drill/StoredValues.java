@@ -58,10 +58,11 @@ record StoredValues(
   StoredValues withRestore(
       BackupInfo restored, List<BackupView> backups, boolean isExpected, long atMicros) {
     boolean hadBetterOne =
-        backups.stream()
+        backups.reversed().stream()
+            .takeWhile(each -> !each.backup().name().equals(restored.name()))
             .filter(each -> each.damage() == null && !each.beforeRestore())
             .map(BackupView::backup)
-            .anyMatch(each -> each.index() > restored.index() && wrongKeysIn(each).isEmpty());
+            .anyMatch(each -> wrongKeysIn(each).isEmpty());
     return new StoredValues(
         wrongKeysIn(restored), atMicros, wrongKeysByBackup, !isExpected || hadBetterOne);
   }

@@ -241,6 +241,17 @@ class FairScoreTest {
   }
 
   @Test
+  void newestGoodBackupMayHaveLowerIndex() {
+    DrillRun run = begun("the-migration");
+    run.tell(new Fact.BackupWritten(backup("abandoned", 600), 1));
+    run.tell(new Fact.BackupWritten(backup("fresh", 20), 1));
+    broken(run, BAD_WRITE).script(new OperatorCommand.ClientWrite("price", "0"));
+
+    assertThat(verdict(run.tell(new Fact.BackupRestored(backup("fresh", 20), 40))))
+        .contains("the pass mark");
+  }
+
+  @Test
   void debriefEndsBadWriteAtItsRestore() {
     DrillRun run = migrated().calm(2).tell(new Fact.BackupRestored(backup("fresh", 20), 40));
     long restored = run.course().nowMicros();
