@@ -863,6 +863,14 @@ public sealed interface Fact {
     }
   }
 
+  /** All backups in the data directory, the oldest first, also those of earlier runs. */
+  @JsonTypeName("backups-listed")
+  record BackupsListed(List<BackupInfo> backups) implements Level {
+    public BackupsListed {
+      backups = List.copyOf(backups);
+    }
+  }
+
   /** A backup was written and verified. */
   @JsonTypeName("backup-written")
   record BackupWritten(BackupInfo backup, long micros) implements Fact {}

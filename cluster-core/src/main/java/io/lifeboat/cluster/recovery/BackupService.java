@@ -5,7 +5,6 @@ import io.lifeboat.cluster.checksum.ReplicaTree;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
-import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.fact.Fact;
@@ -19,11 +18,8 @@ import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -54,6 +50,7 @@ public final class BackupService {
   private final Executor thread;
   private final Predicate<SwitchName> isOn;
   private final Path folder;
+  private final BackupCatalog catalog;
   private final RestoreCoordinator restoration;
   private final WriteLedger writes;
   private final AtomicBoolean busy = new AtomicBoolean();
@@ -74,6 +71,7 @@ public final class BackupService {
     this.thread = thread;
     this.isOn = isOn;
     this.folder = context.data.root().resolve(FOLDER);
+    this.catalog = new BackupCatalog(context, folder);
     this.restoration = new RestoreCoordinator(sessions, clients);
     this.writes = clients.writes();
   }
@@ -197,6 +195,7 @@ public final class BackupService {
     announce(new Fact.BackupWritten(info, context.facts.nowMicros() - began), cause);
     if (cause == null) {
       new BackupWriter(folder).pruneScheduled(KEPT);
+      catalog.publishList();
     }
     Explanation written =
         context.config.dataDirectory() == null
@@ -310,8 +309,14 @@ public final class BackupService {
 
   // Reading
 
+  /** Reports the backups that earlier runs have left. */
+  public void start() {
+    thread.execute(() -> catalog.publishList().forEach(damage -> context.publish(damage, null)));
+  }
+
   public CompletableFuture<Outcome> verify(CommandId id, String name) {
-    return find(name)
+    return catalog
+        .find(name)
         .map(
             backup ->
                 submit(
@@ -320,11 +325,12 @@ public final class BackupService {
                       return new Outcome.Ok(
                           Explanation.BACKUP_SOUND.of(info.name(), info.keys(), info.index()));
                     }))
-        .orElseGet(() -> rejectUnknownBackup(name));
+        .orElseGet(() -> catalog.rejectUnknownBackup(name));
   }
 
   public CompletableFuture<Outcome> restore(CommandId id, String name, boolean replaces) {
-    return find(name)
+    return catalog
+        .find(name)
         .map(
             backup ->
                 submit(
@@ -335,7 +341,7 @@ public final class BackupService {
                           restoration.restore(
                               backup, replaces ? safety : null, fact -> context.publish(fact, id)));
                     }))
-        .orElseGet(() -> rejectUnknownBackup(name));
+        .orElseGet(() -> catalog.rejectUnknownBackup(name));
   }
 
   private BackupInfo verifyAndReport(Path backup, CommandId cause) throws IOException {
@@ -347,41 +353,6 @@ public final class BackupService {
     } catch (BackupDamagedException e) {
       context.publish(new Fact.BackupChecked(name, Outcomes.reasonOf(e).toString()), cause);
       throw e;
-    }
-  }
-
-  /**
-   * Finds a backup: one of this cluster's by its name, the newest with {@link
-   * OperatorCommand#LATEST_BACKUP}, or any other by the path of its folder.
-   */
-  private Optional<Path> find(String name) {
-    if (name.equals(OperatorCommand.LATEST_BACKUP)) {
-      List<String> names = names();
-      return names.isEmpty() ? Optional.empty() : Optional.of(folder.resolve(names.getLast()));
-    }
-    try {
-      Path path = BackupFolder.isBackupName(name) ? folder.resolve(name) : Path.of(name);
-      return Optional.of(path.normalize())
-          .filter(Path::isAbsolute)
-          .filter(found -> found.getFileName() != null && Files.isDirectory(found));
-    } catch (InvalidPathException e) {
-      return Optional.empty();
-    }
-  }
-
-  private CompletableFuture<Outcome> rejectUnknownBackup(String name) {
-    List<String> names = names();
-    return names.isEmpty()
-        ? Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.NO_BACKUP, name)
-        : Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.NO_SUCH_BACKUP, name, names);
-  }
-
-  private List<String> names() {
-    try {
-      return BackupFolder.list(folder);
-    } catch (IOException e) {
-      LOG.warn("The backups in {} cannot be listed", folder, e);
-      return List.of();
     }
   }
 }

@@ -123,6 +123,7 @@ final class ClusterConductor implements AutoCloseable {
           threads.scheduleEvery(CARE_MS, parts.memory::tick);
           threads.scheduleEvery(DIGESTS_MS, parts.sampler::sampleSuspicions);
           threads.scheduleEvery(COMPARISON_MS, parts.comparison::tick);
+          parts.backups.start();
           threads.scheduleEvery(BACKUPS_MS, parts.backups::tick);
           parts.context.publish(new Fact.WorkloadChanged(config.workload()), null);
           parts.switchesOn.stream()

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.LinkTraffic;
+import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.CertificateInfo;
 import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.cluster.model.ClientOperation;
@@ -201,6 +202,8 @@ public final class SampleFacts {
     facts.add(new Fact.RequestAnswered(new CommandId("c1"), N1, 4_000));
     facts.add(new Fact.StoreAlarm(StoreAlarmKind.CORRUPT, "n2 (8e9e05c52164694d)", true));
     facts.add(new Fact.BackupsCounted(2_000, Map.of("backup-1", 1_400L)));
+    facts.add(
+        new Fact.BackupsListed(List.of(new BackupInfo("b", 6, 2, 90, "2026-07-01T10:00:00Z"))));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.keyvalue.KeyValueEntry;
+import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.Scenario;
@@ -13,12 +14,14 @@ import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.scenario.ScenarioReport;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +110,27 @@ class RestoreClusterTest {
             """);
     assertThat(keptValue(data, "n1")).isNotEqualTo("1");
     assertThat(results(facts)).anyMatch(result -> result.contains("before-restore-1; restart"));
+  }
+
+  @Test
+  void laterRunListsEarlierBackupsAndMakesTheLatest(@TempDir Path data) throws Exception {
+    String steps =
+        """
+        "do": "client-write", "key": "a", "value": "1"
+        "do": "back-up"
+        "do": "verify-backup", "backup": "latest"
+        """;
+    run("raft", data, steps);
+    String first = BackupFolder.list(data.resolve("backups")).getFirst();
+    String ahead = "29990101-000000-i900";
+    Files.createDirectory(data.resolve("backups").resolve(ahead));
+
+    assertThat(run("raft", data, steps))
+        .contains(new Fact.BackupChecked(ahead, "manifest.sha256 is missing"))
+        .filteredOn(Fact.BackupsListed.class::isInstance)
+        .flatMap(fact -> ((Fact.BackupsListed) fact).backups())
+        .map(BackupInfo::name)
+        .containsExactly(first, ahead);
   }
 
   /** Runs one step for each line, each after the previous one has ended. */

@@ -14,14 +14,24 @@ final class RestorePreview {
 
   static Text of(String backup, ConsoleState state) {
     if (!backup.equals(OperatorCommand.LATEST_BACKUP)) {
-      return Text.of(CommandMsg.PREVIEW_RESTORE_OVER, backup, describeLoss(backup, state));
+      return Text.of(CommandMsg.PREVIEW_RESTORE_OVER, backup, describeEffect(backup, state));
     }
     List<DetectionView.BackupView> backups = state.detection().backups();
     return Text.of(
         CommandMsg.PREVIEW_RESTORE_LATEST,
         backups.isEmpty()
             ? Text.of(CommandMsg.PREVIEW_UNDOES_NOT_KNOWN)
-            : describeLoss(backups.getLast().backup().name(), state));
+            : describeEffect(backups.getLast().backup().name(), state));
+  }
+
+  private static Text describeEffect(String backup, ConsoleState state) {
+    Text loss = describeLoss(backup, state);
+    return state
+        .detection()
+        .backupNamed(backup)
+        .filter(DetectionView.BackupView::isFromAbandonedLog)
+        .map(_ -> Text.of(CommandMsg.PREVIEW_RESTORE_ABANDONED, loss))
+        .orElse(loss);
   }
 
   private static Text describeLoss(String backup, ConsoleState state) {

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.quorum.KnownDamage;
 import io.lifeboat.cluster.quorum.StateVerdict;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -98,12 +99,35 @@ public record DetectionView(
    *
    * @param damage the problem with it, or null when it was intact at the last verification
    * @param beforeRestore whether a restore wrote it, to save the data that it replaced
+   * @param sharedIndex up to where its log is also the cluster's
    */
-  public record BackupView(BackupInfo backup, @Nullable String damage, boolean beforeRestore) {}
+  public record BackupView(
+      BackupInfo backup, @Nullable String damage, boolean beforeRestore, long sharedIndex) {
+    public static BackupView of(BackupInfo backup, boolean beforeRestore) {
+      return new BackupView(backup, null, beforeRestore, backup.index());
+    }
+
+    public BackupView withDamage(@Nullable String found) {
+      return new BackupView(backup, found, beforeRestore, sharedIndex);
+    }
+
+    public BackupView sharedUpTo(long index) {
+      return new BackupView(backup, damage, beforeRestore, Math.min(sharedIndex, index));
+    }
+
+    /** Whether it results from log entries that a quorum recovery gave up. */
+    public boolean isFromAbandonedLog() {
+      return sharedIndex < backup.index();
+    }
+  }
 
   /** The results of scans for a node; empty before the first one. */
   public FilesView filesOf(NodeId node) {
     return files.getOrDefault(node, FilesView.NONE);
+  }
+
+  public Optional<BackupView> backupNamed(String name) {
+    return backups.stream().filter(view -> view.backup().name().equals(name)).findAny();
   }
 
   public StateVerdict stateOf(NodeId node) {

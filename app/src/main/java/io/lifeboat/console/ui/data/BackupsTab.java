@@ -107,12 +107,19 @@ final class BackupsTab extends Sheet {
     Text sentence =
         backups.isEmpty()
             ? elsewhere.orElse(Text.of(DetectionPanelMsg.BACKUPS_NONE))
-            : damaged
-                ? Text.of(DetectionPanelMsg.BACKUPS_DAMAGED)
-                : Text.of(DetectionPanelMsg.BACKUPS_NEWEST, backups.getFirst().backup().index());
+            : describeNewest(backups.getFirst());
     showSentence(i18n.text(sentence), damaged);
     backUp.show(actions.item("back-up", new BackUp()));
     schedule.show(state);
+  }
+
+  private static Text describeNewest(BackupView newest) {
+    if (newest.damage() != null) {
+      return Text.of(DetectionPanelMsg.BACKUPS_DAMAGED);
+    }
+    return newest.isFromAbandonedLog()
+        ? Text.of(DetectionPanelMsg.BACKUPS_ABANDONED)
+        : Text.of(DetectionPanelMsg.BACKUPS_NEWEST, newest.backup().index());
   }
 
   private void show(Row row, BackupView view, long end) {
@@ -123,9 +130,12 @@ final class BackupsTab extends Sheet {
         damage == null
             ? i18n.text(DetectionPanelMsg.BACKUP_FACTS, backup.index(), backup.keys(), size)
             : i18n.text(DetectionPanelMsg.BACKUP_DAMAGED, damage);
+    if (view.isFromAbandonedLog()) {
+      facts = i18n.text(DetectionPanelMsg.BACKUP_ABANDONED, facts);
+    }
     row.facts.setText(
         view.beforeRestore() ? i18n.text(DetectionPanelMsg.BACKUP_BEFORE_RESTORE, facts) : facts);
-    row.bar.setProgress(Math.min(1, (double) backup.index() / Math.max(1, end)));
+    row.bar.setProgress(Math.min(1, (double) view.sharedIndex() / Math.max(1, end)));
     Labels.setTroubled(row.bar, damage != null);
     row.verify.show(
         Text.of(DetectionPanelMsg.VERIFY), actions.item("verify", new VerifyBackup(backup.name())));

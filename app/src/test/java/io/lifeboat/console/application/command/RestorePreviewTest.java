@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BackupInfo;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +44,16 @@ class RestorePreviewTest {
     assertThat(facts.add(new Fact.BackupRestored(BACKUP, 20, 7L)).state().events())
         .anyMatch(
             event -> MESSAGES.format(event.title()).endsWith("7 acknowledged writes were undone."));
+  }
+
+  @Test
+  void warnsOfBackupFromAbandonedLog() {
+    assertThat(preview("latest")).doesNotContain("quorum recovery");
+    facts.add(new Fact.QuorumRecovered(NodeId.of(1), 4, List.of(), 1, "before-recovery-1"));
+    assertThat(preview("latest")).contains("writes that the quorum recovery lost");
+    facts.add(new Fact.BackupWritten(new BackupInfo("c", 7, 2, 1, BACKUP.createdAt()), 1));
+    assertThat(preview("latest")).doesNotContain("quorum recovery");
+    assertThat(preview("b")).contains("quorum recovery");
   }
 
   private String preview(String backup) {

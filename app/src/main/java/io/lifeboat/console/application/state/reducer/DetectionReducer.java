@@ -169,7 +169,23 @@ final class DetectionReducer {
   static DetectionView onBackupWritten(
       DetectionView v, Fact.BackupWritten f, boolean beforeRestore) {
     List<BackupView> backups = new ArrayList<>(v.backups());
-    backups.add(new BackupView(f.backup(), null, beforeRestore));
+    backups.add(BackupView.of(f.backup(), beforeRestore));
+    return withBackups(v, backups);
+  }
+
+  static DetectionView onBackupsListed(DetectionView v, Fact.BackupsListed f) {
+    return withBackups(
+        v,
+        f.backups().stream()
+            .map(each -> v.backupNamed(each.name()).orElse(BackupView.of(each, false)))
+            .toList());
+  }
+
+  static DetectionView onLogAbandoned(DetectionView v, long keptIndex) {
+    return withBackups(v, v.backups().stream().map(view -> view.sharedUpTo(keptIndex)).toList());
+  }
+
+  private static DetectionView withBackups(DetectionView v, List<BackupView> backups) {
     return with(
         v,
         draft ->
@@ -180,11 +196,7 @@ final class DetectionReducer {
   static DetectionView onBackupChecked(DetectionView v, Fact.BackupChecked f) {
     List<BackupView> backups =
         v.backups().stream()
-            .map(
-                view ->
-                    view.backup().name().equals(f.name())
-                        ? new BackupView(view.backup(), f.damage(), view.beforeRestore())
-                        : view)
+            .map(view -> view.backup().name().equals(f.name()) ? view.withDamage(f.damage()) : view)
             .toList();
     return with(v, draft -> draft.backups = backups);
   }

@@ -131,6 +131,7 @@ final class FactInbox {
           Fact.ClientTally _,
           Fact.WritesCounted _,
           Fact.BackupsCounted _,
+          Fact.BackupsListed _,
           Fact.HealthMeasured _,
           Fact.GatewayFigures _,
           Fact.ClientOperations _ ->

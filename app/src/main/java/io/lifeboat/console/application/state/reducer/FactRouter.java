@@ -134,6 +134,8 @@ record FactRouter(StateBuilder draft) {
               DetectionReducer.onBackupWritten(draft.detection, f, isCausedByRestore());
       case Fact.BackupChecked f ->
           draft.detection = DetectionReducer.onBackupChecked(draft.detection, f);
+      case Fact.BackupsListed f ->
+          draft.detection = DetectionReducer.onBackupsListed(draft.detection, f);
       case Fact.BackupsCounted f ->
           draft.detection = DetectionReducer.onBackupsCounted(draft.detection, f);
       case Fact.BackupRestored _, Fact.HistoryResumed _ -> {}

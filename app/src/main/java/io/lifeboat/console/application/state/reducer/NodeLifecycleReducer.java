@@ -9,6 +9,7 @@ import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.ElectionsView;
 import io.lifeboat.console.application.state.LogsView;
+import io.lifeboat.console.application.state.NodeLog;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.RunView;
 import io.lifeboat.console.application.state.SurroundingsView;
@@ -97,6 +98,9 @@ final class NodeLifecycleReducer {
   }
 
   static void onQuorumRecovered(StateBuilder draft, Fact.QuorumRecovered f) {
+    NodeLog log = draft.logs.log(f.node());
+    long kept = draft.logs.committed().validIndex(log.runs(), log.snapshotIndex(), f.lastIndex());
+    draft.detection = DetectionReducer.onLogAbandoned(draft.detection, kept);
     f.retired().forEach(node -> onNodeRemoved(draft, node));
     draft.addMark(TimelineMark.Kind.REPAIR, f.node());
   }

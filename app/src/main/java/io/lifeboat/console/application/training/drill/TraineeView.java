@@ -186,6 +186,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
           Fact.BackupChecked _,
           Fact.BackupRestored _,
           Fact.BackupsCounted _,
+          Fact.BackupsListed _,
           Fact.QuorumRecovered _,
           Fact.HistoryRestarted _,
           Fact.HistoryResumed _,

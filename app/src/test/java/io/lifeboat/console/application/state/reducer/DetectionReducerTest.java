@@ -240,6 +240,23 @@ class DetectionReducerTest {
   }
 
   @Test
+  void listAddsAndRemovesBackupsAndKeepsKnownDamage() {
+    BackupInfo earlier = new BackupInfo("earlier", 900, 2, 90, "2026-07-01T10:00:00Z");
+    BackupInfo pruned = new BackupInfo("pruned", 5, 2, 90, earlier.createdAt());
+    BackupInfo last = new BackupInfo("last", 8, 2, 90, earlier.createdAt());
+
+    DetectionView view =
+        after(
+            new Fact.BackupWritten(pruned, 1),
+            new Fact.BackupWritten(last, 1),
+            new Fact.BackupChecked("last", "cut off"),
+            new Fact.BackupsListed(List.of(earlier, last)));
+
+    assertThat(view.backups()).map(DetectionView.BackupView::backup).containsExactly(earlier, last);
+    assertThat(view.backups().getLast().damage()).isEqualTo("cut off");
+  }
+
+  @Test
   void keepsOnlyLatestSuspicions() {
     LinkSuspicion early = new LinkSuspicion(N1, N2, 80, 0.4);
     LinkSuspicion late = new LinkSuspicion(N1, N2, 900, 6.1);
