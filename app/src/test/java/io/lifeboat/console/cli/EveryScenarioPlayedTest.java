@@ -97,6 +97,13 @@ class EveryScenarioPlayedTest {
   }
 
   @Test
+  void restoreSaysWhereDamagedDataIsKept() throws Exception {
+    List<CommandRun> runs = run(repairScenarios("restore-needs-sound-state"));
+    assertAllHold(runs);
+    assertThat(runs.getFirst().output()).contains("kept in before-restore-1; restart n1");
+  }
+
+  @Test
   void repairsKeepLastGoodCopy() throws Exception {
     assertAllHold(
         run(

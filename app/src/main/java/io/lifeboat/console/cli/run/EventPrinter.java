@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli.run;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.concurrent.Threads;
@@ -108,7 +109,7 @@ final class EventPrinter implements RunListener, AutoCloseable {
         print(event.occurrence());
         if (!event.calledOut()
             && record.fact() instanceof Fact.CommandCompleted completed
-            && completed.outcome() instanceof Outcome.Fail) {
+            && (completed.outcome() instanceof Outcome.Fail || hasKeptDamagedData(completed))) {
           out.println(
               " ".repeat(TIME_WIDTH + 2)
                   + PlainLine.of(messages.format(event.occurrence().explanation())));
@@ -125,6 +126,13 @@ final class EventPrinter implements RunListener, AutoCloseable {
         formatTime(occurrence.atMicros())
             + "  "
             + PlainLine.of(messages.format(occurrence.title())));
+  }
+
+  /** Only the result of such a restore says where that data is. */
+  private static boolean hasKeptDamagedData(Fact.CommandCompleted completed) {
+    var result = completed.outcome().explanation().template();
+    return result.equals(Explanation.DAMAGED_STATE_KEPT)
+        || result.equals(Explanation.RESTART_AFTER_RESTORE);
   }
 
   /** The result of a read is always printed. */
@@ -172,7 +180,7 @@ final class EventPrinter implements RunListener, AutoCloseable {
           Fact.JournalRecords _,
           Fact.OperationHistory _ ->
           false;
-      case Fact.CommandCompleted f -> !(f.outcome() instanceof Outcome.Ok);
+      case Fact.CommandCompleted f -> !(f.outcome() instanceof Outcome.Ok) || hasKeptDamagedData(f);
       case Fact.FaultChanged f ->
           f.phase() == FaultPhase.VERIFIED
               || f.phase() == FaultPhase.COMPLETED
