@@ -160,6 +160,11 @@ public final class ClusterContext {
     return monitor.state(this, isDamaged).topology();
   }
 
+  /** Whether an external engine's own hashes put this replica in doubt. */
+  public boolean hasDifferentHash(NodeId node) {
+    return config.engine().isExternal() && monitor.isReportedToDiffer(node);
+  }
+
   /** Why this command is impossible now. Call this on the conductor's thread. */
   public Optional<Outcome.Fail> refusal(Command command) {
     ClusterState now = monitor.state(this, isDamaged);

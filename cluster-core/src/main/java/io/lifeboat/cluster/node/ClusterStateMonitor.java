@@ -11,10 +11,12 @@ import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.quorum.Connectivity;
 import io.lifeboat.cluster.quorum.ElectionWinner;
+import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.cluster.quorum.KnownDamage;
 import io.lifeboat.cluster.quorum.MemberConfiguration;
 import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.cluster.quorum.NodeState;
+import io.lifeboat.cluster.quorum.StateVerdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,6 +39,11 @@ final class ClusterStateMonitor {
   /** Callable from any thread. */
   void onFact(Fact fact, long atMicros) {
     folded.updateAndGet(before -> before.next(fact, atMicros));
+  }
+
+  boolean isReportedToDiffer(NodeId node) {
+    StateVerdict verdict = Objects.requireNonNull(folded.get()).damage().states().get(node);
+    return verdict != null && verdict.integrity() != Integrity.INTACT;
   }
 
   ClusterState state(ClusterContext context, Predicate<NodeId> isDamaged) {

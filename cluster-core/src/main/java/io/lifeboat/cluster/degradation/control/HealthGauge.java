@@ -101,7 +101,9 @@ public final class HealthGauge {
 
   private boolean isCorrupted(NodeHandle handle) {
     NodeProcess process = handle.process();
-    return isInDoubt.test(handle.node()) || (process != null && process.probe().isCorrupted());
+    return isInDoubt.test(handle.node())
+        || context.hasDifferentHash(handle.node())
+        || (process != null && process.probe().isCorrupted());
   }
 
   private static long commitLag(NodeHandle leader) {

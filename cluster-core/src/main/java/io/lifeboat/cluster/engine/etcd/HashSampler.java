@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -39,6 +40,10 @@ final class HashSampler {
   private final MemberList list;
   private final FactSink facts;
   private List<List<NodeId>> reportedGroups = List.of();
+
+  /** A new process starts without a verdict, so its difference is reported again. */
+  private Set<EtcdMember> comparedProcesses = Set.of();
+
   private Position position = Position.NONE;
   private @Nullable Long compaction;
   private Position next = Position.NONE;
@@ -118,9 +123,10 @@ final class HashSampler {
     }
     DigestVerdict verdict = DigestVerdict.of(hashes, list.nodes().size());
     List<List<NodeId>> groups = verdict.groups().stream().map(DigestGroup::nodes).toList();
-    if (groups.equals(reportedGroups)) {
+    if (groups.equals(reportedGroups) && comparedProcesses.equals(reported.keySet())) {
       return;
     }
+    comparedProcesses = Set.copyOf(reported.keySet());
     if (verdict.kind() == DigestVerdict.Kind.DIFFER) {
       reportedGroups = groups;
       offer(new Fact.ReplicasDiffer(position.revision, verdict.groups(), verdict.suspects()));

@@ -12,6 +12,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.EngineKind;
@@ -27,6 +28,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.runtime.FactWatch;
 import io.lifeboat.cluster.text.Phrase;
@@ -319,6 +321,8 @@ class EtcdClusterTest {
     assertThat(output(victim, "get", "drill/price")).contains("900");
     assertThat(output(leader, "get", "drill/price")).contains("100");
     facts.await(Fact.ReplicasDiffer.class, f -> f.suspects().equals(List.of(victim)));
+    carryOut(new SwitchCommand.SetTolerance(ToleranceLevel.MEDIUM));
+    facts.await(Fact.HealthMeasured.class, f -> !f.health().checksumOk());
 
     carryOut(new OperatorCommand.RebuildNode(victim));
     assertThat(output(victim, "get", "drill/price")).contains("100");
