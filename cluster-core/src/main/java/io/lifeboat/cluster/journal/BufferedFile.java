@@ -34,6 +34,7 @@ final class BufferedFile implements AutoCloseable {
   private long bufferedFrom;
   private long bufferedTo;
 
+  @SuppressWarnings("MustBeClosedChecker") // close() closes the arena.
   BufferedFile(Path file) throws IOException {
     this.file = file;
     this.lease = FileLease.acquireForOpen(file);
