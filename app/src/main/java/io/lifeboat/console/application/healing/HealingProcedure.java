@@ -12,7 +12,6 @@ import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.application.state.headline.Headline;
-import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -252,17 +251,14 @@ public final class HealingProcedure {
       return new Headline(progress(state), atMicros, false, null);
     }
     if (isNormal(state)) {
-      return new Headline(report(state), atMicros, false, null).withClients(state);
+      return new Headline(report(state), atMicros, false, null);
     }
-    Headline left =
-        new Headline(
-            report(state),
-            atMicros,
-            true,
-            suggestedCommand(state),
-            Text.of(HealingMsg.LEFT_ONLY, describeRemaining(state)));
-    // The report itself says why clients cannot write.
-    return WriteRefusal.of(state).isPresent() ? left : left.withClients(state);
+    return new Headline(
+        report(state),
+        atMicros,
+        true,
+        suggestedCommand(state),
+        Text.of(HealingMsg.LEFT_ONLY, describeRemaining(state)));
   }
 
   private List<Text> describeRemaining(ConsoleState state) {

@@ -6,6 +6,7 @@ import io.lifeboat.console.application.healing.HealingProcedure;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
@@ -198,6 +199,7 @@ public final class HealingController {
       report = null;
       return latest;
     }
-    return mine;
+    // The report itself says why clients cannot write.
+    return healing != null || WriteRefusal.of(shown).isPresent() ? mine : mine.withClients(shown);
   }
 }

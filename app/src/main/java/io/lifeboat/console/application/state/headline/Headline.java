@@ -368,6 +368,17 @@ public record Headline(
               isNew ? HeadlineMsg.NODE_JOINS : HeadlineMsg.NODE_RUNS, what.arguments().getFirst());
     } else if (what.key() == DetectionMsg.REPAIR_COMPLETED
         || what.key() == DetectionMsg.REPAIR_COMPLETED_AFTER) {
+      // A second fault may have struck during the repair.
+      Optional<NodeId> again =
+          event.nodes().stream().filter(state.detection()::isDamaged).findFirst();
+      if (again.isPresent()) {
+        NodeId node = again.get();
+        HeadlineMsg key =
+            state.detection().filesOf(node).isDamaged()
+                ? HeadlineMsg.DAMAGE_FOUND
+                : HeadlineMsg.DIFFERS;
+        return new Headline(Text.of(key, node), event.atMicros(), true, new RebuildNode(node));
+      }
       what = Text.of(HeadlineMsg.REPAIRED, what.arguments().getFirst());
     } else if (DifferenceHeadline.hasEnded(event, state.detection())) {
       return new Headline(

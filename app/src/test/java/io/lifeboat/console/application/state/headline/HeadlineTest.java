@@ -263,6 +263,9 @@ class HeadlineTest {
     damaged.add(
         new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "rebuilt", null));
     assertThat(damaged.fold().state().ledger().damage()).isEmpty();
+    assertThat(said(damaged))
+        .as("the finding stands")
+        .isEqualTo("A scan found damage in n2’s files.");
   }
 
   @Test
