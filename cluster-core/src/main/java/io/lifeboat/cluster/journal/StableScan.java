@@ -5,12 +5,15 @@ import io.lifeboat.cluster.model.ScanVerdict;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Repeats a scan if a file shrank, or if a compaction or a leader's snapshot removed files
  * meanwhile. Such a scan sees a log without its snapshot, or fails, although nothing is damaged.
  */
 public final class StableScan {
+  private static final Logger LOG = LoggerFactory.getLogger(StableScan.class);
   private static final int ATTEMPTS = 10;
 
   private StableScan() {}
@@ -34,8 +37,8 @@ public final class StableScan {
         if (isUnchanged(before, prefix)) {
           throw e;
         }
-      } catch (FileShrankException _) {
-        // The next attempt judges what is left of the file.
+      } catch (FileShrankException e) {
+        LOG.debug("The next attempt judges what is left of the file", e);
       }
     }
     throw new IOException("the files were replaced during every scan");
