@@ -55,6 +55,8 @@ public final class DataDirectory implements AutoCloseable {
   private static final int MAX_NOTE_BYTES = 64 * 1024;
   private static final String FOLDER = "folder.";
   private static final String COPIED = "copied.";
+
+  private static final String SCHEDULED_BACKUP = "scheduled-backup";
   static final String MEMBERS = "members";
   static final String NOTE = "lifeboat-cluster.properties";
 
@@ -288,6 +290,17 @@ public final class DataDirectory implements AutoCloseable {
       properties.setProperty(COPIED + node, value);
       store(root, properties);
     }
+  }
+
+  /** Whether an operator has turned scheduled backups on in an earlier run. */
+  public synchronized boolean hasBackupSchedule() throws IOException {
+    return Boolean.parseBoolean(loadProperties(root).getProperty(SCHEDULED_BACKUP, "").strip());
+  }
+
+  public synchronized void storeBackupSchedule(boolean on) throws IOException {
+    Properties properties = loadProperties(root);
+    properties.setProperty(SCHEDULED_BACKUP, Boolean.toString(on));
+    store(root, properties);
   }
 
   /** Stores the tolerance level for the next start. */

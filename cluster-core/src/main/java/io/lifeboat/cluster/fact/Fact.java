@@ -863,11 +863,20 @@ public sealed interface Fact {
     }
   }
 
-  /** All backups in the data directory, the oldest first, also those of earlier runs. */
+  /**
+   * All backups in the data directory, the oldest first, also those of earlier runs.
+   *
+   * @param beforeRestore the names of those that a restore wrote
+   * @param sharedIndices by name, the index after which a quorum recovery gave up a backup's log
+   */
   @JsonTypeName("backups-listed")
-  record BackupsListed(List<BackupInfo> backups) implements Level {
+  record BackupsListed(
+      List<BackupInfo> backups, List<String> beforeRestore, Map<String, Long> sharedIndices)
+      implements Level {
     public BackupsListed {
       backups = List.copyOf(backups);
+      beforeRestore = List.copyOf(beforeRestore);
+      sharedIndices = Map.copyOf(sharedIndices);
     }
   }
 

@@ -13,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -23,22 +25,55 @@ import org.slf4j.LoggerFactory;
 record BackupCatalog(ClusterContext context, Path folder) {
   private static final Logger LOG = LoggerFactory.getLogger(BackupCatalog.class);
 
-  /** Returns the damage in manifests. Such a backup is listed too, since it can be the latest. */
-  List<Fact.BackupChecked> publishList() {
+  /** A backup with a damaged manifest is listed too, since it can be the latest. */
+  void publishList() {
     List<BackupInfo> backups = new ArrayList<>();
-    List<Fact.BackupChecked> damaged = new ArrayList<>();
+    List<String> beforeRestore = new ArrayList<>();
+    Map<String, Long> sharedIndices = new HashMap<>();
     for (String name : names()) {
+      backups.add(describe(name));
+      if (marksOf(name).isBeforeRestore()) {
+        beforeRestore.add(name);
+      }
+      marksOf(name).sharedIndex().ifPresent(index -> sharedIndices.put(name, index));
+    }
+    context.publish(new Fact.BackupsListed(backups, beforeRestore, sharedIndices), null);
+  }
+
+  private BackupInfo describe(String name) {
+    try {
+      return BackupFolder.open(folder.resolve(name)).info();
+    } catch (IOException unreadable) {
+      return new BackupInfo(name, 0, 0, 0, "");
+    }
+  }
+
+  /** Lists and verifies what earlier runs have left, the newest first. */
+  void publishEarlierBackups() {
+    List<String> names = names();
+    if (!names.isEmpty()) {
+      publishList();
+    }
+    for (String name : names.reversed()) {
       try {
-        backups.add(BackupFolder.open(folder.resolve(name)).info());
+        BackupFolder.verify(folder.resolve(name));
       } catch (IOException e) {
-        backups.add(new BackupInfo(name, 0, 0, 0, ""));
-        damaged.add(new Fact.BackupChecked(name, Outcomes.reasonOf(e).toString()));
+        if (Thread.currentThread().isInterrupted()) {
+          return;
+        }
+        context.publish(new Fact.BackupChecked(name, Outcomes.reasonOf(e).toString()), null);
       }
     }
-    if (!backups.isEmpty()) {
-      context.publish(new Fact.BackupsListed(backups), null);
-    }
-    return damaged;
+  }
+
+  BackupMarks marksOf(String name) {
+    return new BackupMarks(folder.resolve(name));
+  }
+
+  void onLogAbandoned(long keptIndex) {
+    names().stream()
+        .filter(name -> describe(name).index() > keptIndex)
+        .forEach(name -> marksOf(name).markSharedUpTo(keptIndex));
   }
 
   /**
@@ -61,6 +96,7 @@ record BackupCatalog(ClusterContext context, Path folder) {
   }
 
   CompletableFuture<Outcome> rejectUnknownBackup(String name) {
+    publishList(); // a listed backup may have been moved away
     List<String> names = names();
     return names.isEmpty()
         ? Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.NO_BACKUP, name)

@@ -137,7 +137,8 @@ public final class BackupService {
     }
   }
 
-  public void onQuorumRecovered() {
+  public void onQuorumRecovered(long keptIndex) {
+    catalog.onLogAbandoned(keptIndex);
     schedule.onQuorumRecovered(context.facts.nowMicros());
   }
 
@@ -278,6 +279,7 @@ public final class BackupService {
     @Override
     public void keep() {
       if (written != null) {
+        catalog.marksOf(written.backup().name()).markBeforeRestore();
         announce(written, cause);
       }
     }
@@ -311,7 +313,7 @@ public final class BackupService {
 
   /** Reports the backups that earlier runs have left. */
   public void start() {
-    thread.execute(() -> catalog.publishList().forEach(damage -> context.publish(damage, null)));
+    thread.execute(catalog::publishEarlierBackups);
   }
 
   public CompletableFuture<Outcome> verify(CommandId id, String name) {

@@ -35,20 +35,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * Recovers a lost quorum from one survivor (decision 30): stops all members, sets their files
  * aside, and starts the survivor as a cluster of one. Runs on the conductor's thread, except for
  * reading and copying the logs.
  *
- * @param onStateReplaced called before the survivor starts, whose state may be an older one
+ * @param onStateReplaced gets the last index that is kept, before the survivor starts, whose state
+ *     may be an older one
  */
 public record QuorumRecovery(
     ClusterContext context,
     NodeProcesses processes,
     EngineClient sessions,
     WriteLedger writes,
-    Runnable onStateReplaced) {
+    LongConsumer onStateReplaced) {
 
   private static final long SERVE_LIMIT_MS = 15_000;
 
@@ -219,7 +221,7 @@ public record QuorumRecovery(
       return CompletableFuture.completedFuture(
           new Outcome.Info(Explanation.RECOVERY_UNFINISHED.of(Outcomes.reasonOf(e))));
     }
-    onStateReplaced.run();
+    onStateReplaced.accept(valid);
     survivor.becomeSoleMember();
     Phrase done = Explanation.QUORUM_RECOVERED.of(survivor.node(), lost, recovery.folder());
     long limitMs = SERVE_LIMIT_MS + 2L * context.config.electionTimeoutMs();

@@ -290,7 +290,7 @@ final class ClusterComponents {
             repairs,
             backups,
             new QuorumRecovery(
-                context, processes, sessions, writes, () -> onQuorumRecovered(settings)),
+                context, processes, sessions, writes, kept -> onQuorumRecovered(settings, kept)),
             faults,
             links,
             processFaults,
@@ -341,10 +341,10 @@ final class ClusterComponents {
   }
 
   /** Informs the parts that remember an index, because the survivor's may be lower. */
-  private void onQuorumRecovered(ReplicatedSettings settings) {
+  private void onQuorumRecovered(ReplicatedSettings settings, long keptIndex) {
     settings.onStoreReplaced();
     comparison.onQuorumRecovered();
-    backups.onQuorumRecovered();
+    backups.onQuorumRecovered(keptIndex);
   }
 
   private boolean isHealthy() {

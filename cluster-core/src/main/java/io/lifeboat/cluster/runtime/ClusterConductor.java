@@ -17,6 +17,7 @@ import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.node.NodeHandle;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -77,6 +78,9 @@ final class ClusterConductor implements AutoCloseable {
           try {
             parts.security.setEnabled(config.tolerance().isSecure());
             parts.context.data.storeTolerance(config.tolerance());
+            if (parts.context.data.hasBackupSchedule()) {
+              parts.switchesOn.add(SwitchName.SCHEDULED_BACKUP);
+            }
           } catch (IOException e) {
             all.completeExceptionally(e);
             return;

@@ -34,6 +34,9 @@ record SwitchCommands(
     return switch (command) {
       case SwitchCommand.SetSwitch(SwitchName name, boolean on) -> {
         set(id, name, on);
+        if (name == SwitchName.SCHEDULED_BACKUP) {
+          storeBackupSchedule(on);
+        }
         yield Outcomes.ok();
       }
       case SwitchCommand.ForceSwitch c -> degradation.forceSwitch(id, c);
@@ -50,6 +53,7 @@ record SwitchCommands(
         } catch (IOException e) {
           LOG.error("The next start will not know the level {}: {}", level, e.toString());
         }
+        storeBackupSchedule(false); // the level decides again
         Set<SwitchName> wanted = NotOffered.switchesOf(context.config.engine(), level);
         for (SwitchName name : SwitchName.values()) {
           if (wanted.contains(name) != switchesOn.contains(name)) {
@@ -61,6 +65,14 @@ record SwitchCommands(
         yield Outcomes.ok();
       }
     };
+  }
+
+  private void storeBackupSchedule(boolean on) {
+    try {
+      context.data.storeBackupSchedule(on);
+    } catch (IOException e) {
+      LOG.error("The next start will not know whether backups are scheduled: {}", e.toString());
+    }
   }
 
   private void set(CommandId id, SwitchName name, boolean on) {

@@ -203,7 +203,10 @@ public final class SampleFacts {
     facts.add(new Fact.StoreAlarm(StoreAlarmKind.CORRUPT, "n2 (8e9e05c52164694d)", true));
     facts.add(new Fact.BackupsCounted(2_000, Map.of("backup-1", 1_400L)));
     facts.add(
-        new Fact.BackupsListed(List.of(new BackupInfo("b", 6, 2, 90, "2026-07-01T10:00:00Z"))));
+        new Fact.BackupsListed(
+            List.of(new BackupInfo("b", 6, 2, 90, "2026-07-01T10:00:00Z")),
+            List.of("b"),
+            Map.of("b", 4L)));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

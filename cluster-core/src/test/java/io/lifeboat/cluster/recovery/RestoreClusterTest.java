@@ -7,6 +7,7 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.model.BackupInfo;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.Scenario;
@@ -131,6 +132,41 @@ class RestoreClusterTest {
         .flatMap(fact -> ((Fact.BackupsListed) fact).backups())
         .map(BackupInfo::name)
         .containsExactly(first, ahead);
+  }
+
+  @Test
+  void laterRunKnowsScheduleMarksAndDamage(@TempDir Path data) throws Exception {
+    run(
+        "raft",
+        data,
+        """
+        "do": "switch", "name": "scheduled-backup", "on": true
+        "do": "client-write", "key": "a", "value": "1"
+        "do": "compare"
+        "do": "stop", "target": "n1"
+        "do": "client-write", "key": "a", "value": "2"
+        "do": "back-up"
+        "do": "restore", "backup": "latest"
+        "do": "kill", "target": "n2"
+        "do": "recover-quorum", "target": "n1"
+        """);
+    List<String> names = BackupFolder.list(data.resolve("backups"));
+    Files.writeString(data.resolve("backups/" + names.getFirst() + "/entries-0001.jsonl"), "x");
+
+    List<Fact> facts = run("raft", data, "\"do\": \"verify-backup\", \"backup\": \"latest\"");
+
+    assertThat(facts)
+        .contains(new Fact.SwitchChanged(SwitchName.SCHEDULED_BACKUP, true))
+        .anyMatch(
+            fact ->
+                fact instanceof Fact.BackupChecked f
+                    && f.name().equals(names.getFirst())
+                    && f.damage() != null)
+        .anyMatch(
+            fact ->
+                fact instanceof Fact.BackupsListed f
+                    && f.beforeRestore().equals(List.of(names.getLast()))
+                    && f.sharedIndices().keySet().containsAll(names));
   }
 
   /** Runs one step for each line, each after the previous one has ended. */

@@ -50,7 +50,7 @@ final class BackupsTab extends Sheet {
     grid.getStyleClass().add("backup-grid");
     addTools(backUp);
     picture = new Card(grid, Labels.bound(i18n.bind(DetectionPanelMsg.BACKUPS_CAPTION), "muted"));
-    addPicture(picture, schedule);
+    addPicture(schedule, picture);
     createRows();
   }
 

@@ -177,7 +177,11 @@ final class DetectionReducer {
     return withBackups(
         v,
         f.backups().stream()
-            .map(each -> v.backupNamed(each.name()).orElse(BackupView.of(each, false)))
+            .map(
+                each ->
+                    v.backupNamed(each.name())
+                        .orElse(BackupView.of(each, f.beforeRestore().contains(each.name())))
+                        .sharedUpTo(f.sharedIndices().getOrDefault(each.name(), each.index())))
             .toList());
   }
 

@@ -24,6 +24,7 @@ import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -250,7 +251,7 @@ class DetectionReducerTest {
             new Fact.BackupWritten(pruned, 1),
             new Fact.BackupWritten(last, 1),
             new Fact.BackupChecked("last", "cut off"),
-            new Fact.BackupsListed(List.of(earlier, last)));
+            new Fact.BackupsListed(List.of(earlier, last), List.of(), Map.of()));
 
     assertThat(view.backups()).map(DetectionView.BackupView::backup).containsExactly(earlier, last);
     assertThat(view.backups().getLast().damage()).isEqualTo("cut off");
