@@ -50,6 +50,10 @@ public final class WriteLedger {
   private boolean lineageChanged;
   private long unaudited;
   private long lostInRecoveries;
+
+  /** A restore may bring back writes that a recovery lost. */
+  private boolean restoredSinceRecovery;
+
   private long beforeRestarts;
   private long lostInRestarts;
   private long restores;
@@ -220,6 +224,7 @@ public final class WriteLedger {
 
   /** Returns how many acknowledged writes the restore at this index undid; null if not known. */
   public synchronized @Nullable Long onBackupRestored(BackupInfo backup, long index) {
+    restoredSinceRecovery = true;
     onLineageChanged(index);
     return lineage.onRestored(backup, index, histories.current());
   }
@@ -272,6 +277,7 @@ public final class WriteLedger {
     lineageChanged |= lineageIndex > 0;
     lineageIndex = Math.min(lineageIndex, keptIndex);
     lostInRecoveries += lost;
+    restoredSinceRecovery = false;
     return lost;
   }
 
@@ -371,7 +377,7 @@ public final class WriteLedger {
   /** What is known without reading the keys back: a revision that is given twice proves a loss. */
   public synchronized Fact.WritesCounted writeCounts() {
     long lost = lostInRestarts + Math.max(book.acknowledgedTwice, lostInRecoveries);
-    boolean isRolledBack = book.restoredOver > 0 && lostInRecoveries == 0;
+    boolean isRolledBack = lostInRecoveries == 0 ? book.restoredOver > 0 : restoredSinceRecovery;
     boolean doubtful = isRolledBack || (wrong > 0 && lost == 0);
     return new Fact.WritesCounted(
         beforeRestarts + book.restoredOver + book.acknowledged + unaudited,

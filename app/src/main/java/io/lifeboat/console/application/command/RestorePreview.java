@@ -25,6 +25,9 @@ final class RestorePreview {
   }
 
   private static Text describeEffect(String backup, ConsoleState state) {
+    if (state.detection().backupNamed(backup).map(DetectionView.BackupView::damage).isPresent()) {
+      return Text.of(CommandMsg.PREVIEW_RESTORE_DAMAGED);
+    }
     Text loss = describeLoss(backup, state);
     return state
         .detection()

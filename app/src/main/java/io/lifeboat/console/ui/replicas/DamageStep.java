@@ -87,8 +87,12 @@ record DamageStep(ReplicasMsg name, Text detail, boolean isDone) {
     if (vote != null) {
       int wrong = vote.suspects().size();
       int all = vote.groups().stream().mapToInt(group -> group.nodes().size()).sum();
-      return new DamageStep(
-          ReplicasMsg.STEP_OUTVOTED, Text.of(ReplicasMsg.VOTES, all - wrong, wrong), true);
+      // A value that was outvoted stays wrong, however many replicas hold it later.
+      Text count =
+          all > 2 * wrong
+              ? Text.of(ReplicasMsg.VOTES, all - wrong, wrong)
+              : Text.of(ReplicasMsg.VOTED_EARLIER);
+      return new DamageStep(ReplicasMsg.STEP_OUTVOTED, count, true);
     }
     Fact.ReplicasDiffer difference = state.detection().difference();
     ReplicasMsg open =

@@ -290,7 +290,7 @@ class HealingProcedureTest {
     assertThat(reportOn(Facts.healthyEtcd(3).add(new Fact.SpaceAlarm(true, 1))))
         .isEqualTo("Not healed: etcd is out of space.");
     assertThat(reportOn(Facts.healthy(3).add(new Fact.LeaderElected(N2, 1))))
-        .isEqualTo("Not healed: Election Safety is broken (only a new cluster clears this).");
+        .isEqualTo("Not healed: Election Safety is broken (this stays until the run ends).");
     assertThat(reportOn(Facts.healthy(3).add(new Fact.DiskLatency(N2, true, 900))))
         .startsWith("Not healed: the alarm");
   }
