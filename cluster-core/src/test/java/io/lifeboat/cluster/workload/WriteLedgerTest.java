@@ -9,6 +9,7 @@ import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.workload.WriteLedger.ReadBack;
 import java.util.Map;
@@ -268,6 +269,16 @@ class WriteLedgerTest {
                 .lost())
         .isEqualTo(1);
     assertThat(ledger.onQuorumRecovered(2, 0, Map.of())).isEqualTo(1);
+  }
+
+  @Test
+  void restoreMayBringBackWhatRecoveryLost() {
+    acknowledge("a", 2);
+    ledger.onQuorumRecovered(1, 0, Map.of());
+    assertThat(ledger.writeCounts().lost()).isEqualTo(1);
+
+    ledger.onBackupRestored(new BackupInfo("b", 2, 1, 9, ""), 5);
+    assertThat(ledger.writeCounts().lost()).isNull();
   }
 
   @Test

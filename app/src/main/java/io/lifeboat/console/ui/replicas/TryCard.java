@@ -84,9 +84,15 @@ final class TryCard extends Card {
             field(ReplicasMsg.VALUE, value),
             button("write-once", ReplicasMsg.WRITE, this::write),
             button("read-once", ReplicasMsg.READ, this::read),
-            new LabelledField(i18n.bind(ReplicasMsg.READ_FROM), source),
-            new LabelledField(i18n.bind(ReplicasMsg.PRIORITY), priority));
-    getChildren().addAll(form, new VBox(sentence, details));
+            new LabelledField(i18n.bind(ReplicasMsg.READ_FROM), source));
+    VBox answer = Boxes.column("hand-words", sentence, details);
+    HBox.setHgrow(answer, Priority.ALWAYS);
+    HBox above =
+        Boxes.row(
+            "card-form", answer, new LabelledField(i18n.bind(ReplicasMsg.PRIORITY), priority));
+    VBox.setVgrow(above, Priority.ALWAYS);
+    // The card grows upwards with a long answer, so the form stays in place only at its bottom.
+    getChildren().addAll(above, form);
   }
 
   private Node field(ReplicasMsg name, TextField input) {
