@@ -2,6 +2,7 @@ package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Operator commands that have no outcome yet. A node that is stopping cannot be started and does
@@ -73,6 +75,17 @@ final class InFlightCommands {
 
   private boolean isAnyBusy(Collection<NodeId> nodes) {
     return busyNodes().stream().anyMatch(nodes::contains);
+  }
+
+  /** The nodes whose kill has been submitted, and is not reported yet. */
+  Set<NodeId> dyingNodes() {
+    return underWay.values().stream()
+        .flatMap(
+            command ->
+                command instanceof NemesisCommand.KillNode kill
+                    ? Stream.of(kill.node())
+                    : Stream.empty())
+        .collect(Collectors.toSet());
   }
 
   /** The nodes that a command keeps busy. */

@@ -87,9 +87,10 @@ public final class TargetResolver {
   private static final List<NodeId> NOBODY = List.of();
 
   private List<NodeId> byRole(Target.ByRole role, Set<NodeId> gone) {
-    List<NodeId> running = without(picture.with(NodeStatus.RUNNING), gone);
+    List<NodeId> reported = without(picture.with(NodeStatus.RUNNING), gone);
+    List<NodeId> running = without(reported, picture.commands().dyingNodes());
     return switch (role) {
-      case LEADER -> choose(TargetRole.LEADER, running);
+      case LEADER -> choose(TargetRole.LEADER, reported);
       case FOLLOWER ->
           choose(
               TargetRole.ONE,

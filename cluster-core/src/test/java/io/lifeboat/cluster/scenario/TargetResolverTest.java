@@ -2,6 +2,8 @@ package io.lifeboat.cluster.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.FaultKind;
@@ -53,6 +55,13 @@ class TargetResolverTest {
     tell(new Fact.SteppedDown(N1, 1));
     assertThat(resolver.isReady(target(ByRole.FOLLOWER))).isFalse();
     assertThat(resolver.isReady(target(ByRole.RANDOM))).isTrue();
+  }
+
+  @Test
+  void skipsNodeWhoseKillIsNotReportedYet() {
+    picture.submitted(new CommandId("c1"), new NemesisCommand.KillNode(N3, 0));
+
+    assertThat(resolve(ByRole.ALL)).hasSize(4).doesNotContain(N3);
   }
 
   @Test
