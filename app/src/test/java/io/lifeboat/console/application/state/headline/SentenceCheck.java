@@ -137,7 +137,7 @@ public final class SentenceCheck {
       case CLIENTS_WAITING -> truth.requests(now - 3_000_000, now - 1_000_000).open() > 0;
       case CLIENTS_WAITING_AND_MISSED ->
           isTrueOfClients(HeadlineMsg.CLIENTS_WAITING, first)
-              && truth.requests(now - 15_000_000, now + 250_000).notServed() > 0;
+              && truth.failureReportedMicros > now - 3_000_000;
       case CLIENTS_READS_ONLY -> recent.answered() > 0;
       case CLIENTS_NOT_KNOWN -> recent.ended() == 0;
       default -> true;

@@ -36,6 +36,7 @@ final class Truth {
   private final Map<NodeId, Boolean> recovering = new HashMap<>();
   private final TreeMap<Long, RequestCounts> requests = new TreeMap<>();
   boolean knowsDueTimes = true;
+  long failureReportedMicros = Long.MIN_VALUE;
   boolean hasLoad = true;
   private boolean paxos;
   private long term;
@@ -58,6 +59,9 @@ final class Truth {
               due ->
                   requests.merge(
                       due.slotMs() * 1_000 + 125_000, due.counts(), RequestCounts::plus));
+          if (reports.stream().anyMatch(due -> due.counts().notServed() > 0)) {
+            failureReportedMicros = record.atMicros();
+          }
         }
       }
       case Fact.NodeStarted f -> runs(f.node());
