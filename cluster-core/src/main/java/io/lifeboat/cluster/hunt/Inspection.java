@@ -226,7 +226,7 @@ final class Inspection {
     if (!isOk(killed)) {
       return Answer.undecided(describe("kill", killed));
     }
-    Outcome written = retry(this::write, outcome -> isOk(outcome) || !health.hasSoundMajority());
+    Outcome written = retry(this::write, outcome -> isOk(outcome) || !health.hasIntactMajority());
     return isOk(written)
         ? Answer.GOOD
         : unlessExcused(
@@ -242,7 +242,7 @@ final class Inspection {
    */
   private Answer unlessExcused(Answer finding) {
     String evidence = finding.symptoms().getFirst().evidence();
-    if (!health.hasSoundMajority()) {
+    if (!health.hasIntactMajority()) {
       return Answer.undecided(evidence + " No majority with intact data is up.");
     }
     return SchedulingDelayMeter.isOverloaded(lateInLastWaitMs, limitMs)

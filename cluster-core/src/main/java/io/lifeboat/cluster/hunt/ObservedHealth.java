@@ -127,14 +127,14 @@ final class ObservedHealth {
       // It never clears, and the checks judge its cause.
       case "safety-broken" -> true;
       case "node-down", "quorum-margin-zero" -> !members().stream().allMatch(quorum::isUp);
-      case "degraded", "emergency" -> !members().stream().allMatch(this::isSound);
+      case "degraded", "emergency" -> !members().stream().allMatch(this::isUpAndIntact);
       case "corruption-found" -> !badFiles.isEmpty() || !quarantined.isEmpty();
       case "quarantined" -> !quarantined.isEmpty();
       case "replica-differs" -> !badState.isEmpty();
       case "cannot-tell" -> disputing.size() > 1;
       case "repair-failed" ->
           failedRepairs.stream()
-              .anyMatch(node -> !isSound(node) || !quorum.voters().contains(node));
+              .anyMatch(node -> !isUpAndIntact(node) || !quorum.voters().contains(node));
       case "leader-flapping" ->
           electionMicros.stream().filter(at -> nowMicros - at <= MINUTE_MICROS).count()
               >= FLAPPING_ELECTIONS;
@@ -161,11 +161,11 @@ final class ObservedHealth {
   }
 
   /** Whether most members are up and have no known damage. */
-  boolean hasSoundMajority() {
-    return 2 * members().stream().filter(this::isSound).count() > members().size();
+  boolean hasIntactMajority() {
+    return 2 * members().stream().filter(this::isUpAndIntact).count() > members().size();
   }
 
-  private boolean isSound(NodeId node) {
+  private boolean isUpAndIntact(NodeId node) {
     return quorum.isUp(node)
         && copies.possibleCopies().contains(node)
         && !(disputing.size() > 1 && disputing.contains(node))
