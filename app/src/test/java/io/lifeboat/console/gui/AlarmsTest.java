@@ -118,6 +118,10 @@ class AlarmsTest extends GuiTest {
     await("guidance again", () -> isThere("banner-guidance"));
     press(KeyCode.ESCAPE);
     await("it closes", () -> !isThere("banner-guidance"));
+    click("banner-what-to-do");
+    await("guidance once more", () -> isThere("banner-guidance"));
+    click("show-data");
+    await("it does not cover another page", () -> !isThere("banner-guidance"));
   }
 
   @Test

@@ -16,10 +16,12 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.refusal.Refusals;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Phrases;
 import java.util.List;
 import java.util.Optional;
@@ -114,7 +116,8 @@ final class CommandCheck {
           requireCommittedMembers(state);
       case OperatorCommand.RepairRecords c -> NodeChecks.checkRepairable(c.node(), state);
       case OperatorCommand.VerifyBackup c -> requireBackupName(c.name());
-      case OperatorCommand.RestoreBackup c -> requireBackupName(c.name());
+      case OperatorCommand.RestoreBackup c ->
+          requireBackupName(c.name()).andThen(() -> requireLinkToLeader(state));
       case OperatorCommand.SetWorkload c -> requireChange(!c.settings().equals(state.workload()));
       case OperatorCommand.ClientWrite _, OperatorCommand.ClientRead _ ->
           state.phase() == ConsoleState.Phase.BLANK
@@ -165,6 +168,14 @@ final class CommandCheck {
     return backup.isBlank()
         ? refused(FailReason.BAD_ARGUMENT, DetectionMsg.CANNOT_NO_NAME)
         : ALLOWED;
+  }
+
+  /** A restore is written through the clients' link. */
+  private static Availability requireLinkToLeader(ConsoleState state) {
+    NodeId leader = state.service().leader();
+    return leader == null || state.topology().isLinked(NodeId.CLIENT, leader)
+        ? ALLOWED
+        : refused(FailReason.NO_LEADER, HeadlineMsg.CLIENTS_CUT, leader);
   }
 
   private static Availability requireTls(ConsoleState state) {

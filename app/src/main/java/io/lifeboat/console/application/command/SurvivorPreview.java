@@ -33,7 +33,11 @@ final class SurvivorPreview {
                 survivor,
                 Wording.of(others.stream().map(NodeView::node).toList()));
     long valid = validIndex(survivor, state);
-    Text loss = joinSentences(what, describeLoss(valid, state));
+    Text effect =
+        state.topology().isLinked(NodeId.CLIENT, survivor)
+            ? what
+            : joinSentences(what, Text.of(CommandMsg.PREVIEW_RECOVER_CUT_OFF, survivor));
+    Text loss = joinSentences(effect, describeLoss(valid, state));
     return others.stream()
         .filter(node -> node.status() != NodeStatus.QUARANTINED)
         .map(NodeView::node)

@@ -154,6 +154,7 @@ final class CommandDispatcher {
   private void handleEscape() {
     if (parts.panels.overview().cancelDrawing()
         || parts.overlays.close()
+        || parts.banner.closeAdvice()
         || parts.presentation.cancel()) {
       return;
     }
@@ -162,7 +163,7 @@ final class CommandDispatcher {
     } else if (WindowKeyHandler.isTyping(parts.scene)) {
       boolean ring = parts.panels.registry().isOnScreen(ConsolePanels.CLUSTER);
       (ring ? parts.panels.overview() : parts.arrangement.pane()).requestFocus();
-    } else if (!parts.panels.closeDetail() && !parts.banner.closeAdvice()) {
+    } else if (!parts.panels.closeDetail()) {
       if (parts.overlays.message().isVisible()) {
         parts.overlays.message().clear();
       } else if (!Confirmation.hasFocusIn(parts.scene)) {

@@ -156,6 +156,7 @@ public final class ConsoleWindow {
             side::openFaultForm,
             handlers);
     arrangement = new WorkspaceLayout(panels.centre(), side.pane(), panels.dock());
+    panels.centre().selectedProperty().subscribe(() -> alarmBanner.closeAdvice());
     NavigationRail rail = new NavigationRail(panels.centre(), i18n, this::run);
     body =
         new WindowBody(

@@ -88,7 +88,7 @@ record StatusModel(
         leader(service),
         service.leader() != null && service.leaderReady(),
         new Pips(service.voters(), service.quorum(), known ? (Integer) service.available() : null),
-        known ? quorum(service.margin()) : Text.of(FrameMsg.QUORUM_NOT_KNOWN),
+        known ? quorum(state) : Text.of(FrameMsg.QUORUM_NOT_KNOWN),
         state
             .degradation()
             .lowTolerance()
@@ -162,9 +162,16 @@ record StatusModel(
         service.leaderReady() ? FrameMsg.LEADS : FrameMsg.LEADS_NOT_READY, leader, service.term());
   }
 
-  private static Text quorum(int margin) {
+  private static Text quorum(ConsoleState state) {
+    int margin = state.service().margin();
     if (margin < 0) {
       return Text.of(UiMsg.QUORUM_LOST, -margin);
+    }
+    // A damaged node may still vote, but it is no reserve.
+    long damaged =
+        state.nodes().stream().filter(NodeView::canParticipate).filter(state::isDamaged).count();
+    if (margin > 0 && damaged > 0) {
+      return Text.of(UiMsg.QUORUM_DAMAGED, damaged);
     }
     return margin == 0 ? Text.of(UiMsg.QUORUM_NO_MARGIN) : Text.of(UiMsg.QUORUM_MARGIN, margin);
   }

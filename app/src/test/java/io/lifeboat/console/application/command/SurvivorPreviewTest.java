@@ -2,6 +2,7 @@ package io.lifeboat.console.application.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.NodeId;
@@ -38,6 +39,16 @@ class SurvivorPreviewTest {
     Fact done = new Fact.QuorumRecovered(N2, 90, List.of(N1), 0, "old", List.of("monday"));
     assertThat(facts.add(done).state().events())
         .anyMatch(event -> MESSAGES.format(event.title()).contains("restore of monday was undone"));
+  }
+
+  @Test
+  void survivorThatClientsCannotReachTakesNoRestore() {
+    assertThat(preview(N1, new Fact.LinkCut(NodeId.CLIENT, N1)))
+        .contains("Clients cannot reach n1");
+    assertThat(
+            CommandCheck.check(new OperatorCommand.RestoreBackup("monday"), facts.state())
+                .isAllowed())
+        .isFalse();
   }
 
   private String preview(NodeId survivor, Fact last) {

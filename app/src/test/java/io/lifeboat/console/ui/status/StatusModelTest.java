@@ -183,4 +183,11 @@ class StatusModelTest {
     }
     return drill.traineeState();
   }
+
+  @Test
+  void damagedVoterIsNoReserve() {
+    Facts facts =
+        serving(3).fault("f1", FaultKind.STATE, 3, FaultPhase.COMPLETED, null, "1 bit", "c1");
+    assertThat(row(facts)).endsWith("| 1 damaged voter");
+  }
 }

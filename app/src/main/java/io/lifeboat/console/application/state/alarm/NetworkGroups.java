@@ -56,7 +56,7 @@ final class NetworkGroups {
   static Optional<Text> cutTitle(AlarmSubject subject, Set<NodeId> running, Set<Link> cut) {
     return switch (subject) {
       case AlarmSubject.Link(NodeId a, NodeId b) when areCut(Set.of(a), Set.of(b), cut) ->
-          Optional.of(Text.of(AlarmMsg.LINK_CUT, a, b));
+          Optional.of(cutTitle(new Link(a, b), cut));
       case AlarmSubject.Node(NodeId node) when areCut(Set.of(node), running, cut) ->
           Optional.of(Text.of(AlarmMsg.LINK_CUT_ALL, node));
       case AlarmSubject.Group(List<NodeId> nodes) when areCut(subject.nodes(), running, cut) ->
@@ -66,6 +66,14 @@ final class NetworkGroups {
           Optional.of(Text.of(AlarmMsg.LINK_CUT_EVERYWHERE));
       default -> Optional.empty();
     };
+  }
+
+  private static Text cutTitle(Link link, Set<Link> cut) {
+    Link back = new Link(link.to(), link.from());
+    Link lost = cut.contains(link) ? link : back;
+    boolean isBothWays = cut.contains(link) && cut.contains(back);
+    return Text.of(
+        isBothWays ? AlarmMsg.LINK_CUT : AlarmMsg.LINK_CUT_ONE_WAY, lost.from(), lost.to());
   }
 
   /** Whether no request between these nodes and any of the others can be answered. */

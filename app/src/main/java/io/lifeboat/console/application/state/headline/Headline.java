@@ -114,7 +114,10 @@ public record Headline(
     }
     Headline now = ofPresent(state);
     boolean refused = !state.run().surroundings().certificates().refused().isEmpty();
-    Command offer = refused && now.offer == null ? new RenewCertificates() : now.offer;
+    Command offer =
+        refused && now.offer == null
+            ? new RenewCertificates()
+            : ProblemHeadline.firstStep(now.offer, state);
     return new Headline(
             now.situation,
             now.atMicros,

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state.headline;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.refusal.Refusals;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
@@ -66,5 +67,18 @@ final class ProblemHeadline {
             && !state.isUnderRepair(node)
         ? new OperatorCommand.RebuildNode(node)
         : null;
+  }
+
+  /** A repair that the cluster refuses needs the members that are down, so those start first. */
+  static @Nullable Command firstStep(@Nullable Command offer, ConsoleState state) {
+    if (!(offer instanceof OperatorCommand.RebuildNode)
+        || Refusals.of(offer, state.cluster()).isEmpty()) {
+      return offer;
+    }
+    return state.topology().intactCopies().stream()
+        .<Command>map(OperatorCommand.StartNode::new)
+        .filter(start -> Refusals.of(start, state.cluster()).isEmpty())
+        .findFirst()
+        .orElse(offer);
   }
 }

@@ -90,4 +90,10 @@ class ClientsHeadlineTest {
             "Clients are served. Only one intact copy is running. The data of n3 and n4 is"
                 + " damaged.");
   }
+
+  @Test
+  void oneWayCutKeepsItsDirection() {
+    facts.add(new Fact.LinkCut(NodeId.of(3), NodeId.of(2))).load(20, Served.ALL);
+    assertThat(said(facts)).endsWith("The link from n3 to n2 is cut.");
+  }
 }

@@ -392,4 +392,15 @@ class HeadlineTest {
 
     assertThat(Headline.of(stopped).sentence().key()).isEqualTo(FactsMsg.CLUSTER_STOPPED);
   }
+
+  @Test
+  void offersStartWhileRepairWouldCostQuorum() {
+    Finding finding =
+        new Finding(
+            FilePart.JOURNAL, FindingKind.CORRUPT_RECORD, "raft.log", 5L, 64, 158, "a", "b", 1);
+    Facts facts = Facts.healthy(5).killed(4).killed(5).pause(5_000);
+    facts.add(new Fact.DamageFound(N2, ScanOccasion.ON_DEMAND, List.of(finding), 1));
+
+    assertThat(headline(facts).offer()).isEqualTo(new OperatorCommand.StartNode(NodeId.of(4)));
+  }
 }
