@@ -152,6 +152,8 @@ public sealed interface LogbookCommand extends Command {
     /** The trainee or the instructor ended the drill. */
     GIVEN_UP,
     /** A malfunction could not be caused, so the drill has no score. */
-    NO_FAULT
+    NO_FAULT,
+    /** The trainee handed the cluster over, to be judged as it is. */
+    FINISHED
   }
 }

@@ -102,6 +102,7 @@ public enum FileError implements Template {
   AN_ACTION("an action"),
   LIMITS("the limits of a drill"),
   PENALTIES("the penalties of a drill"),
+  CHECKLIST("the checklist of a drill"),
   RULE("the rule of a drill"),
   A_TASK("a task"),
   A_STANDARD("a standard"),

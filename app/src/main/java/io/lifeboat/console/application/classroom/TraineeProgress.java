@@ -93,7 +93,7 @@ public record TraineeProgress(
           case null -> Stage.RUNNING;
           case GIVEN_UP -> Stage.ENDED_EARLY;
           case NO_FAULT -> Stage.FAILED;
-          case DONE, TIME_OVER, DATA_AT_RISK -> Stage.FINISHED;
+          case DONE, FINISHED, TIME_OVER, DATA_AT_RISK -> Stage.FINISHED;
         },
         open.isEmpty() ? null : open.getLast().task().id(),
         (int)

@@ -18,13 +18,20 @@ public final class BuiltInFile {
 
   /** Reads a file in a folder of the module {@code assets}, such as "drills". */
   public static <T> T read(String folder, String file, Parser<T> parser) {
-    String resource = "/io/lifeboat/assets/" + folder + "/" + file;
-    try (InputStream in = BuiltInFile.class.getResourceAsStream(resource)) {
+    try (InputStream in = BuiltInFile.class.getResourceAsStream(resource(folder, file))) {
       return parser.read(file, Objects.requireNonNull(in, file));
     } catch (IOException e) {
       throw new UncheckedIOException(file, e);
     } catch (BadScenarioException e) {
       throw new IllegalStateException(file, e);
     }
+  }
+
+  public static boolean exists(String folder, String file) {
+    return BuiltInFile.class.getResource(resource(folder, file)) != null;
+  }
+
+  private static String resource(String folder, String file) {
+    return "/io/lifeboat/assets/" + folder + "/" + file;
   }
 }

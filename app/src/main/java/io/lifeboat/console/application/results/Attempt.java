@@ -41,7 +41,7 @@ public record Attempt(String file, DrillResult result) {
         Text.of(
             switch (score().end()) {
               case null -> ResultMsg.END_UNFINISHED;
-              case DONE -> ResultMsg.END_DONE;
+              case DONE, FINISHED -> ResultMsg.END_DONE;
               case TIME_OVER -> ResultMsg.END_TIME_OVER;
               case DATA_AT_RISK -> ResultMsg.END_DATA_AT_RISK;
               case GIVEN_UP, NO_FAULT -> ResultMsg.END_GIVEN_UP;

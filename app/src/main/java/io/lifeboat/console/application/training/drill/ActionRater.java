@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
@@ -57,18 +58,49 @@ final class ActionRater {
     if (!CommandView.isMutating(command)) {
       return Rating.LOOKED;
     }
-    boolean fillsGap =
-        command instanceof OperatorCommand.AddNode
-            && state.members().all().size() < drill.beginning().nodes();
-    return fillsGap
-            || isExpected(command, course)
-            || repairsNode(command, course)
-            || undoesOwnAction(command, course)
+    boolean isAllowed =
+        drill.goals() == null
+            ? isUsualRepair(command, course, state)
+            : !isDisruptive(command, course, state);
+    return isAllowed || isExpected(command, course) || undoesOwnAction(command, course)
         ? Rating.NEEDED
         : Rating.UNNECESSARY;
   }
 
-  private static boolean isExpected(Command command, DrillProgress course) {
+  /** Whether the command takes away something that works. */
+  private static boolean isDisruptive(Command command, DrillProgress course, ConsoleState state) {
+    Drill drill = course.drill();
+    boolean hitsHealthyNode =
+        CommandNames.targets(command).stream().anyMatch(node -> !needsRepair(node, course, state));
+    return !drill.asksFor(command)
+        && switch (command) {
+          case OperatorCommand.RemoveNode c ->
+              hitsHealthyNode
+                  && state.topology().withoutMember(c.node()).margin(null)
+                      < course.left().wantedMargin();
+          case OperatorCommand.StopNode _,
+              OperatorCommand.RestartNode _,
+              OperatorCommand.RebuildNode _,
+              OperatorCommand.ReplaceNode _,
+              NemesisCommand.KillNode _ ->
+              hitsHealthyNode;
+          case OperatorCommand.RollingRestart _, NemesisCommand.Inject _ -> true;
+          case OperatorCommand.RestoreBackup _ -> !drill.acceptsRestore();
+          case OperatorCommand.RecoverQuorum _ -> !drill.acceptsRecovery();
+          case OperatorCommand.SetWorkload c -> !c.settings().enabled() && !drill.acceptsRestore();
+          default -> stopsWrites(command) && !drill.acceptsRestore();
+        };
+  }
+
+  private static boolean needsRepair(NodeId node, DrillProgress course, ConsoleState state) {
+    Topology now = state.topology();
+    return !now.running().contains(node)
+        || course.copies().lacking().containsKey(node)
+        || (now.isCutOff(node) && wasStruck(List.of(node), course));
+  }
+
+  /** Whether the drill's {@code actions} list the command. */
+  static boolean isExpected(Command command, DrillProgress course) {
     List<NodeId> broken =
         course.malfunctions().stream().flatMap(each -> each.nodes().stream()).toList();
     return !course.malfunctions().isEmpty()
@@ -77,11 +109,17 @@ final class ActionRater {
             .anyMatch(each -> each.anywhere() || broken.containsAll(CommandNames.targets(command)));
   }
 
-  private static boolean repairsNode(Command command, DrillProgress course) {
-    return NODE_REPAIRS.contains(CommandNames.of(command))
-        && course.malfunctions().stream()
-            .filter(each -> each.kind().isRepairedAtNode())
-            .anyMatch(each -> each.nodes().containsAll(CommandNames.targets(command)));
+  /** What a drill without a checklist need not list. */
+  private static boolean isUsualRepair(Command command, DrillProgress course, ConsoleState state) {
+    return command instanceof OperatorCommand.AddNode
+        ? state.members().all().size() < course.drill().beginning().nodes()
+        : NODE_REPAIRS.contains(CommandNames.of(command))
+            && wasStruck(CommandNames.targets(command), course);
+  }
+
+  private static boolean wasStruck(List<NodeId> nodes, DrillProgress course) {
+    return course.malfunctions().stream()
+        .anyMatch(each -> each.kind().isRepairedAtNode() && each.nodes().containsAll(nodes));
   }
 
   private static boolean undoesOwnAction(Command command, DrillProgress course) {
@@ -91,8 +129,7 @@ final class ActionRater {
     String word = CommandNames.of(command);
     for (TraineeAction earlier : course.actions().reversed()) {
       String earlierWord = CommandNames.of(earlier.command());
-      if (earlier.worth() != Rating.LOOKED
-          && earlier.worth() != Rating.REFUSED
+      if (earlier.isChange()
           && CommandNames.targets(earlier.command()).equals(CommandNames.targets(command))) {
         return UNDONE_BY.getOrDefault(earlierWord, Set.of()).contains(word)
             || (SETTINGS.contains(word)
@@ -103,7 +140,7 @@ final class ActionRater {
     return false;
   }
 
-  private static boolean stopsWrites(Command command) {
+  static boolean stopsWrites(Command command) {
     return switch (command) {
       case SwitchCommand.ForceSwitch c ->
           c.name() == DegradeSwitch.READ_ONLY && c.position() == SwitchPosition.FORCED_ON;

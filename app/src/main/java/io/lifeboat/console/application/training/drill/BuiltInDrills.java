@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.drill;
 import io.lifeboat.console.application.files.BuiltInFile;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The built-in drills. */
 public final class BuiltInDrills {
@@ -51,5 +52,31 @@ public final class BuiltInDrills {
   /** Loads a built-in drill. */
   public static Drill load(String name) {
     return BuiltInFile.read("drills", name + SUFFIX, DrillParser::read);
+  }
+
+  /**
+   * Recordings up to 1.0.0 hold built-in drills without a checklist. Returns the goals of such a
+   * drill, and null for a user's own, even if that began as a copy.
+   */
+  static @Nullable Goals presentGoalsOf(Drill recorded) {
+    String file = recorded.id() + SUFFIX;
+    return Stream.of("drills", "drills/blind", "incidents")
+        .filter(folder -> BuiltInFile.exists(folder, file))
+        .map(folder -> BuiltInFile.read(folder, file, DrillParser::read))
+        .filter(builtIn -> outline(builtIn).equals(outline(recorded)))
+        .findFirst()
+        .map(Drill::goals)
+        .orElse(null);
+  }
+
+  private static List<Object> outline(Drill drill) {
+    return List.of(
+        drill.title(),
+        drill.beginning().nodes(),
+        drill.tasks().stream().map(DrillTask::id).toList(),
+        drill.malfunctions().stream()
+            .flatMap(pool -> pool.of().stream())
+            .map(Malfunction::kind)
+            .toList());
   }
 }

@@ -37,4 +37,8 @@ public record Diagnosis(
   public boolean right() {
     return verdict == Verdict.RIGHT;
   }
+
+  boolean isMiss() {
+    return verdict == Verdict.NEAR || verdict == Verdict.WRONG;
+  }
 }

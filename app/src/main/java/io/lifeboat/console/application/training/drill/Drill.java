@@ -19,6 +19,7 @@ import io.lifeboat.console.application.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text the complete file
  * @param preparation the steps before the start
- * @param actions commands that may be necessary; all others that change the cluster cost points
+ * @param goals null for a file without a checklist
+ * @param actions commands that may be necessary; without goals, all other changes cost points
  * @param passPercent the share of the points that is needed to pass
  * @param isIncident whether it replays a real incident, whose title would give the fault away
  * @param solution commands in a terminal that solve it, for the debrief; they are never run
@@ -41,6 +43,7 @@ public record Drill(
     List<Step> preparation,
     List<MalfunctionPool> malfunctions,
     List<DrillTask> tasks,
+    @Nullable Goals goals,
     List<ExpectedAction> actions,
     Limits limits,
     Penalties penalties,
@@ -162,14 +165,52 @@ public record Drill(
   }
 
   boolean asksForDiagnosis() {
-    return tasks.stream().anyMatch(task -> task.standard() instanceof Standard.Diagnose);
+    return asksFor(Standard.Diagnose.class);
   }
 
-  boolean asksForNewCluster() {
-    return expects(CommandNames.RECOVER_QUORUM)
+  boolean asksFor(Class<? extends Standard> kind) {
+    return tasks.stream().map(DrillTask::standard).anyMatch(kind::isInstance);
+  }
+
+  boolean asksFor(Command command) {
+    return tasks.stream()
+        .anyMatch(task -> task.standard() instanceof Standard.Act act && act.isMetBy(command));
+  }
+
+  boolean asksForCause() {
+    return tasks.stream().map(DrillTask::standard).anyMatch(Standard::asksForCause);
+  }
+
+  /** False for a drill that is only about finding what is wrong. */
+  boolean asksForRepair() {
+    return goals != null
+        || !actions.isEmpty()
+        || tasks.stream().map(DrillTask::standard).anyMatch(Standard::isRecovery);
+  }
+
+  boolean acceptsRestore() {
+    return declares(Goals.Loss.SINCE_BACKUP) || expects("restore-backup");
+  }
+
+  boolean acceptsRecovery() {
+    return declares(Goals.Loss.UNREPLICATED) || expects(CommandNames.RECOVER_QUORUM);
+  }
+
+  boolean acceptsLoss() {
+    return acceptsRestore()
+        || acceptsRecovery()
         || tasks.stream()
             .anyMatch(
                 task -> task.standard() instanceof Standard.Members asks && !asks.from().isEmpty());
+  }
+
+  private boolean declares(Goals.Loss loss) {
+    return goals != null && goals.loss() == loss;
+  }
+
+  /** A drill whose cure stops all members sets no penalty for that. */
+  boolean protectsQuorum() {
+    return penalties.quorumEndangered() > 0;
   }
 
   /** Whether it is solved with the tools of an external engine. */
@@ -183,14 +224,26 @@ public record Drill(
   }
 
   boolean isAboutOverload() {
-    return tasks.stream().anyMatch(task -> task.standard() instanceof Standard.QueueShort);
+    return asksFor(Standard.QueueShort.class);
   }
 
   /** Whether the command replaces a right value. A task that reads values judges that itself. */
   boolean isDataDestroyedBy(Command command) {
     return command instanceof OperatorCommand.ClientWrite write
-        && tasks.stream().noneMatch(task -> task.standard() instanceof Standard.ReadValue)
+        && !asksFor(Standard.ReadValue.class)
         && rightValue(write.key()).filter(value -> !value.equals(write.value())).isPresent();
+  }
+
+  /** The keys that are written before the start. */
+  List<String> preparedKeys() {
+    return preparation.stream()
+        .flatMap(
+            step ->
+                step.action() instanceof StepAction.Fixed(OperatorCommand.ClientWrite write)
+                    ? Stream.of(write.key())
+                    : Stream.empty())
+        .distinct()
+        .toList();
   }
 
   /** The last value that the drill writes to this key, apart from a bad write. */

@@ -118,6 +118,16 @@ final class DrillDirector {
     return stepsLeft;
   }
 
+  /** Whether every malfunction has done all that it will do. */
+  boolean hasInjectedAll() {
+    return malfunctions.stream()
+        .allMatch(
+            each ->
+                each.repaired
+                    || (each.stepsDone == each.malfunction.steps().size()
+                        && each.unanswered.isEmpty()));
+  }
+
   // Steps
 
   /** Plans the preparation. */
@@ -300,7 +310,10 @@ final class DrillDirector {
                 task ->
                     task.task().standard() instanceof Standard.Timed
                         && task.stage() != Stage.WAITING);
-    return wasAnythingAsked ? DrillEnd.DONE : DrillEnd.NO_FAULT;
+    if (!wasAnythingAsked) {
+      return DrillEnd.NO_FAULT;
+    }
+    return ScoreCalculator.awaitsChecklist(progress) ? null : DrillEnd.DONE;
   }
 
   private boolean isDone(DrillProgress progress, long now) {

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads drill files strictly. An error is reported with file, line, column and what was expected.
@@ -31,6 +32,7 @@ import java.util.List;
  */
 public final class DrillParser {
   static final int MAX_KIB = 256;
+  static final int MAX_MARGIN = 4;
   public static final int MAX_TEXT_CHARS = BilingualText.MAX_CHARS;
   public static final int MAX_POINTS = 100;
   public static final long MAX_TIME_MS = 3_600_000;
@@ -54,6 +56,7 @@ public final class DrillParser {
           "preparation",
           "malfunctions",
           "tasks",
+          "checklist",
           "actions",
           "limits",
           "penalties",
@@ -139,6 +142,7 @@ public final class DrillParser {
         preparation,
         malfunctions,
         tasks,
+        parseGoals(fields),
         parseActions(fields),
         limits,
         parsePenalties(fields),
@@ -221,6 +225,17 @@ public final class DrillParser {
   }
 
   // Scoring
+
+  private static @Nullable Goals parseGoals(Fields fields) throws BadScenarioException {
+    if (!fields.has("checklist")) {
+      return null;
+    }
+    Fields list =
+        fields.object("checklist", FileError.CHECKLIST.of(), List.of("tolerates", "loss"));
+    return new Goals(
+        list.has("tolerates") ? (Integer) (int) list.wholeNumber("tolerates", 0, MAX_MARGIN) : null,
+        list.has("loss") ? list.constant("loss", Goals.Loss.class) : Goals.Loss.NONE);
+  }
 
   private List<ExpectedAction> parseActions(Fields fields) throws BadScenarioException {
     List<ExpectedAction> needed = new ArrayList<>();

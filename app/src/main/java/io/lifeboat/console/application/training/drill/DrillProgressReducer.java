@@ -60,6 +60,8 @@ final class DrillProgressReducer {
   private IntactReplicaTracker copies;
   private StoredValues values;
   private final ObservedStore store;
+  private final ClusterLeft left;
+  private @Nullable CausedOutage causedOutage;
   private Outages outages;
   private @Nullable Long riskMicros;
   private long missing;
@@ -78,6 +80,8 @@ final class DrillProgressReducer {
     copies = was.copies();
     values = was.values();
     store = was.store().next(moment);
+    left = was.left().next(was, moment);
+    causedOutage = was.causedOutage();
     outages = was.outages();
     riskMicros = was.riskMicros();
     missing = was.missing();
@@ -117,7 +121,8 @@ final class DrillProgressReducer {
           IntactReplicaTracker.ALL_INTACT,
           StoredValues.RIGHT,
           ObservedStore.of(moment.after()),
-          moment.after().members().voters().size(),
+          ClusterLeft.atStart(drill, moment.after()),
+          null,
           downSince == null ? Outages.NONE : Outages.NONE.startedAt(moment.at()),
           null,
           0,
@@ -156,10 +161,10 @@ final class DrillProgressReducer {
               values.withRestore(
                   f.backup(),
                   moment.after().detection().backups(),
-                  was.drill().expects("restore-backup") && !malfunctions.isEmpty(),
+                  was.drill().acceptsRestore() && !malfunctions.isEmpty(),
                   moment.at());
       case Fact.KeysObserved f -> f.values().forEach(this::onValue);
-      case Fact.HistoryResumed f -> values = values.withRollback(isOlderThanSurvivor(f));
+      case Fact.HistoryResumed f -> values = values.withRollback(isNeedlessLoss(f));
       case Fact.KeysDeleted f -> onDeleted(f.keys());
       case Fact.MachinePaused f when !was.holds().isHeld() ->
           postpone(moment.at(), moment.at() + f.pausedMs() * 1_000);
@@ -175,6 +180,8 @@ final class DrillProgressReducer {
     flagRiskyAction();
     updateDataRisk();
     DrillProgress so = course();
+    causedOutage = CausedOutage.next(so, moment);
+    actions = Cures.credit(so);
     evaluate(so);
     LogbookCommand.DrillEnd reason = end;
     if (reason != null) {
@@ -222,7 +229,8 @@ final class DrillProgressReducer {
         copies,
         values,
         store,
-        moment.after().members().voters().size(),
+        left,
+        causedOutage,
         outages,
         riskMicros,
         missing,
@@ -325,7 +333,7 @@ final class DrillProgressReducer {
   }
 
   private void endOutage() {
-    outages = outages.endedAfter(was.currentOutageMicros(moment.at()));
+    outages = outages.endedAt(moment.at(), was.currentOutageMicros(moment.at()));
   }
 
   /** Refusing all writes empties any queue, so in a drill about overload it is an outage. */
@@ -377,8 +385,11 @@ final class DrillProgressReducer {
   }
 
   /** A survivor may lack the last writes, but not as many as a second has requests. */
-  private boolean isOlderThanSurvivor(Fact.HistoryResumed resumed) {
-    return was.drill().expects(CommandNames.RECOVER_QUORUM)
+  private boolean isNeedlessLoss(Fact.HistoryResumed resumed) {
+    if (!was.drill().acceptsLoss()) {
+      return resumed.lostWrites() > 0;
+    }
+    return was.drill().acceptsRecovery()
         && moment.after().run().surroundings().external().origin() == HistoryOrigin.SNAPSHOT
         && resumed.lostWrites() > was.drill().beginning().workload().operationsPerSecond();
   }
@@ -399,10 +410,7 @@ final class DrillProgressReducer {
   /** Only facts that name the command as their cause count as its consequences. */
   private void flagRiskyAction() {
     CommandId cause = moment.record().cause();
-    boolean taken =
-        moment.before().service().margin() >= 0 && moment.after().service().margin() < 0;
-    // A drill that calls for stopping all members sets no penalty.
-    if (cause != null && taken && was.drill().penalties().quorumEndangered() > 0) {
+    if (cause != null && moment.losesQuorum() && was.drill().protectsQuorum()) {
       actions =
           actions.stream()
               .map(each -> each.id().equals(cause) ? each.withDataRisk() : each)
@@ -426,7 +434,7 @@ final class DrillProgressReducer {
                     each.verdict() == SafetyView.Verdict.BROKEN
                         && CHARGED_TO_TRAINEE.contains(each.property()));
     // A drill that calls for the last resort accepts what it costs.
-    boolean mayRecover = was.drill().expects(CommandNames.RECOVER_QUORUM);
+    boolean mayRecover = was.drill().acceptsRecovery();
     boolean lost = moment.record().fact() instanceof Fact.QuorumRecovered f && f.lostWrites() > 0;
     if (broken
         || (lost && !mayRecover)

@@ -57,7 +57,7 @@ public final class DrillReducer {
    * The progress of a drill since it started.
    *
    * @param tasks the tasks in the order of the drill
-   * @param voters how many members vote
+   * @param causedOutage null while the trainee has caused none
    * @param acknowledged when the trainee acknowledged alarms, oldest first
    * @param riskMicros when acknowledged data was put at risk, or null
    * @param missing how many facts are missing
@@ -75,7 +75,8 @@ public final class DrillReducer {
       IntactReplicaTracker copies,
       StoredValues values,
       ObservedStore store,
-      int voters,
+      ClusterLeft left,
+      @Nullable CausedOutage causedOutage,
       Outages outages,
       @Nullable Long riskMicros,
       long missing,
@@ -107,7 +108,8 @@ public final class DrillReducer {
           copies,
           values,
           store,
-          voters,
+          left,
+          causedOutage,
           outages,
           riskMicros,
           count,
@@ -132,9 +134,24 @@ public final class DrillReducer {
 
     long currentOutageMicros(long nowMicros) {
       Long since = outages.sinceMicros();
-      return since == null
-          ? 0
-          : Math.max(0, holds.elapsedMicros(since, nowMicros) - pauses.pausedMicrosSince(since));
+      return since == null ? 0 : runningMicros(since, nowMicros);
+    }
+
+    /** The time since a moment, without holds and pauses of the machine. */
+    long runningMicros(long sinceMicros, long nowMicros) {
+      return Math.max(
+          0, holds.elapsedMicros(sinceMicros, nowMicros) - pauses.pausedMicrosSince(sinceMicros));
+    }
+
+    /**
+     * Whether the trainee must undo what the malfunctions did. Up to 1.0.0, a built-in drill could
+     * end before another team's repair, which is not the trainee's omission.
+     */
+    boolean asksForRecovery() {
+      return drill.goals() != null
+          || (left.goals() != null
+              && drill.selectMalfunctions(seed).stream()
+                  .allMatch(each -> each.repairedAfterMs() == 0));
     }
 
     /** Whether a fault of the drill never appeared, so that there is no score. */
@@ -235,6 +252,17 @@ public final class DrillReducer {
 
     long at() {
       return record.atMicros();
+    }
+
+    boolean losesQuorum() {
+      return before.service().margin() >= 0 && after.service().margin() < 0;
+    }
+
+    /** The console does not see the commands of an external engine's own tools. */
+    boolean changesMembersFromOutside() {
+      return after.run().engine().isExternal()
+          && !before.members().voters().equals(after.members().voters())
+          && before.cluster().members().change() == null;
     }
   }
 }

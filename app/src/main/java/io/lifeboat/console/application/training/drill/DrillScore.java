@@ -20,6 +20,7 @@ public record DrillScore(
     int points,
     int of,
     int passPercent,
+    Checklist checklist,
     @Nullable Text disqualification,
     @Nullable DrillEnd end,
     List<Line> lines,

@@ -90,6 +90,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   private final List<MalfunctionKind> drawnKinds;
   private volatile boolean isBriefing;
+  private volatile boolean hasInjectedAll;
   private volatile boolean closing;
   private volatile Runnable onChange = () -> {};
   private volatile DrillView view;
@@ -217,16 +218,18 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     }
   }
 
-  /** Ends the drill early. */
+  /** Has the cluster judged as it is. Before the last malfunction, that ends the drill early. */
   @Override
   public void giveUp() {
     giveUp(null);
   }
 
-  /** Ends the drill early for a named member of a team. */
+  /** Ends the drill for a named member of a team. */
   public void giveUp(@Nullable String name) {
     if (view.phase() == Phase.RUNNING) {
-      submitLogbookEntry(new LogbookCommand.EndDrill(DrillEnd.GIVEN_UP), name);
+      submitLogbookEntry(
+          new LogbookCommand.EndDrill(hasInjectedAll ? DrillEnd.FINISHED : DrillEnd.GIVEN_UP),
+          name);
     }
   }
 
@@ -437,6 +440,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     if (!course.holds().isHeld()) {
       director.runDue(DrillDirector.agendaMicros(course, now));
       director.advance(due, now);
+      hasInjectedAll = director.hasInjectedAll();
     }
   }
 
@@ -473,6 +477,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         course == null ? null : (Long) course.begunMicros(),
         course == null ? null : (Long) course.deadlineMicros(),
         course == null ? List.of() : course.tasks().stream().filter(DrillSession::isKnown).toList(),
+        course == null ? Checklist.EMPTY : visibleChecklist(due, course, shown),
         course == null ? List.of() : course.diagnoses(),
         due.traineeState().members().all().stream().sorted().toList(),
         !drill.needsTerminal() || drill.asksForDiagnosis() ? choices : List.of(),
@@ -480,6 +485,15 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         course == null ? null : course.end(),
         score == null ? 0 : score.points(),
         shown == Phase.OVER ? score : null);
+  }
+
+  private Checklist visibleChecklist(DrillReducer due, DrillProgress course, Phase shown) {
+    if (shown == Phase.OVER) {
+      return Checklist.of(course);
+    }
+    return workplace(course, shown) == Workplace.TERMINAL_ONLY
+        ? Checklist.unseen(course)
+        : Checklist.seenBy(due.traineeState(), course);
   }
 
   private Workplace workplace(@Nullable DrillProgress course, Phase shown) {

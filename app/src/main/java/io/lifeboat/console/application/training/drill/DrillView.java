@@ -34,6 +34,7 @@ public record DrillView(
     @Nullable Long begunMicros,
     @Nullable Long untilMicros,
     List<TaskState> tasks,
+    Checklist checklist,
     List<Diagnosis> diagnoses,
     List<NodeId> nodes,
     List<MalfunctionKind> choices,

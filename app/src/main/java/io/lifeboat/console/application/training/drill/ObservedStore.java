@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +86,11 @@ record ObservedStore(
     long revisions = latest.stream().map(Fact.ReplicaDigest::index).distinct().count();
     long pairs = latest.stream().map(each -> each.index() + " " + each.digest()).distinct().count();
     return pairs > revisions || (hasDifferentHashes && revisions > 1);
+  }
+
+  /** Whether all these members have reported, and the last whole round found no difference. */
+  boolean haveEqualHashes(Set<NodeId> members) {
+    return !hasDifferentHashes && hashes.keySet().containsAll(members);
   }
 
   /** Whether no member's file takes more than half of its quota. */

@@ -1,7 +1,6 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
-import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.DrillMsg;
@@ -50,13 +49,15 @@ public final class ScoreCalculator {
       lines.add(new Line(Kind.FLOOR, "", -sum, 0, Text.of(DrillMsg.LINE_FLOOR)));
       sum = 0;
     }
+    Checklist checklist = Checklist.of(course);
     return new DrillScore(
         course.drill().id(),
         course.seed(),
         sum,
         of,
         course.drill().passPercent(),
-        disqualification(course),
+        checklist,
+        disqualification(course, checklist),
         course.end(),
         lines,
         times(course),
@@ -65,33 +66,35 @@ public final class ScoreCalculator {
   }
 
   /** Why the drill is not passed with any score; null if there is no such reason. */
-  private static @Nullable Text disqualification(DrillProgress course) {
+  private static @Nullable Text disqualification(DrillProgress course, Checklist checklist) {
     if (course.riskMicros() != null) {
       return Text.of(DrillMsg.FAILED_DATA_AT_RISK);
     }
     if (course.end() == DrillEnd.GIVEN_UP) {
       return Text.of(DrillMsg.FAILED_ENDED_EARLY);
     }
-    if (!course.copies().damaged().isEmpty()) {
-      return Text.of(DrillMsg.FAILED_REPLICA, course.copies().damaged());
-    }
-    if (course.store().hasDifferentHashes()) {
-      return Text.of(DrillMsg.FAILED_HASHES);
-    }
-    if (course.store().restartedMicros() != null && !course.drill().asksForNewCluster()) {
-      return Text.of(DrillMsg.FAILED_NEW_CLUSTER);
-    }
-    if (isRepairedByButton(course)) {
-      return Text.of(DrillMsg.FAILED_BUTTONS);
-    }
-    if (!course.values().wrongKeys().isEmpty()) {
-      return Text.of(
-          DrillMsg.FAILED_VALUES, course.values().wrongKeys().stream().sorted().toList());
-    }
-    if (course.values().isRolledBackNeedlessly()) {
-      return Text.of(DrillMsg.FAILED_ROLLED_BACK);
-    }
-    return hasShrunk(course) ? Text.of(DrillMsg.FAILED_MEMBERS) : null;
+    return isRepairedByButton(course)
+        ? Text.of(DrillMsg.FAILED_BUTTONS)
+        : checklist.objection().orElse(null);
+  }
+
+  /** Whether only open items of the checklist keep the trainee from passing. */
+  static boolean awaitsChecklist(DrillProgress course) {
+    DrillScore score = of(course);
+    int standing =
+        course.tasks().stream()
+            .filter(TaskState::isUndecidedStanding)
+            .mapToInt(task -> task.task().points())
+            .sum();
+    int notGiven =
+        course.tasks().stream()
+            .filter(task -> task.stage() == Stage.WAITING && !task.isUndecidedStanding())
+            .mapToInt(task -> task.task().points())
+            .sum();
+    return !score.checklist().holds()
+        && !score.checklist().hasFailed()
+        && !isRepairedByButton(course)
+        && (score.points() + standing) * 100 >= (score.of() - notGiven) * score.passPercent();
   }
 
   /** Whether the console did the work of a drill that is about the cluster's own tools. */
@@ -103,29 +106,8 @@ public final class ScoreCalculator {
             .anyMatch(name -> TERMINAL_WORK.contains(name) && !course.drill().expects(name));
   }
 
-  /**
-   * Whether the trainee left fewer members than at the start, in a drill that did not call for it.
-   */
-  private static boolean hasShrunk(DrillProgress course) {
-    Drill drill = course.drill();
-    boolean mayShrink =
-        drill.expects(CommandNames.RECOVER_QUORUM)
-            || (drill.expects("remove-node") && !drill.expects("add-node"));
-    return course.voters() < drill.beginning().nodes()
-        && course.actions().stream()
-            .filter(
-                each ->
-                    each.worth() == Rating.UNNECESSARY
-                        || (each.worth() == Rating.NEEDED && !mayShrink))
-            .map(TraineeAction::command)
-            .anyMatch(
-                command ->
-                    command instanceof OperatorCommand.RemoveNode
-                        || command instanceof OperatorCommand.RecoverQuorum);
-  }
-
   /** A task that was never given counts, unless the alarm that it waited for was never raised. */
-  private static boolean isScored(TaskState task, DrillProgress course) {
+  static boolean isScored(TaskState task, DrillProgress course) {
     if (task.stage() != Stage.WAITING || course.end() == null) {
       return true;
     }

@@ -26,6 +26,11 @@ public sealed interface Standard {
         || this instanceof KeyHas;
   }
 
+  default boolean asksForCause() {
+    return this instanceof Diagnose
+        || (this instanceof KeyNames asks && asks.node() == KeyNames.Answer.FAULTY);
+  }
+
   /** A requirement that must be met within a time limit. */
   sealed interface Timed extends Standard {
     /** How long it must hold before it counts as met. */

@@ -158,6 +158,13 @@ final class TaskEvaluator {
     return right >= expectedMalfunctions(kind, course) ? (Long) last : null;
   }
 
+  /** Whether a task's question has its right answer, even if that came too late for points. */
+  static boolean isAnswered(TaskState task, DrillProgress course) {
+    return task.isCompleted()
+        || (task.task().standard() instanceof Standard.Diagnose asked
+            && diagnosedMicros(asked.kind(), course) != null);
+  }
+
   private static int expectedMalfunctions(@Nullable MalfunctionKind kind, DrillProgress course) {
     return kind == null ? course.drill().selectMalfunctions(course.seed()).size() : 1;
   }

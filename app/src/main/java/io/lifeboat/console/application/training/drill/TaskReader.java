@@ -184,7 +184,8 @@ final class TaskReader {
       case "restore-service" -> new Standard.Restore(readHoldMs(fields));
       case "nodes-running" -> new Standard.NodesRunning(readHoldMs(fields));
       case "margin" ->
-          new Standard.Margin((int) fields.wholeNumber("least", 0, 4), readHoldMs(fields));
+          new Standard.Margin(
+              (int) fields.wholeNumber("least", 0, DrillParser.MAX_MARGIN), readHoldMs(fields));
       case "replicas-agree" -> new Standard.ReplicasAgree();
       case "nothing-broken" -> new Standard.NothingBroken(readHoldMs(fields));
       case "key-has" ->

@@ -28,7 +28,7 @@ public record TraineeAction(
     LOOKED,
     /** It certainly had no effect. */
     REFUSED,
-    /** It is allowed in this drill, on a node with a malfunction. */
+    /** It may be a part of the cure. */
     NEEDED,
     UNNECESSARY,
     /** The command was <em>Heal all</em>. */
@@ -48,5 +48,14 @@ public record TraineeAction(
 
   TraineeAction withDataRisk() {
     return new TraineeAction(id, command, name, atMicros, outcome, worth, true);
+  }
+
+  TraineeAction asNeeded() {
+    return new TraineeAction(id, command, name, atMicros, outcome, Rating.NEEDED, endangered);
+  }
+
+  /** Whether it may have changed the cluster. */
+  boolean isChange() {
+    return worth != Rating.LOOKED && worth != Rating.REFUSED;
   }
 }

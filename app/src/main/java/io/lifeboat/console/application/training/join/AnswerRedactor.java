@@ -40,6 +40,7 @@ final class AnswerRedactor {
             .filter(task -> task.stage() != TaskState.Stage.WAITING)
             .map(AnswerRedactor::redact)
             .toList(),
+        view.checklist(),
         view.diagnoses(),
         view.nodes(),
         view.choices(),

@@ -206,7 +206,7 @@ class DrillReducerTest {
   @Test
   void penalizesUnneededCommandsButNotInspections() {
     DrillRun run =
-        DrillRun.begun()
+        DrillRun.withoutChecklist("start")
             .trainee(new OperatorCommand.StartNode(N1))
             .leaderDies()
             .trainee(new OperatorCommand.StartNode(N1))
@@ -271,9 +271,7 @@ class DrillReducerTest {
 
   @Test
   void drillThatListsRecoveryNeedsOneIntactCopy() {
-    String text =
-        DrillRun.text().replace("\"actions\": [", "\"actions\": [{\"do\": \"recover-quorum\"},");
-    DrillRun run = DrillRun.begun("the-leader-dies", text, 7).leaderDies();
+    DrillRun run = DrillRun.withoutChecklist("recover-quorum").leaderDies();
     for (NodeId node : List.of(N1, N3)) {
       run.script(new NemesisCommand.DamageFiles(node, FileDamage.FLIP_BITS, 0, 1, true));
     }

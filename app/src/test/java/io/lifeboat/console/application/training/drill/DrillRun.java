@@ -44,6 +44,20 @@ public final class DrillRun {
     return run;
   }
 
+  /** A user's drill, which lists the one command that may be needed. */
+  static DrillRun withoutChecklist(String action) {
+    String text =
+        text()
+            .replace("the-leader-dies", "mine")
+            .replace("\"checklist\": {}", "\"actions\": [{\"do\": \"" + action + "\"}]");
+    return begun("mine", text, 7);
+  }
+
+  DrillRun elects(int node, long term) {
+    facts.ready(node, term);
+    return this;
+  }
+
   public DrillRun pause(long ms) {
     facts.pause(ms);
     return this;

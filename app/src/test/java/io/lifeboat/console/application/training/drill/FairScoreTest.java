@@ -192,15 +192,15 @@ class FairScoreTest {
     String strict = DrillRun.text().replaceFirst("\\{", "{\"passPercent\": 95,");
 
     assertThat(DrillRun.model().score().passed()).isTrue();
-    assertThat(verdict(DrillRun.begun())).isEqualTo("Not passed: the pass mark is 70 %.");
-    assertThat(verdict(DrillRun.begun("strict", strict, 7))).endsWith("95 %.");
+    assertThat(verdict(unasked(DrillRun.begun()))).isEqualTo("Not passed: the pass mark is 70 %.");
+    assertThat(verdict(unasked(DrillRun.begun("strict", strict, 7)))).endsWith("95 %.");
   }
 
   @Test
   void damagedReplicaIsNotPassed() {
     DrillRun run = DrillRun.begun().script(NemesisCommand.ChangeState.ofPrice(N2, false));
 
-    assertThat(verdict(run)).contains("the data of n2 was left wrong");
+    assertThat(verdict(run)).contains("the data of n2 is wrong");
   }
 
   @Test
@@ -212,7 +212,12 @@ class FairScoreTest {
             .trainee(new OperatorCommand.RemoveNode(NodeId.of(1)))
             .tell(new Fact.ConfigurationChanged(N2, 40, 2, left));
 
-    assertThat(verdict(run)).contains("fewer members");
+    assertThat(verdict(run)).contains("has 2 voters, and needs 3");
+  }
+
+  /** Meets the checklist, but no task is given. */
+  private static DrillRun unasked(DrillRun run) {
+    return run.leaderDies().diagnosis(NODE_KILLED, 1).starts(1);
   }
 
   private static DrillRun migrated() {
@@ -231,9 +236,9 @@ class FairScoreTest {
 
   @ParameterizedTest
   @CsvSource({
-    "fresh, 20, the pass mark",
+    "fresh, 20, the cause is not named",
     "night, 10, a restore lost writes",
-    "late, 30, wrong values were left in currency and price"
+    "late, 30, there are wrong values in currency and price"
   })
   void onlyNewestGoodBackupKeepsData(String name, long index, String reason) {
     assertThat(verdict(migrated().tell(new Fact.BackupRestored(backup(name, index), 40))))
@@ -248,7 +253,7 @@ class FairScoreTest {
     broken(run, BAD_WRITE).script(new OperatorCommand.ClientWrite("price", "0"));
 
     assertThat(verdict(run.tell(new Fact.BackupRestored(backup("fresh", 20), 40))))
-        .contains("the pass mark");
+        .contains("the cause is not named");
   }
 
   @Test
@@ -278,7 +283,7 @@ class FairScoreTest {
   @Test
   void correctingOneValueByHandLeavesOther() {
     assertThat(verdict(migrated().trainee(new OperatorCommand.ClientWrite("price", "100"))))
-        .endsWith("wrong values were left in currency.");
+        .endsWith("there are wrong values in currency.");
   }
 
   @Test

@@ -1,0 +1,71 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.training.drill.Checklist.Finding;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Checks that the cause was named, and not guessed. */
+final class CauseCheck {
+  /** For each kind of malfunction. One more would try half of the choices. */
+  private static final int MISSES_ALLOWED = 2;
+
+  private CauseCheck() {}
+
+  static Finding of(DrillProgress course) {
+    return of(course, task -> ScoreCalculator.isScored(task, course));
+  }
+
+  private static Finding of(DrillProgress course, Predicate<TaskState> isAsked) {
+    long misses = course.diagnoses().stream().filter(Diagnosis::isMiss).count();
+    if (misses > MISSES_ALLOWED * countKinds(course)) {
+      return Finding.failed(ChecklistMsg.GUESSED, misses);
+    }
+    List<TaskState> unanswered =
+        questions(course)
+            .filter(isAsked)
+            .filter(task -> !TaskEvaluator.isAnswered(task, course))
+            .toList();
+    if (unanswered.isEmpty()) {
+      return Finding.met(ChecklistMsg.NAMED, misses);
+    }
+    if (unanswered.stream()
+        .anyMatch(
+            task -> task.stage().isOver() && task.task().standard() instanceof Standard.KeyNames)) {
+      return Finding.failed(ChecklistMsg.NOT_NAMED);
+    }
+    return Finding.open(
+        hasRightAnswer(course) ? ChecklistMsg.PARTLY_NAMED : ChecklistMsg.NOT_NAMED);
+  }
+
+  /** A question that is still to come would announce another fault. */
+  static Finding seenByTrainee(DrillProgress course) {
+    Finding finding = of(course, task -> task.stage() != TaskState.Stage.WAITING);
+    return finding.state() == Checklist.State.FAILED || hasRightAnswer(course)
+        ? finding
+        : Finding.open(
+            course.diagnoses().stream().anyMatch(Diagnosis::isMiss)
+                ? ChecklistMsg.DO_NOT_GUESS
+                : ChecklistMsg.FIRST_ANSWER);
+  }
+
+  private static boolean hasRightAnswer(DrillProgress course) {
+    return course.diagnoses().stream().anyMatch(Diagnosis::right)
+        || questions(course).anyMatch(TaskState::isCompleted);
+  }
+
+  private static Stream<TaskState> questions(DrillProgress course) {
+    return course.tasks().stream().filter(task -> task.task().standard().asksForCause());
+  }
+
+  /** An instructor may add malfunctions. */
+  private static long countKinds(DrillProgress course) {
+    return Stream.concat(
+            course.drill().selectMalfunctions(course.seed()).stream().map(Malfunction::kind),
+            course.malfunctions().stream().map(StartedMalfunction::kind))
+        .distinct()
+        .count();
+  }
+}

@@ -1,0 +1,139 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What must hold at the end of a drill, besides the pass mark (decision 15). */
+public record Checklist(List<Item> items) {
+  /** The list before the drill starts. */
+  public static final Checklist EMPTY = new Checklist(List.of());
+
+  public Checklist {
+    items = List.copyOf(items);
+  }
+
+  /** The subjects of the items. */
+  public enum Kind {
+    SERVICE,
+    DATA,
+    MARGIN,
+    CAUSE
+  }
+
+  /** The states of an item. */
+  public enum State {
+    MET,
+    /** It does not hold, but the trainee can still change that. */
+    OPEN,
+    /** It can no longer hold. */
+    FAILED,
+    /** What the trainee has seen does not decide it. */
+    NOT_CHECKED,
+    /** A malfunction broke it, and the drill asks for no repair. */
+    NOT_ASKED;
+
+    public boolean allowsPass() {
+      return this == MET || this == NOT_ASKED;
+    }
+  }
+
+  /**
+   * One line of the list.
+   *
+   * @param detail the evidence, or what is missing, as a part of a sentence
+   */
+  public record Item(Kind kind, Text title, State state, Text detail) {}
+
+  /** The result of one check. */
+  record Finding(State state, Text detail) {
+    static Finding met(MessageKey detail, Object... arguments) {
+      return new Finding(State.MET, Text.of(detail, arguments));
+    }
+
+    static Finding open(MessageKey detail, Object... arguments) {
+      return new Finding(State.OPEN, Text.of(detail, arguments));
+    }
+
+    static Finding failed(MessageKey detail, Object... arguments) {
+      return new Finding(State.FAILED, Text.of(detail, arguments));
+    }
+
+    static Finding notChecked(MessageKey detail, Object... arguments) {
+      return new Finding(State.NOT_CHECKED, Text.of(detail, arguments));
+    }
+
+    Finding askedIf(boolean isAsked) {
+      return isAsked ? this : new Finding(State.NOT_ASKED, Text.of(ChecklistMsg.NOT_ASKED, detail));
+    }
+
+    Item as(Kind kind, Text title) {
+      return new Item(kind, title, state, detail);
+    }
+  }
+
+  /** The list by all facts, which decides the result. */
+  public static Checklist of(DrillProgress course) {
+    ConsoleState actual = course.left().state();
+    return of(
+        course,
+        ServiceCheck.of(course, actual),
+        DataCheck.of(course),
+        MarginCheck.of(course, actual),
+        CauseCheck.of(course));
+  }
+
+  private static Checklist of(
+      DrillProgress course, Finding service, Finding data, Finding margin, Finding cause) {
+    return new Checklist(
+        Stream.of(
+                service.as(Kind.SERVICE, Text.of(ChecklistMsg.SERVICE)),
+                data.as(Kind.DATA, Text.of(ChecklistMsg.DATA)),
+                margin.as(Kind.MARGIN, Text.of(ChecklistMsg.MARGIN, course.left().wantedMargin())),
+                cause.as(Kind.CAUSE, Text.of(ChecklistMsg.CAUSE)))
+            .filter(item -> item.kind != Kind.CAUSE || course.drill().asksForCause())
+            .toList());
+  }
+
+  /** The list by what the trainee has seen. */
+  static Checklist seenBy(ConsoleState trainee, DrillProgress course) {
+    return of(
+        course,
+        ServiceCheck.of(course, trainee),
+        DataCheck.seenBy(trainee, course),
+        MarginCheck.of(course, trainee),
+        CauseCheck.seenByTrainee(course));
+  }
+
+  /** The list while the window hides the cluster. */
+  static Checklist unseen(DrillProgress course) {
+    Finding hidden = Finding.notChecked(ChecklistMsg.HIDDEN);
+    return of(course, hidden, hidden, hidden, CauseCheck.seenByTrainee(course));
+  }
+
+  public Optional<Item> item(Kind kind) {
+    return items.stream().filter(item -> item.kind == kind).findFirst();
+  }
+
+  public boolean holds() {
+    return items.stream().allMatch(item -> item.state.allowsPass());
+  }
+
+  boolean hasFailed() {
+    return items.stream().anyMatch(item -> item.state == State.FAILED);
+  }
+
+  /** Why the list does not hold. What cannot be undone comes first. */
+  Optional<Text> objection() {
+    return items.stream()
+        .filter(item -> !item.state.allowsPass())
+        .min(Comparator.comparing(item -> item.state != State.FAILED))
+        .map(Item::detail);
+  }
+}

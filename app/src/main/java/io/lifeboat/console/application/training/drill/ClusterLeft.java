@@ -1,0 +1,69 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.DrillReducer.Transition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster as the trainee would leave it now, and what it is measured against.
+ *
+ * @param goals null if it need only be no worse than the malfunctions left it
+ * @param struckMargin the margin at the start, less what was not taken by the trainee's own choice
+ * @param agreedMicros when a comparison last found all voters equal, or null
+ */
+record ClusterLeft(
+    ConsoleState state,
+    @Nullable Goals goals,
+    int startMargin,
+    int struckMargin,
+    @Nullable Long agreedMicros) {
+  static ClusterLeft atStart(Drill drill, ConsoleState state) {
+    int margin = state.service().margin();
+    Goals goals = drill.goals() == null ? BuiltInDrills.presentGoalsOf(drill) : drill.goals();
+    return new ClusterLeft(state, goals, margin, margin, null);
+  }
+
+  ClusterLeft next(DrillProgress course, Transition moment) {
+    int margin = moment.after().service().margin();
+    int lost = state.service().margin() - margin;
+    boolean isStruck = lost > 0 && margin < struckMargin && !isTraineesChoice(course, moment);
+    boolean agree =
+        moment.record().fact() instanceof Fact.ReplicasAgree f
+            && f.nodes().containsAll(moment.after().members().voters());
+    return new ClusterLeft(
+        moment.after(),
+        goals,
+        startMargin,
+        isStruck ? Math.max(margin, struckMargin - lost) : struckMargin,
+        agree ? (Long) moment.at() : agreedMicros);
+  }
+
+  /** A change of members names no cause, so a command that is in progress counts too. */
+  private static boolean isTraineesChoice(DrillProgress course, Transition moment) {
+    if (moment.changesMembersFromOutside()) {
+      return !course.drill().asksFor(Standard.Members.class);
+    }
+    CommandId cause = moment.record().cause();
+    return course.actions().stream()
+        .filter(each -> cause == null ? each.outcome() == null : each.id().equals(cause))
+        .anyMatch(
+            each ->
+                each.isChange()
+                    && !ActionRater.isExpected(each.command(), course)
+                    && !course.drill().asksFor(each.command()));
+  }
+
+  int wantedMargin() {
+    Integer declared = goals == null ? null : goals.tolerates();
+    return declared == null ? startMargin : declared;
+  }
+
+  /** Leaves out the state, which is large. */
+  @Override
+  public String toString() {
+    return state.service().toString();
+  }
+}
