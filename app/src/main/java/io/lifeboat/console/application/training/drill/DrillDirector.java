@@ -49,6 +49,7 @@ final class DrillDirector {
   private @Nullable Long quietSince;
   private boolean ended;
   private boolean isFaultMissing;
+  private boolean areTasksOver;
 
   /**
    * Creates a director with no events planned yet.
@@ -111,6 +112,10 @@ final class DrillDirector {
   /** Carries out everything that is due. */
   void runDue(long nowMicros) {
     scheduler.runDue(TimeUnit.MICROSECONDS.toNanos(nowMicros));
+  }
+
+  boolean awaitsChecklist() {
+    return areTasksOver && !ended;
   }
 
   /** The number of remaining steps. */
@@ -301,7 +306,8 @@ final class DrillDirector {
     if (now >= progress.deadlineMicros()) {
       return DrillEnd.TIME_OVER;
     }
-    if (!isDone(progress, now)) {
+    areTasksOver = isDone(progress, now);
+    if (!areTasksOver) {
       return null;
     }
     boolean wasAnythingAsked =

@@ -127,6 +127,16 @@ public final class DrillFormatter {
       case Standard.Margin margin ->
           Text.of(
               DrillMsg.STANDARD_MARGIN, margin.least(), margin.heldMs() / MS_PER_SECOND, within);
+      case Standard.Voters _ -> Text.of(DrillMsg.STANDARD_VOTERS, within);
+      case Standard.Leader leader ->
+          Text.of(DrillMsg.STANDARD_LEADER, leader.nodes().stream().sorted().toList(), within);
+      case Standard.Latency latency ->
+          Text.of(
+              DrillMsg.STANDARD_LATENCY,
+              latency.mostMs(),
+              latency.heldMs() / MS_PER_SECOND,
+              within);
+      case Standard.ValuesRight _ -> Text.of(DrillMsg.STANDARD_VALUES, within);
       case Standard.ReplicasAgree _ -> Text.of(DrillMsg.STANDARD_AGREE, within);
       case Standard.NothingBroken nothing ->
           Text.of(DrillMsg.STANDARD_NOTHING_BROKEN, nothing.heldMs() / MS_PER_SECOND, within);

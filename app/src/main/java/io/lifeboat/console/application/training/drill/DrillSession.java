@@ -479,6 +479,9 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         course == null ? List.of() : course.tasks().stream().filter(DrillSession::isKnown).toList(),
         course == null ? Checklist.EMPTY : visibleChecklist(due, course, shown),
         course == null ? List.of() : course.diagnoses(),
+        course == null || workplace(course, shown) == Workplace.TERMINAL_ONLY
+            ? Outstanding.NOTHING
+            : Outstanding.seenBy(due.traineeState(), course, director.awaitsChecklist()),
         due.traineeState().members().all().stream().sorted().toList(),
         !drill.needsTerminal() || drill.asksForDiagnosis() ? choices : List.of(),
         course != null && course.isVoid() ? DrillFormatter.endReason(course.end()) : obstacle,

@@ -36,6 +36,7 @@ public record DrillView(
     List<TaskState> tasks,
     Checklist checklist,
     List<Diagnosis> diagnoses,
+    Outstanding outstanding,
     List<NodeId> nodes,
     List<MalfunctionKind> choices,
     @Nullable Text obstacle,

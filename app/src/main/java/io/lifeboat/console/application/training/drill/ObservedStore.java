@@ -93,11 +93,6 @@ record ObservedStore(
     return !hasDifferentHashes && hashes.keySet().containsAll(members);
   }
 
-  /** Whether no member's file takes more than half of its quota. */
-  boolean hasRoom() {
-    return sizes.values().stream().allMatch(size -> 2 * size.bytes() <= size.quotaBytes());
-  }
-
   boolean hasNewId(NodeId node, ConsoleState now) {
     String id = idsOf(now).get(node);
     return id != null && !id.equals(firstIds.get(node));

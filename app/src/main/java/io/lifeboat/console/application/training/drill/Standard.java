@@ -22,6 +22,9 @@ public sealed interface Standard {
         || this instanceof ReplicasAgree
         || this instanceof NothingBroken
         || this instanceof Members
+        || this instanceof Voters
+        || this instanceof Latency
+        || this instanceof ValuesRight
         || this instanceof HasSpace
         || this instanceof KeyHas;
   }
@@ -142,6 +145,33 @@ public sealed interface Standard {
       from = Set.copyOf(from);
     }
   }
+
+  /**
+   * Clients are served, and the voters are as asked, whatever their names.
+   *
+   * @param count 0 for any number
+   */
+  record Voters(int count, Unwanted without, long heldMs) implements Timed {
+    /** The nodes that must not vote. */
+    public enum Unwanted {
+      DOWN,
+      /** Those that a malfunction has hit. */
+      FAULTY
+    }
+  }
+
+  /** Clients are served, and one of these nodes leads. */
+  record Leader(Set<NodeId> nodes, long heldMs) implements Timed {
+    public Leader {
+      nodes = Set.copyOf(nodes);
+    }
+  }
+
+  /** 99 % of all requests are answered within this time. */
+  record Latency(long mostMs, long heldMs) implements Timed {}
+
+  /** Clients are served, and no key holds the result of a bad write. */
+  record ValuesRight(long heldMs) implements Timed {}
 
   /** The alarm NOSPACE is disarmed, and no file takes more than half its quota, for some time. */
   record HasSpace(long heldMs) implements Timed {}

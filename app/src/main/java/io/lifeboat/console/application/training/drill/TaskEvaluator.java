@@ -7,18 +7,12 @@ import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.ExternalView;
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.state.ServiceStatus;
-import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.DrillReducer.Transition;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -102,17 +96,7 @@ final class TaskEvaluator {
       case Standard.ReadValue read -> actedMicros(course, moment, each -> hasRead(each, read));
       case Standard.ReplicasAgree() ->
           areReplicasConsistent(moment, assignedMicros(task)) ? (Long) moment.at() : null;
-      case Standard.Level _,
-          Standard.QueueShort _,
-          Standard.Restore _,
-          Standard.NodesRunning _,
-          Standard.Margin _,
-          Standard.KeyHas _,
-          Standard.KeyNames _,
-          Standard.Members _,
-          Standard.HasSpace _,
-          Standard.NothingBroken _ ->
-          null;
+      default -> null;
     };
   }
 
@@ -196,37 +180,33 @@ final class TaskEvaluator {
   /** When a sustained requirement started to hold, or null. */
   private static @Nullable Long heldSince(
       TaskState task, Standard.Timed asked, DrillProgress course, Transition moment) {
-    boolean holds =
-        switch (asked) {
-          case Standard.Level level -> level.levels().contains(levelOf(moment.after()));
-          case Standard.QueueShort _ -> isOverloadContained(moment.after());
-          case Standard.Restore _ -> isServiceAvailable(moment.after());
-          case Standard.NodesRunning _ -> areAllMembersRunning(moment.after(), course);
-          case Standard.Margin margin ->
-              isServiceAvailable(moment.after())
-                  && moment.after().service().margin() >= margin.least();
-          case Standard.NothingBroken _ ->
-              moment.after().ledger().active().isEmpty() && course.copies().lacking().isEmpty();
-          case Standard.KeyHas asks ->
-              asks.value().equals(external(moment.after()).keys().get(asks.key()));
-          case Standard.KeyNames asks -> namesNode(asks, moment.after(), course);
-          case Standard.Members members -> hasMembers(members, moment.after(), course);
-          case Standard.HasSpace _ ->
-              !external(moment.after()).isOutOfSpace()
-                  && course.store().hasRoom()
-                  && isServiceAvailable(moment.after());
-          case Standard.ReplicasAgree _ ->
-              course.copies().lacking().isEmpty()
-                  && (task.heldSinceMicros() != null
-                      || areReplicasConsistent(moment, firstMalfunctionMicros(course)));
-          case Standard.Acknowledge _, Standard.Diagnose _, Standard.Act _, Standard.ReadValue _ ->
-              false;
-        };
-    if (!holds) {
+    if (!holdsInSecret(task, asked, course, moment)
+        || new TaskConditions(moment.after(), course).findMissing(asked).isPresent()) {
       return null;
     }
     Long since = task.heldSinceMicros();
     return since == null ? (Long) moment.at() : since;
+  }
+
+  /** The part of a requirement that depends on what the trainee must find out. */
+  private static boolean holdsInSecret(
+      TaskState task, Standard.Timed asked, DrillProgress course, Transition moment) {
+    ConsoleState now = moment.after();
+    return switch (asked) {
+      case Standard.QueueShort _ ->
+          now.ledger().active().stream().anyMatch(fault -> fault.kind() == FaultKind.OVERLOAD);
+      case Standard.NothingBroken _ ->
+          now.ledger().active().isEmpty() && course.copies().lacking().isEmpty();
+      case Standard.ValuesRight _ -> course.values().wrongKeys().isEmpty();
+      case Standard.KeyNames asks -> namesNode(asks, now, course);
+      case Standard.ReplicasAgree _ ->
+          course.copies().lacking().isEmpty()
+              && (task.heldSinceMicros() != null
+                  || areReplicasConsistent(moment, firstMalfunctionMicros(course)));
+      case Standard.Acknowledge _, Standard.Diagnose _, Standard.Act _, Standard.ReadValue _ ->
+          false;
+      default -> true;
+    };
   }
 
   private static ExternalView external(ConsoleState now) {
@@ -254,59 +234,5 @@ final class TaskEvaluator {
         && (asks.node() != Standard.KeyNames.Answer.LEADER
             || now.timeline().leadership().within(course.begunMicros(), moment.at()).stream()
                 .noneMatch(span -> given.equalsIgnoreCase(String.valueOf(span.value().leader()))));
-  }
-
-  private static boolean hasContinuedAsAsked(
-      Standard.Members asks, ConsoleState now, DrillProgress course) {
-    Long restarted = course.store().restartedMicros();
-    return asks.from().isEmpty()
-        || (restarted != null
-            && !course.malfunctions().isEmpty()
-            && restarted >= firstMalfunctionMicros(course)
-            && asks.from().contains(external(now).origin()));
-  }
-
-  private static boolean hasMembers(Standard.Members asks, ConsoleState now, DrillProgress course) {
-    return isServiceAvailable(now)
-        && hasContinuedAsAsked(asks, now, course)
-        && !course.store().hasDifferentHashes()
-        && (!asks.newIds()
-            || course.malfunctions().stream()
-                .flatMap(each -> each.nodes().stream())
-                .allMatch(node -> course.store().hasNewId(node, now)))
-        && now.members().voters().containsAll(asks.nodes())
-        && Collections.disjoint(now.members().all(), asks.without())
-        && asks.nodes().stream()
-            .allMatch(
-                node ->
-                    now.node(node)
-                        .filter(
-                            card ->
-                                card.isAvailable() && !card.cutOff() && card.leaderBelief() != null)
-                        .isPresent());
-  }
-
-  private static ServiceLevel levelOf(ConsoleState now) {
-    DegradationView.LevelView level = now.degradation().level();
-    return level == null ? ServiceLevel.NORMAL : level.level();
-  }
-
-  private static boolean isOverloadContained(ConsoleState now) {
-    return now.ledger().active().stream().anyMatch(fault -> fault.kind() == FaultKind.OVERLOAD)
-        && TrafficSummary.of(now).filter(TrafficSummary::isCoping).isPresent();
-  }
-
-  private static boolean isServiceAvailable(ConsoleState now) {
-    return now.service().status() == ServiceStatus.UP
-        || (now.service().status() == ServiceStatus.DEGRADED && !external(now).refusesWrites());
-  }
-
-  /** Whether there are as many members as at the start, and all of them run and vote. */
-  private static boolean areAllMembersRunning(ConsoleState now, DrillProgress course) {
-    Set<NodeId> voters = now.members().voters();
-    return voters.size() >= course.drill().beginning().nodes()
-        && now.nodes().stream()
-            .filter(node -> voters.contains(node.node()))
-            .allMatch(node -> node.status() == NodeStatus.RUNNING && !node.cutOff());
   }
 }

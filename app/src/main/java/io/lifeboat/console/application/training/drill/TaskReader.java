@@ -31,6 +31,8 @@ import java.util.stream.IntStream;
 final class TaskReader {
   private static final int MAX_TASKS = 20;
   private static final int MAX_VALUE_CHARS = 256;
+  private static final int MAX_NODES = 9;
+  private static final long MAX_LATENCY_MS = 10_000;
   private static final long MAX_HELD_MS = 60_000;
   private static final String WITHIN = "withinMs";
   private static final String DO = "do";
@@ -62,6 +64,10 @@ final class TaskReader {
     standards.put("restore-service", List.of(HELD, WITHIN));
     standards.put("nodes-running", List.of(HELD, WITHIN));
     standards.put("margin", List.of("least", HELD, WITHIN));
+    standards.put("voters", List.of("count", "without", HELD, WITHIN));
+    standards.put("leader", List.of("nodes", HELD, WITHIN));
+    standards.put("latency", List.of("mostMs", HELD, WITHIN));
+    standards.put("values-right", List.of(HELD, WITHIN));
     standards.put("replicas-agree", List.of(WITHIN));
     standards.put("nothing-broken", List.of(HELD, WITHIN));
     standards.put("key-has", List.of("key", "value", WITHIN));
@@ -186,6 +192,11 @@ final class TaskReader {
       case "margin" ->
           new Standard.Margin(
               (int) fields.wholeNumber("least", 0, DrillParser.MAX_MARGIN), readHoldMs(fields));
+      case "voters" -> readVoters(fields);
+      case "leader" -> new Standard.Leader(readNodes(fields, "nodes"), readHoldMs(fields));
+      case "latency" ->
+          new Standard.Latency(fields.wholeNumber("mostMs", 1, MAX_LATENCY_MS), readHoldMs(fields));
+      case "values-right" -> new Standard.ValuesRight(readHoldMs(fields));
       case "replicas-agree" -> new Standard.ReplicasAgree();
       case "nothing-broken" -> new Standard.NothingBroken(readHoldMs(fields));
       case "key-has" ->
@@ -210,6 +221,15 @@ final class TaskReader {
       case "keep-data" -> new Standard.KeepData();
       default -> throw new IllegalArgumentException(word);
     };
+  }
+
+  private static Standard readVoters(Fields fields) throws BadScenarioException {
+    return new Standard.Voters(
+        (int) fields.wholeNumber("count", 1, MAX_NODES, 0),
+        fields.has("without")
+            ? fields.constant("without", Standard.Voters.Unwanted.class)
+            : Standard.Voters.Unwanted.DOWN,
+        readHoldMs(fields));
   }
 
   private Standard readDiagnosis(Fields fields) throws BadScenarioException {
@@ -242,7 +262,8 @@ final class TaskReader {
   }
 
   private static Set<NodeId> readNodes(Fields fields, String field) throws BadScenarioException {
-    List<String> names = IntStream.rangeClosed(1, 9).mapToObj(number -> "n" + number).toList();
+    List<String> names =
+        IntStream.rangeClosed(1, MAX_NODES).mapToObj(number -> "n" + number).toList();
     return readNames(fields, field, names).stream().map(NodeId::named).collect(Collectors.toSet());
   }
 

@@ -42,6 +42,7 @@ final class AnswerRedactor {
             .toList(),
         view.checklist(),
         view.diagnoses(),
+        view.outstanding(),
         view.nodes(),
         view.choices(),
         view.obstacle(),

@@ -6,7 +6,6 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -56,8 +55,7 @@ class EveryDrillPlayedTest {
         .filteredOn(task -> task.stage() == TaskState.Stage.MISSED)
         .extracting(task -> task.task().id())
         .as(notes)
-        .isEqualTo(
-            order == ModelTrainee.Order.ADD_FIRST ? List.of("serve") : List.of("add", "serve"));
+        .containsExactly("serve");
   }
 
   /** Draws with every kind that it has among them, and a leader who dies with a link of his. */

@@ -320,6 +320,7 @@ class FairScoreTest {
                   task ->
                       switch (task.standard()) {
                         case Standard.Diagnose _, Standard.QueueShort _ -> false;
+                        case Standard.Voters _, Standard.Leader _, Standard.ValuesRight _ -> false;
                         case Standard.Act act -> act.commands().contains("compare-replicas");
                         default -> true;
                       })

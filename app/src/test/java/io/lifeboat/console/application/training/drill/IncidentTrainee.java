@@ -96,8 +96,11 @@ final class IncidentTrainee implements FactListener {
           case Standard.ReplicasAgree _ when done.contains(MalfunctionKind.LINK_SLOW.word()) ->
               submit(new OperatorCommand.SetWorkload(seen.workload().withEnabled(false)));
           case Standard.Margin _ when done.contains("recover-quorum") -> grow(seen);
+          case Standard.Voters _ when session.drill().acceptsRecovery() ->
+              carryOut("recover-quorum", seen);
           case Standard.Restore _ -> restoreService(seen);
-          case Standard.Act asked -> asked.commands().forEach(command -> carryOut(command, seen));
+          case Standard.Leader _ -> carryOut("transfer-leadership", seen);
+          case Standard.Voters _ -> carryOut("remove-node", seen);
           default -> {}
         }
       }

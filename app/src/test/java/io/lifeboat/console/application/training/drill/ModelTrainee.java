@@ -390,7 +390,9 @@ final class ModelTrainee implements FactListener {
 
   private void replaceMember(DrillView view, ConsoleState seen) {
     NodeId spare = NodeId.of(4);
-    if (lost == null && isAskedFor(view, "remove-node")) {
+    if (lost == null
+        && view.id().equals("water-in-the-rack")
+        && isOpen(view, Standard.Voters.class)) {
       lost =
           seen.nodes().stream()
               .filter(node -> node.status() == NodeStatus.KILLED)

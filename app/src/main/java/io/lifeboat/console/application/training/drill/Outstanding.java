@@ -1,0 +1,51 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a running drill waits for, as far as the trainee may know.
+ *
+ * @param byTask what open tasks lack, by their ids
+ * @param awaitsChecklist whether the tasks are over, and only the checklist keeps the drill running
+ */
+public record Outstanding(Map<String, Text> byTask, boolean awaitsChecklist) {
+  static final Outstanding NOTHING = new Outstanding(Map.of(), false);
+
+  public Outstanding {
+    byTask = Map.copyOf(byTask);
+  }
+
+  static Outstanding seenBy(ConsoleState trainee, DrillProgress course, boolean awaitsChecklist) {
+    TaskConditions conditions = new TaskConditions(trainee, course);
+    Map<String, Text> byTask = new HashMap<>();
+    for (TaskState task : course.tasks()) {
+      if (task.stage() == TaskState.Stage.OPEN
+          && task.task().standard() instanceof Standard.Timed asked) {
+        conditions
+            .findMissing(asked)
+            .or(() -> describeRest(asked))
+            .ifPresent(missing -> byTask.put(task.task().id(), missing));
+      }
+    }
+    return new Outstanding(byTask, awaitsChecklist);
+  }
+
+  /** Takes no state, so that it cannot reveal a hidden fault. */
+  private static Optional<Text> describeRest(Standard.Timed asked) {
+    return Optional.ofNullable(
+        switch (asked) {
+          case Standard.ReplicasAgree _ -> Text.of(DrillMsg.MISSING_COMPARISON);
+          case Standard.NothingBroken _ -> Text.of(DrillMsg.MISSING_REPAIR);
+          case Standard.ValuesRight _ -> Text.of(DrillMsg.MISSING_VALUES);
+          case Standard.ReadValue read -> Text.of(DrillMsg.MISSING_READ, read.key());
+          default ->
+              asked.heldMs() == 0 ? null : Text.of(DrillMsg.MISSING_TIME, asked.heldMs() / 1e3);
+        });
+  }
+}
