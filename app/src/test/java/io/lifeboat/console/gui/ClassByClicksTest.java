@@ -186,7 +186,7 @@ class ClassByClicksTest extends ClassConsoleTest {
           .isEqualTo(TraineeProgress.Stage.BRIEFING);
       reveal("drill-begin");
       click("drill-begin");
-      await("the drill", () -> isThere("drill-give-up"));
+      await("the drill", () -> isThere("drill-finish"));
       assertThat(textOf("drill-recorded-name")).contains("ada");
       roster.send("Look at n2.", seat -> true);
       await("the message", () -> textOf("class-banner-words").endsWith("Look at n2."));
@@ -197,12 +197,11 @@ class ClassByClicksTest extends ClassConsoleTest {
       roster.hold(false);
       await("the window", () -> !isThere("held"));
       click("class-dismiss");
-      reveal("drill-give-up");
       // By keyboard, because a new task can move these buttons at any time.
-      focus("drill-give-up");
+      focus("drill-finish");
       press(KeyCode.SPACE);
-      await("the question", () -> isThere("drill-give-up-confirm"));
-      focus("drill-give-up-confirm");
+      await("the question", () -> isThere("drill-finish-confirm"));
+      focus("drill-finish-confirm");
       press(KeyCode.SPACE);
       await("the result", () -> roster.rows().getFirst().isDone());
 

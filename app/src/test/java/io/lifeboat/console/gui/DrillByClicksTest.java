@@ -135,6 +135,20 @@ class DrillByClicksTest extends GuiTest {
     return null;
   }
 
+  private void assertFitsSmallestWindow() throws Exception {
+    until("the cue to diagnose", () -> isThere("drill-task-diagnose"));
+    size(1280, 640);
+    await(
+        "the whole task above the checklist",
+        () -> {
+          Node task = find("drill-task-diagnose");
+          return task.localToScene(task.getLayoutBounds()).getMaxY()
+                  <= find("drill-checklist").localToScene(0, 0).getY()
+              && isInside(find("drill-say"));
+        });
+    size(1440, 900);
+  }
+
   private void restore(String node) throws Exception {
     until("the cue to restore", () -> isThere("drill-task-restore"));
     click("node-" + node);
@@ -151,11 +165,13 @@ class DrillByClicksTest extends GuiTest {
     chooseDrill();
     acknowledge();
     String killed = whoIsDown();
+    assertFitsSmallestWindow();
     diagnose(killed);
     restore(killed);
     until("the debrief, by itself", () -> isThere("debrief-total"));
     shot("drill-by-clicks");
     assertThat(onFx(() -> textOf("debrief-account"))).contains("of the requests were served");
+    await("the lessons below the chart", () -> isInside(find("debrief-lessons")));
     assertThat(textOf("debrief-end"))
         .isEqualTo("The drill ended because all assigned tasks have finished.");
     Matcher total = TOTAL.matcher(textOf("debrief-total"));

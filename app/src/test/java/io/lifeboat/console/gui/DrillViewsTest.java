@@ -17,6 +17,7 @@ import io.lifeboat.console.application.training.drill.DrillSession;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.drill.PlayedCluster;
 import io.lifeboat.console.application.training.drill.PlayedSession;
+import io.lifeboat.console.ui.drill.DrillFrame;
 import io.lifeboat.console.ui.drill.DrillPane;
 import io.lifeboat.console.ui.drill.DrillPanel;
 import io.lifeboat.console.ui.fx.FxThread;
@@ -157,6 +158,9 @@ class DrillViewsTest extends GuiTest {
     click("drill-say");
     until("the diagnosis", () -> words(find("drill-diagnoses")).contains("✓ Correct"));
     until("the last task", () -> isThere("drill-task-restore"));
+    assertThat(textOf("drill-missing-restore")).startsWith("Not yet: n1 ");
+    assertThat(find("drill-checklist-data").getAccessibleText()).contains("(not checked)");
+    assertThat(find("drill-checklist-cause").getAccessibleText()).contains("(met)");
     shot("drill-panel");
     cluster.submit(new StartNode(NodeId.of(1)));
     pass(1_500);
@@ -169,13 +173,18 @@ class DrillViewsTest extends GuiTest {
         .isEqualTo("The drill ended because all assigned tasks have finished.");
     assertThat(words(find("debrief-lessons")))
         .contains("Cost 3 points", "Well done", "The rule behind it");
+    assertThat(textOf("debrief-rule")).startsWith("When followers have heard nothing");
+    assertThat(find("debrief-checklist-margin").getAccessibleText()).contains("(met)");
+    assertThat(isThere("debrief-clients")).isTrue();
+    click("show-debrief-timeline");
+    awaitFrames();
     assertThat(find("debrief-picture").getAccessibleText())
         .contains("the leader’s process has died (n1)");
     click("show-debrief-score");
     assertThat(words(find("debrief-score"))).contains("Hints for task ").contains("-3");
     click("show-debrief-effects");
     assertThat(words(find("debrief-effects"))).contains("Start n1: was allowed.");
-    assertThat(textOf("debrief-rule")).startsWith("When followers have heard nothing");
+
     assertThat(find("debrief-other").isDisabled()).isTrue();
 
     until("the next drill", () -> !find("debrief-next").isDisabled());
@@ -253,13 +262,11 @@ class DrillViewsTest extends GuiTest {
     begin();
     cluster.submit(new LogbookCommand.Attend("Ann", true));
     cluster.submit(new LogbookCommand.Attend("Ben", true));
-    reveal("drill-give-up");
-    click("drill-give-up");
-    click("drill-give-up-cancel");
-    assertThat(isThere("drill-give-up-confirm")).isFalse();
-    reveal("drill-give-up");
-    click("drill-give-up");
-    click("drill-give-up-confirm");
+    click("drill-finish");
+    click("drill-finish-cancel");
+    assertThat(isThere("drill-finish-confirm")).isFalse();
+    click("drill-finish");
+    click("drill-finish-confirm");
     until("the debrief", () -> isThere("debrief-total"));
     assertThat(textOf("debrief-end")).isEqualTo("The drill was ended early.");
     assertThat(textOf("debrief-trainees")).isEqualTo("Team score: Ann, Ben");
@@ -269,6 +276,32 @@ class DrillViewsTest extends GuiTest {
     click("debrief-again");
     assertThat(opened).hasSize(2);
     assertThat(opened.get(0)).isEqualTo(opened.get(1));
+  }
+
+  @Test
+  void frameSaysThatDrillWaitsForChecklist() throws Exception {
+    openPane(900, 800);
+    begin();
+    breakIt();
+    DrillFrame frame = onFx(() -> new DrillFrame(desk, i18n, () -> {}, () -> true, true));
+    cluster.submit(new StartNode(NodeId.of(1)));
+    session.diagnose(MalfunctionKind.NODE_KILLED, List.of(NodeId.of(1)));
+    until("the last task", () -> isThere("drill-task-restore"));
+    pass(1_500);
+    pass(1_500);
+    until("it is met", () -> textOf("drill-stage-restore").startsWith("✓"));
+    assertThat(session.view().outstanding().awaitsChecklist()).isFalse();
+
+    cluster.submit(new KillNode(NodeId.of(3), 0));
+    pass(1_500);
+    cluster.submit(new ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0));
+
+    until(
+        "the frame says so",
+        () -> {
+          frame.show();
+          return ((Labeled) frame.lookup("#frame-task")).getText().contains("checklist holds");
+        });
   }
 
   @Test

@@ -103,6 +103,7 @@ public final class ClassFormatter {
       case PREPARING -> ClassMsg.STATE_PREPARING;
       case RUNNING -> ClassMsg.STATE_RUNNING;
       case FINISHED -> ClassMsg.STATE_FINISHED;
+      case NOT_PASSED -> ClassMsg.STATE_NOT_PASSED;
       case ENDED_EARLY -> ResultMsg.END_GIVEN_UP;
       case LEFT -> ClassMsg.STATE_LEFT;
       case FAILED -> ClassMsg.STATE_FAILED;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "is")
 sealed interface ClassMessage {
   /** Increment this whenever these messages change. */
-  int VERSION = 2;
+  int VERSION = 3;
 
   /**
    * The trainee's first message.

@@ -46,6 +46,8 @@ public record TraineeProgress(
     PREPARING,
     RUNNING,
     FINISHED,
+    /** The drill reached its end, but the points or the checklist do not suffice. */
+    NOT_PASSED,
     /** The trainee gave up, or the instructor ended the drill. */
     ENDED_EARLY,
     /** The trainee left the drill before its end. */
@@ -59,7 +61,7 @@ public record TraineeProgress(
 
     /** Whether the drill reached an end, and so has a debrief. */
     boolean isFinished() {
-      return this == FINISHED || this == ENDED_EARLY;
+      return this == FINISHED || this == NOT_PASSED || this == ENDED_EARLY;
     }
   }
 
@@ -93,7 +95,8 @@ public record TraineeProgress(
           case null -> Stage.RUNNING;
           case GIVEN_UP -> Stage.ENDED_EARLY;
           case NO_FAULT -> Stage.FAILED;
-          case DONE, FINISHED, TIME_OVER, DATA_AT_RISK -> Stage.FINISHED;
+          case DONE, FINISHED, TIME_OVER, DATA_AT_RISK ->
+              score.passed() ? Stage.FINISHED : Stage.NOT_PASSED;
         },
         open.isEmpty() ? null : open.getLast().task().id(),
         (int)
@@ -137,7 +140,10 @@ public record TraineeProgress(
   }
 
   Percent percent() {
-    return new Percent(of == 0 ? 0 : points * 100 / of, stage == Stage.FINISHED);
+    return new Percent(
+        of == 0 ? 0 : points * 100 / of,
+        stage == Stage.FINISHED || stage == Stage.NOT_PASSED,
+        stage == Stage.FINISHED);
   }
 
   /** The figures that are worth a write to the disk when they change. */

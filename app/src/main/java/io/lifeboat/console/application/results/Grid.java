@@ -88,7 +88,7 @@ record Grid(
               messages.format(attempt.ending()),
               attempt.file()));
     }
-    boolean hasPartial = attempts.stream().anyMatch(each -> !countsInFull(each));
+    boolean hasPartial = attempts.stream().anyMatch(each -> !percent(each).isCertainPass());
     return new Grid(
         ResultMsg.ATTEMPTS,
         rows,
@@ -136,6 +136,6 @@ record Grid(
   }
 
   private static Percent percent(Attempt attempt) {
-    return new Percent(attempt.score().percent(), countsInFull(attempt));
+    return new Percent(attempt.score().percent(), countsInFull(attempt), attempt.score().passed());
   }
 }

@@ -9,13 +9,19 @@ import java.util.Comparator;
  *
  * @param countsInFull false if the drill is unfinished, was ended early, or has gaps
  */
-public record Percent(int value, boolean countsInFull) {
-  /** The greatest is the best: any score that counts in full beats one that does not. */
+public record Percent(int value, boolean countsInFull, boolean isPassed) {
+  /** The greatest is the best: a pass beats any other score that counts in full. */
   public static final Comparator<Percent> RANK =
-      Comparator.comparing(Percent::countsInFull).thenComparingInt(Percent::value);
+      Comparator.comparing(Percent::countsInFull)
+          .thenComparing(Percent::isPassed)
+          .thenComparingInt(Percent::value);
+
+  boolean isCertainPass() {
+    return countsInFull && isPassed;
+  }
 
   public String format(Messages messages) {
     String percent = messages.get(ResultMsg.SCORE_PERCENT, value);
-    return countsInFull ? percent : "(" + percent + ")";
+    return isCertainPass() ? percent : "(" + percent + ")";
   }
 }

@@ -7,12 +7,17 @@ import io.lifeboat.console.application.files.OutputFormat;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.results.ScoreFormat;
 import io.lifeboat.console.application.results.ScoreTable;
+import io.lifeboat.console.application.state.clients.ServiceMark;
+import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.ResultMsg;
+import io.lifeboat.console.application.training.drill.Checklist;
+import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.application.training.drill.DrillResult;
@@ -130,7 +135,7 @@ public final class ScoreCommand extends BaseCommand {
           terminal, messages.get(isVoid ? DrillMsg.END_NO_FAULT : CliMsg.SCORE_NO_DRILL, file));
       return ExitCode.NOT_KNOWN;
     }
-    print(console, Objects.requireNonNull(recorded.fold().course()).drill(), result.score());
+    print(console, Debrief.of(recorded.fold(), Objects.requireNonNull(recorded.fold().course())));
     if (result.missing() > 0) {
       console.println(messages.get(CliMsg.SCORE_MISSING, result.missing()));
     }
@@ -150,7 +155,9 @@ public final class ScoreCommand extends BaseCommand {
     }
   }
 
-  private void print(PrintWriter console, Drill drill, DrillScore score) {
+  private void print(PrintWriter console, Debrief debrief) {
+    Drill drill = debrief.drill();
+    DrillScore score = debrief.score();
     console.println(
         messages.get(
             ResultMsg.SCORE_HEAD,
@@ -160,6 +167,8 @@ public final class ScoreCommand extends BaseCommand {
     TraineeNames.caption(score.attendance()).map(messages::format).ifPresent(console::println);
     console.println(messages.format(DrillFormatter.endReason(score.end())));
     console.println();
+    printChecklist(console, score.checklist());
+    printClients(console, debrief);
     List<List<String>> rows = new ArrayList<>();
     for (DrillScore.Line line : score.lines()) {
       String of = line.of() == 0 ? "" : messages.get(CliMsg.SCORE_OF, line.of());
@@ -180,6 +189,29 @@ public final class ScoreCommand extends BaseCommand {
     console.println();
     OriginalTimes.withComparison(drill, score.times())
         .forEach(line -> console.println("  " + messages.format(line)));
+  }
+
+  private void printChecklist(PrintWriter console, Checklist checklist) {
+    console.println(messages.get(ChecklistMsg.HEADING));
+    checklist.items().forEach(item -> printIndented(console, messages.format(item.describe())));
+    console.println();
+  }
+
+  private void printClients(PrintWriter console, Debrief debrief) {
+    if (debrief.account().isEmpty()) {
+      return;
+    }
+    console.println(messages.get(DrillMsg.BAND_CLIENTS));
+    debrief.account().forEach(line -> printIndented(console, messages.format(line)));
+    for (ServiceMark mark : debrief.chartMarks()) {
+      String time = ElapsedTimeFormatter.minutes(debrief.elapsedMicros(mark.atMicros()));
+      printIndented(console, time + "  " + messages.format(mark.label()));
+    }
+    console.println();
+  }
+
+  private static void printIndented(PrintWriter console, String line) {
+    console.println("  " + PlainLine.of(line));
   }
 
   private static String points(DrillScore.Line line) {

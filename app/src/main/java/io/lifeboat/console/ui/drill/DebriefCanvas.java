@@ -38,6 +38,8 @@ final class DebriefCanvas extends Pane {
   private static final double EDGE = 14;
   private static final double ROW = 22;
   private static final double CLIENTS = 108;
+  private static final double CLIENTS_ALONE = 152;
+  private static final double SCALE_LABELS = 60;
   private static final double AXIS = 22;
   private static final double GAP = 12;
   private static final double NEAR = 7;
@@ -69,6 +71,7 @@ final class DebriefCanvas extends Pane {
 
   private final I18n i18n;
   private final Appearance look;
+  private final boolean hasLanes;
   private final Canvas canvas = new Canvas();
   private final HoverCard card = new HoverCard();
   private final List<HoverArea> spots = new ArrayList<>();
@@ -78,10 +81,14 @@ final class DebriefCanvas extends Pane {
   /** An area with a hover text. */
   private record HoverArea(double x0, double x1, double y0, double y1, String words) {}
 
-  DebriefCanvas(I18n i18n, Appearance look) {
+  /**
+   * @param hasLanes false for the clients' chart alone
+   */
+  DebriefCanvas(I18n i18n, Appearance look, boolean hasLanes) {
+    this.hasLanes = hasLanes;
     this.i18n = i18n;
     this.look = look;
-    setId("debrief-picture");
+    setId(hasLanes ? "debrief-picture" : "debrief-clients");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setFocusTraversable(true);
     getStyleClass().add("debrief-picture");
@@ -108,6 +115,9 @@ final class DebriefCanvas extends Pane {
   }
 
   private double clientsHeight() {
+    if (!hasLanes) {
+      return CLIENTS_ALONE * scale();
+    }
     return shown == null || shown.clients().bars().isEmpty() ? 0 : CLIENTS * scale();
   }
 
@@ -123,8 +133,8 @@ final class DebriefCanvas extends Pane {
       return;
     }
     int rows = SEEN.size() + malfunctionRowCount(debrief) + 2;
-    double height =
-        clientsHeight() + rows * rowHeight() + GAP + AXIS * scale() + 2 * rowHeight() * 0.8;
+    double lanes = hasLanes ? rows * rowHeight() + GAP + 2 * rowHeight() * 0.8 : -GAP;
+    double height = clientsHeight() + lanes + AXIS * scale();
     setMinHeight(height);
     setPrefHeight(height);
     canvas.setWidth(getWidth());
@@ -138,6 +148,15 @@ final class DebriefCanvas extends Pane {
     g.setTextBaseline(VPos.CENTER);
     PaintPass painting = new PaintPass(g, palette, debrief);
     plot = clientsHeight() > 0 ? painting.drawClients() : null;
+    if (hasLanes) {
+      paintLanes(painting);
+    } else {
+      painting.drawAxis(clientsHeight() - GAP);
+    }
+    setAccessibleText(describe(debrief));
+  }
+
+  private void paintLanes(PaintPass painting) {
     double y = painting.drawHeading(clientsHeight(), DrillMsg.BAND_SEEN);
     for (Seen kind : Seen.values()) {
       y = SEEN.containsKey(kind) ? painting.drawMarks(y, kind) : y;
@@ -148,7 +167,6 @@ final class DebriefCanvas extends Pane {
     y = painting.drawSpans(y, Lane.SERVICE);
     painting.drawAxis(y);
     painting.drawHolds(y);
-    setAccessibleText(describe(debrief));
   }
 
   private String describe(Debrief debrief) {
@@ -188,7 +206,7 @@ final class DebriefCanvas extends Pane {
     private final GraphicsContext g;
     private final Palette palette;
     private final Debrief debrief;
-    private final double left = LABELS * scale();
+    private final double left = (hasLanes ? LABELS : SCALE_LABELS) * scale();
     private final double right = getWidth() - EDGE;
 
     PaintPass(GraphicsContext g, Palette palette, Debrief debrief) {
@@ -210,7 +228,7 @@ final class DebriefCanvas extends Pane {
       ServicePlot clients = new ServicePlot(debrief.clients(), this::x, i18n, palette, g.getFont());
       double top = drawHeading(0, DrillMsg.BAND_CLIENTS);
       clients.draw(g, top, clientsHeight() - GAP);
-      clients.drawLegend(g, left, right, top / 2);
+      clients.drawLegend(g, LABELS * scale(), right, top / 2);
       return clients;
     }
 
@@ -352,7 +370,7 @@ final class DebriefCanvas extends Pane {
         double x = xOnClock(at * SECOND);
         g.setStroke(palette.faint());
         g.setLineWidth(1);
-        g.strokeLine(snap(x), clientsHeight() + rowHeight() * 0.8, snap(x), y + 4);
+        g.strokeLine(snap(x), Math.min(y, clientsHeight() + rowHeight() * 0.8), snap(x), y + 4);
         g.fillText(ElapsedTimeFormatter.minutes(at * SECOND), x, y + 13 * scale());
       }
     }

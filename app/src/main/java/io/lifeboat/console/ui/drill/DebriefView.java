@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.MessageKey;
@@ -40,10 +41,11 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The debrief of a finished drill on one page: the score, three lessons and the timeline. The
- * reasons for the score, the tasks and the actions are tabs next to the timeline.
+ * The debrief of a finished drill. It opens with the checklist, the clients' chart and three
+ * lessons. The timeline, the score, the tasks and the actions are further tabs.
  */
 public final class DebriefView extends BorderPane {
+  private static final String RESULT = "debrief-result";
   private static final String SOLUTION = "debrief-commands";
   private static final String INCIDENT = "debrief-incident";
 
@@ -67,6 +69,8 @@ public final class DebriefView extends BorderPane {
   private final Label empty;
   private final VBox content;
   private final DebriefCanvas picture;
+  private final DebriefCanvas clients;
+  private final ChecklistView checklist;
   private final ActionButton again;
   private final ActionButton other;
   private final ActionButton next;
@@ -93,7 +97,9 @@ public final class DebriefView extends BorderPane {
     lessons.setId("debrief-lessons");
     empty = Labels.bound(i18n.bind(DrillMsg.DEBRIEF_EMPTY), "empty-words");
     empty.setId("debrief-empty");
-    picture = new DebriefCanvas(i18n, look);
+    picture = new DebriefCanvas(i18n, look, true);
+    clients = new DebriefCanvas(i18n, look, false);
+    checklist = new ChecklistView("debrief-checklist", ChecklistMsg.HEADING, i18n);
     again = new ActionButton("debrief-again", () -> desk.repeat(true));
     other = new ActionButton("debrief-other", () -> desk.repeat(false));
     next =
@@ -110,10 +116,9 @@ public final class DebriefView extends BorderPane {
     HBox head = Boxes.row("page-head", words, total, tools);
     head.setMinHeight(USE_PREF_SIZE);
     lessons.setMinHeight(USE_PREF_SIZE);
+    details.add(RESULT, i18n.bind(DrillMsg.TAB_RESULT), createResultTab());
     details.add(
-        "debrief-timeline",
-        i18n.bind(DrillMsg.TAB_TIMELINE),
-        wrapInScrollPane(account, picture, times));
+        "debrief-timeline", i18n.bind(DrillMsg.TAB_TIMELINE), wrapInScrollPane(picture, times));
     details.add("debrief-score", i18n.bind(DrillMsg.TAB_SCORE), wrapInScrollPane(score));
     details.add("debrief-tasks", i18n.bind(DrillMsg.TAB_TASKS), wrapInScrollPane(tasks));
     details.add("debrief-effects", i18n.bind(DrillMsg.TAB_EFFECTS), wrapInScrollPane(effects));
@@ -124,11 +129,17 @@ public final class DebriefView extends BorderPane {
     solution.accessibleTextProperty().bind(i18n.bind(DrillMsg.COMMANDS_ABOUT));
     details.setMinHeight(0);
     VBox.setVgrow(details, Priority.ALWAYS);
-    content = new VBox(head, lessons, details);
+    content = new VBox(head, details);
     content.setMinSize(0, 0);
     setCenter(new StackPane(empty, content));
     i18n.languageProperty().addListener((o, was, is) -> render());
     render();
+  }
+
+  private ScrollPane createResultTab() {
+    VBox chart = Boxes.stretched(new VBox(4, clients, account));
+    chart.setPrefWidth(720);
+    return wrapInScrollPane(Boxes.row("debrief-result", checklist, chart), lessons);
   }
 
   private static ScrollPane wrapInScrollPane(Node... parts) {
@@ -146,6 +157,7 @@ public final class DebriefView extends BorderPane {
     if (now == null ? shown != null : !now.equals(shown)) {
       shown = now;
       render();
+      details.select(RESULT);
     }
     // The list of drills may arrive after the debrief.
     showNext();
@@ -164,10 +176,13 @@ public final class DebriefView extends BorderPane {
     end.setText(i18n.text(DrillFormatter.endReason(sum.end())));
     verdict.setText(i18n.text(DrillFormatter.verdict(sum)));
     Labels.setTroubled(verdict, !sum.passed());
+    Labels.setTroubled(total, !sum.passed());
     total.setText(i18n.text(DrillMsg.DEBRIEF_TOTAL, sum.points(), sum.of(), sum.percent()));
     Labels.showOrHide(
         account, i18n, debrief.account().stream().reduce(Wording::joinSentences).orElse(null));
     picture.show(debrief);
+    clients.show(debrief);
+    checklist.show(sum.checklist(), state -> true);
     showScore(sum, debrief.drill());
     tasks
         .getChildren()
@@ -221,12 +236,11 @@ public final class DebriefView extends BorderPane {
     incident.getChildren().add(new VBox(Labels.of(heading, "drill-state"), Labels.of(words)));
   }
 
-  /** A tab that only some drills have opens first. */
   private void setTab(String id, MessageKey name, Node content, boolean isWanted) {
     boolean isShown = details.entries().stream().anyMatch(entry -> entry.id().equals(id));
     if (isWanted && !isShown) {
       details.add(id, i18n.bind(name), content);
-      details.select(id);
+
     } else if (!isWanted && isShown) {
       details.remove(id);
     }

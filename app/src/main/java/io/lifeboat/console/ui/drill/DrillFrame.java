@@ -65,7 +65,7 @@ public final class DrillFrame extends HBox {
     tasks = new ActionButton("frame-tasks", openTasks);
     leave = new ActionButton("drill-leave", this::askToLeave);
     ask = new Confirmation("drill-leave", i18n);
-    ask.addAnswer(Buttons.of("drill-leave-end", i18n.bind(DrillMsg.GIVE_UP), desk::giveUp));
+    ask.addAnswer(Buttons.of("drill-leave-end", i18n.bind(DrillMsg.FINISH), desk::giveUp));
     Stream.of(clock, points, tasks, leave).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
     Labels.setShown(leave, mayLeave);
     ask.visibleProperty().subscribe(isAsking -> pseudoClassStateChanged(ASKING, isAsking));
@@ -90,7 +90,7 @@ public final class DrillFrame extends HBox {
         view == null || view.phase() != DrillView.Phase.RUNNING ? null : view.remainingMicros();
     title.setText(view == null ? i18n.text(DrillMsg.NO_DRILL) : view.title().in(i18n.language()));
     clock.setText(left == null ? "" : DrillPanel.formatTime(left));
-    task.setText(view == null || areTasksShown.getAsBoolean() ? "" : currentTask(view));
+    task.setText(view == null ? "" : currentTask(view));
     wholeTask.setText(task.getText());
     points.setText(view == null ? "" : i18n.text(DrillMsg.FRAME_POINTS, view.points()));
     tasks.show(i18n, DrillMsg.FRAME_TASKS, DrillMsg.FRAME_TASKS_MEANS, true);
@@ -99,6 +99,12 @@ public final class DrillFrame extends HBox {
 
   /** The newest open task with a time limit, or the drill's phase. */
   private String currentTask(DrillView view) {
+    if (view.phase() == DrillView.Phase.RUNNING && view.outstanding().awaitsChecklist()) {
+      return i18n.text(DrillMsg.FRAME_CHECKLIST);
+    }
+    if (areTasksShown.getAsBoolean()) {
+      return "";
+    }
     if (view.phase() != DrillView.Phase.RUNNING) {
       DrillScore score = view.score();
       return i18n.text(

@@ -1,11 +1,13 @@
 package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.Checklist;
 import io.lifeboat.console.application.training.drill.Diagnosis;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillFormatter;
@@ -31,15 +33,21 @@ import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The trainee's view of a drill: story, remaining time, tasks, hints and the diagnosis form. It
+ * The trainee's view of a drill: story, remaining time, tasks, checklist and the diagnosis form. It
  * does not reveal the faults.
  */
 public final class DrillPanel extends BorderPane {
   private static final long SECOND = 1_000_000;
+
+  /** The heights, in font sizes, that leave room for a task next to the checklist's details. */
+  private static final double HEIGHT_FOR_ALL_DETAILS = 34;
+
+  private static final double HEIGHT_FOR_OPEN_DETAILS = 26;
 
   private final DrillController desk;
   private final I18n i18n;
@@ -57,7 +65,9 @@ public final class DrillPanel extends BorderPane {
   private final Label rules = Labels.wrapping("muted");
   private final ActionButton begin;
   private final ActionButton again;
-  private final ActionButton giveUp;
+  private final ActionButton finish;
+  private final ChecklistView checklist;
+  private final StackPane goals;
   private final Confirmation ask;
   private final Map<String, TaskCard> cards = new LinkedHashMap<>();
   private List<Diagnosis> shownDiagnoses = List.of();
@@ -77,8 +87,11 @@ public final class DrillPanel extends BorderPane {
     tasks.setId("drill-tasks");
     diagnosis = new DiagnosisForm(desk, i18n);
     given.setId("drill-diagnoses");
-    giveUp = new ActionButton("drill-give-up", this::askToGiveUp);
-    ask = new Confirmation("drill-give-up", i18n);
+    finish = new ActionButton("drill-finish", this::askToFinish);
+    finish.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
+    checklist = new ChecklistView("drill-checklist", ChecklistMsg.HEADING_RUNNING, i18n);
+    goals = Boxes.styled(new StackPane(checklist, finish), "drill-finish");
+    ask = new Confirmation("drill-finish", i18n);
     ask.setOnClose(this::show);
     tasksHead = Labels.bound(i18n.bind(DrillMsg.TASKS), "column-head");
     name = new NamePrompt(desk, i18n);
@@ -93,23 +106,12 @@ public final class DrillPanel extends BorderPane {
     }
     VBox content =
         Boxes.column(
-            "drill-content",
-            current,
-            name,
-            title,
-            story,
-            terminal,
-            rules,
-            tasksHead,
-            tasks,
-            given,
-            giveUp,
-            ask);
+            "drill-content", current, name, title, story, terminal, rules, tasksHead, tasks, given);
     scroll = LiveScrollPane.vertical(content);
     scroll.setId("drill-scroll");
     setTop(state);
     setCenter(scroll);
-    setBottom(new VBox(diagnosis, begin, again));
+    setBottom(new VBox(goals, ask, diagnosis, begin, again));
     i18n.languageProperty().addListener((o, was, is) -> resetContent());
     show();
   }
@@ -126,15 +128,12 @@ public final class DrillPanel extends BorderPane {
     show();
   }
 
-  private void askToGiveUp() {
-    ask.ask(Text.of(DrillMsg.GIVE_UP_ASK), DrillMsg.GIVE_UP_REALLY, this::giveUp);
+  private void askToFinish() {
+    ask.ask(Text.of(DrillMsg.FINISH_ASK), DrillMsg.FINISH, this::finish);
     show();
-    scroll.applyCss();
-    scroll.layout();
-    scroll.setVvalue(1);
   }
 
-  private void giveUp() {
+  private void finish() {
     desk.giveUp();
     show();
   }
@@ -157,7 +156,9 @@ public final class DrillPanel extends BorderPane {
         tasksHead, view != null && view.tasks().stream().anyMatch(task -> rank(task) > 0));
     showNextStep(view);
     boolean running = view != null && view.phase() == Phase.RUNNING;
-    Labels.setShown(diagnosis, running && !watching && view != null && !view.choices().isEmpty());
+    Labels.setShown(
+        diagnosis,
+        running && !watching && !ask.isVisible() && view != null && !view.choices().isEmpty());
     Labels.setShown(terminal, view != null && view.workplace() != Workplace.CONSOLE);
     Labels.setShown(state, !running || watching); // A trainee has the clock above the page.
     name.show(!watching && (view == null ? waiting != null : view.phase() != Phase.OVER));
@@ -173,6 +174,7 @@ public final class DrillPanel extends BorderPane {
       story.setText(view.story().in(i18n.language()));
       state.setText(i18n.text(describeState(view)));
       showTasks(view);
+      checklist.show(view.checklist(), this::hasRoomForDetail);
       diagnosis.show(view.choices(), view.nodes());
       diagnosis.showResult(currentAnswer(view));
       showDiagnoses(view);
@@ -180,8 +182,14 @@ public final class DrillPanel extends BorderPane {
     if (!running) {
       ask.close();
     }
-    Labels.setShown(giveUp, running && !ask.isVisible() && !watching);
-    giveUp.show(i18n, DrillMsg.GIVE_UP, DrillMsg.GIVE_UP_MEANS, running);
+    Labels.setShown(goals, running);
+    Labels.setShown(finish, !ask.isVisible() && !watching);
+    finish.show(i18n, DrillMsg.FINISH, DrillMsg.FINISH_MEANS, running);
+  }
+
+  private boolean hasRoomForDetail(Checklist.State item) {
+    return getHeight() / story.getFont().getSize()
+        >= (item.allowsPass() ? HEIGHT_FOR_ALL_DETAILS : HEIGHT_FOR_OPEN_DETAILS);
   }
 
   private void showNextStep(@Nullable DrillView view) {
@@ -223,7 +231,11 @@ public final class DrillPanel extends BorderPane {
     for (TaskState task : view.tasks()) {
       String id = task.task().id();
       TaskCard card = cards.computeIfAbsent(id, name -> new TaskCard(name, desk, i18n));
-      card.show(task, view.nowMicros(), view.phase() == Phase.RUNNING && !watching);
+      card.show(
+          task,
+          view.outstanding().byTask().get(id),
+          view.nowMicros(),
+          view.phase() == Phase.RUNNING && !watching);
     }
     // Open tasks come before the story, newest first, so that a new one is always visible.
     List<TaskCard> open =

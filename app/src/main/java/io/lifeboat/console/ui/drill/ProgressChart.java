@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.drill;
 import static io.lifeboat.console.ui.theme.Pixels.snap;
 
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.training.drill.DrillHistory.Attempt;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Appearance;
@@ -69,7 +70,7 @@ final class ProgressChart extends Pane {
     double width = (getWidth() - LEFT - 10) / MAX_RESULTS;
     for (int i = 0; i < shown.size(); i++) {
       double height = (bottom - top) * shown.get(i).percent() / 100;
-      g.setFill(palette.line());
+      g.setFill(shown.get(i).wasPassed() ? palette.line() : palette.faint());
       g.fillRect(
           LEFT + i * width + 2, bottom - height, Math.max(2, width - 4), Math.max(1, height));
     }
@@ -85,7 +86,16 @@ final class ProgressChart extends Pane {
         i18n.text(
             DrillMsg.PROGRESS_WORDS,
             shown.stream()
-                .map(each -> each.drill() + " " + each.percent() + " %")
+                .map(
+                    each ->
+                        each.wasPassed()
+                            ? describe(each.drill(), each.percent())
+                            : i18n.text(
+                                ResultMsg.END_NOT_PASSED, describe(each.drill(), each.percent())))
                 .collect(Collectors.joining(", "))));
+  }
+
+  private static String describe(String drill, int percent) {
+    return drill + " " + percent + " %";
   }
 }

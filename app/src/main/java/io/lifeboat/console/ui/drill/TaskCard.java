@@ -16,6 +16,7 @@ import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 
 /** One task with its points, time limit and hints. */
 final class TaskCard extends VBox {
@@ -26,6 +27,7 @@ final class TaskCard extends VBox {
   private final Label cue = Labels.wrapping("drill-cue");
   private final Tooltip requirement = new Tooltip();
   private final Label stage = Labels.wrapping("drill-stage");
+  private final Label missing = Labels.wrapping("drill-stage");
   private final VBox hints = new VBox();
   private final ActionButton hint;
   private final Confirmation ask;
@@ -36,11 +38,12 @@ final class TaskCard extends VBox {
     setId("drill-task-" + id);
     getStyleClass().add("drill-task");
     stage.setId("drill-stage-" + id);
+    missing.setId("drill-missing-" + id);
     ask = new Confirmation("drill-hint-" + id, i18n);
     hint = new ActionButton("drill-hint-" + id, () -> askForHint(() -> desk.takeHint(id)));
     ask.setOnClose(() -> Labels.setShown(hint, true));
     cue.setTooltip(requirement);
-    getChildren().addAll(cue, stage, hints, hint, ask);
+    getChildren().addAll(cue, missing, stage, hints, hint, ask);
   }
 
   private void askForHint(Runnable take) {
@@ -48,7 +51,8 @@ final class TaskCard extends VBox {
     Labels.setShown(hint, false);
   }
 
-  void show(TaskState task, long nowMicros, boolean running) {
+  void show(TaskState task, @Nullable Text lack, long nowMicros, boolean running) {
+    Labels.showOrHide(missing, i18n, lack == null ? null : Text.of(DrillMsg.MISSING, lack));
     cue.setText(task.task().cue().words().in(i18n.language()));
     requirement.setText(i18n.text(DrillFormatter.requirement(task.task())));
     setAccessibleHelp(requirement.getText());
@@ -75,7 +79,7 @@ final class TaskCard extends VBox {
       ask.close();
     }
     Labels.setShown(hint, more && !ask.isVisible());
-    setAccessibleText(cue.getText() + " " + stage.getText());
+    setAccessibleText(String.join(" ", cue.getText(), missing.getText(), stage.getText()));
   }
 
   private Text describeStage(TaskState task, long now) {

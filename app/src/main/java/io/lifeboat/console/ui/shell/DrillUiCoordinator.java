@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Manages the Drills panel and, during a drill, the task tab and the debrief. */
 final class DrillUiCoordinator {
   static final String PANEL = "drills";
-  private static final String TAB = "drill";
+  static final String TAB = "drill";
 
   private final DrillController desk;
   private final Panels panels;

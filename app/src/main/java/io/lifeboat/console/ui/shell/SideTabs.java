@@ -35,6 +35,10 @@ import javafx.scene.layout.VBox;
 
 /** The side of the window: tabs for the selected node, faults and the load, above the logs. */
 final class SideTabs {
+  /** Below this height, in font sizes, a drill's task and checklist need the room of the logs. */
+  private static final double HEIGHT_FOR_DRILL_AND_LOGS = 44;
+
+  private final VBox logs;
   static final String NODE = "node";
   static final String FAULTS = "faults";
   static final String LOAD = "load";
@@ -95,7 +99,8 @@ final class SideTabs {
     tabs.setPrefHeight(0);
     VBox.setVgrow(tabs, Priority.ALWAYS);
     logEnds = new LogTailsView("log-ends", i18n, look);
-    pane = new VBox(tabs, createLogsSection());
+    logs = createLogsSection();
+    pane = new VBox(tabs, logs);
     pane.setId("side");
     pane.setMinSize(330, 0);
   }
@@ -127,6 +132,8 @@ final class SideTabs {
 
   void show(ConsoleState shown) {
     if (pane.getScene() != null) {
+      boolean isLow = pane.getHeight() < HEIGHT_FOR_DRILL_AND_LOGS * openLog.getFont().getSize();
+      Labels.setShown(logs, !(isLow && panels.isOnScreen(DrillUiCoordinator.TAB)));
       logEnds.show(shown);
       openLog.setDisable(
           panels.isOnScreen(ConsolePanels.DATA)

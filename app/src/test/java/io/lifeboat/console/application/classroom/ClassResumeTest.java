@@ -187,7 +187,7 @@ class ClassResumeTest {
     assertThat(ClassFolder.listIn(parent).getFirst().summary())
         .isEqualTo(new ClassFolder.Summary(folder, 1, 0, true));
     assertThat(new Roster(folder, ClassLimits.DEFAULT).rows().getFirst().best(FIRST))
-        .contains(new Percent(80, true));
+        .contains(new Percent(80, true, true));
   }
 
   @Test

@@ -318,7 +318,7 @@ class TraineeClassControllerTest {
     server.roster().start(BuiltInDrills.load("all-processes-run"), 8);
 
     until("the result", () -> row().resultsIn(first).getFirst().stage().isOver());
-    assertThat(row().best(first)).contains(new Percent(0, false));
+    assertThat(row().best(first)).contains(new Percent(0, false, false));
   }
 
   @Test

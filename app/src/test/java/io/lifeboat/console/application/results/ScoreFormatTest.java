@@ -82,6 +82,14 @@ class ScoreFormatTest {
   }
 
   @Test
+  void passBeatsHigherScoreThatFailed() {
+    Percent failed = new Percent(96, true, false);
+
+    assertThat(Percent.RANK.compare(new Percent(70, true, true), failed)).isPositive();
+    assertThat(failed.format(ENGLISH)).startsWith("(96");
+  }
+
+  @Test
   void overviewPrefersCompletedDrillsAndIgnoresLetterCase() throws IOException {
     DrillRun unfinished =
         started("ANN ")
@@ -97,7 +105,7 @@ class ScoreFormatTest {
     assertThat(Grid.of(table.attempts(), ENGLISH).getFirst().rows())
         .containsExactly(
             List.of("Name", "Respond to your first alarm"),
-            List.of("Ann", completed.score().percent() + " %"),
+            List.of("Ann", "(" + completed.score().percent() + " %)"),
             List.of("Ben", "(" + table.attempts().getLast().score().percent() + " %)"));
   }
 

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.recording.report;
 import static io.lifeboat.console.application.text.EnumNames.kebabCase;
 
 import io.lifeboat.console.application.recording.report.DrillReport.Entry;
+import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.HtmlTable;
@@ -14,6 +15,7 @@ import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.text.Translated;
+import io.lifeboat.console.application.training.drill.Checklist;
 import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillFormatter;
@@ -34,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 /** The debrief of a drill, which is printed on separate pages of a report. */
 record HtmlDebrief(
     Header header,
+    MessageKey checklistHeading,
+    List<Item> checklist,
+    @Nullable ClientsSvg clients,
     MessageKey lessonsHeading,
     List<Advice> lessons,
     @Nullable Story incident,
@@ -41,7 +46,7 @@ record HtmlDebrief(
     Score score,
     Happened happened,
     List<Text> observed) {
-  /** With more rows, the longest debrief would need a third page. */
+  /** Keeps the printed debrief short. */
   private static final int MAX_ROWS = 28;
 
   /** When there are too many rows, the last kinds are left out first. */
@@ -66,6 +71,8 @@ record HtmlDebrief(
       Text percent,
       Text points) {}
 
+  record Item(String style, Text state, Text name, Text detail) {}
+
   record Advice(String style, Text heading, Text text, String source) {}
 
   record Story(
@@ -86,6 +93,9 @@ record HtmlDebrief(
     boolean lostPoints = lessons.stream().anyMatch(each -> each.kind() == Lesson.Kind.MISSED);
     return new HtmlDebrief(
         header(report, messages),
+        ChecklistMsg.HEADING,
+        debrief.score().checklist().items().stream().map(HtmlDebrief::item).toList(),
+        ClientsSvg.of(debrief),
         lostPoints ? ReportMsg.DEBRIEF_IMPROVE : ReportMsg.DEBRIEF_REMEMBER,
         lessons.stream().map(each -> advice(each, drill, messages)).toList(),
         IncidentParser.of(drill).map(HtmlDebrief::story).orElse(null),
@@ -123,7 +133,7 @@ record HtmlDebrief(
       lines.add(new Cell("warning", ReportMsg.DEBRIEF_UNFINISHED));
     } else {
       lines.add(new Cell("", DrillFormatter.endReason(score.end())));
-      lines.add(new Cell("who", DrillFormatter.verdict(score)));
+      lines.add(new Cell(score.passed() ? "who" : "who warning", DrillFormatter.verdict(score)));
     }
     if (result.hasGaps()) {
       lines.add(new Cell("warning", ReportMsg.DEBRIEF_GAPS));
@@ -135,6 +145,10 @@ record HtmlDebrief(
         score.attendance().isTeam() ? ReportMsg.DEBRIEF_TEAM_SCORE : ReportMsg.DEBRIEF_SCORE,
         Text.of(ResultMsg.SCORE_PERCENT, score.percent()),
         ReportFormatter.points(score.points(), score.of()));
+  }
+
+  private static Item item(Checklist.Item item) {
+    return new Item(kebabCase(item.state()), item.state().label(), item.title(), item.detail());
   }
 
   private static Advice advice(Lesson lesson, Drill drill, Messages messages) {

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
@@ -14,6 +15,9 @@ import java.util.stream.Stream;
 public record Checklist(List<Item> items) {
   /** The list before the drill starts. */
   public static final Checklist EMPTY = new Checklist(List.of());
+
+  private static final KeysByName<State> STATES =
+      KeysByName.of(State.class, ChecklistMsg.class, "state-*");
 
   public Checklist {
     items = List.copyOf(items);
@@ -39,6 +43,10 @@ public record Checklist(List<Item> items) {
     /** A malfunction broke it, and the drill asks for no repair. */
     NOT_ASKED;
 
+    public Text label() {
+      return STATES.text(this);
+    }
+
     public boolean allowsPass() {
       return this == MET || this == NOT_ASKED;
     }
@@ -49,7 +57,11 @@ public record Checklist(List<Item> items) {
    *
    * @param detail the evidence, or what is missing, as a part of a sentence
    */
-  public record Item(Kind kind, Text title, State state, Text detail) {}
+  public record Item(Kind kind, Text title, State state, Text detail) {
+    public Text describe() {
+      return Text.of(ChecklistMsg.LINE, title, state.label(), detail);
+    }
+  }
 
   /** The result of one check. */
   record Finding(State state, Text detail) {
@@ -125,15 +137,24 @@ public record Checklist(List<Item> items) {
     return items.stream().allMatch(item -> item.state.allowsPass());
   }
 
+  /** Whether the items about the cluster hold. */
+  boolean isRecovered() {
+    return items.stream().allMatch(item -> item.kind == Kind.CAUSE || item.state.allowsPass());
+  }
+
   boolean hasFailed() {
     return items.stream().anyMatch(item -> item.state == State.FAILED);
   }
 
-  /** Why the list does not hold. What cannot be undone comes first. */
-  Optional<Text> objection() {
+  /** The items that prevent a pass. What cannot be undone comes first. */
+  Stream<Item> unmet() {
     return items.stream()
         .filter(item -> !item.state.allowsPass())
-        .min(Comparator.comparing(item -> item.state != State.FAILED))
-        .map(Item::detail);
+        .sorted(Comparator.comparing(item -> item.state != State.FAILED));
+  }
+
+  /** Why the list does not hold. */
+  Optional<Text> objection() {
+    return unmet().findFirst().map(Item::detail);
   }
 }

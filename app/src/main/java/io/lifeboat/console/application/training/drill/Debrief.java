@@ -11,9 +11,9 @@ import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.alarm.Pauses;
 import io.lifeboat.console.application.state.clients.ServiceHistory;
+import io.lifeboat.console.application.state.clients.ServiceMark;
 import io.lifeboat.console.application.state.narration.AccountFormatter;
 import io.lifeboat.console.application.state.timeline.ClientAvailability;
-import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.state.timeline.LeadershipSpan;
 import io.lifeboat.console.application.text.DrillMsg;
@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,6 +122,14 @@ public record Debrief(
         fromMicros, Math.clamp(atMicros, fromMicros, Math.max(fromMicros, toMicros)));
   }
 
+  /** The marks of the clients' chart that are not the policy's, oldest first. */
+  public List<ServiceMark> chartMarks() {
+    return clients.marks().stream()
+        .filter(mark -> mark.kind() != ServiceMark.Kind.POLICY)
+        .sorted(Comparator.comparingLong(ServiceMark::atMicros))
+        .toList();
+  }
+
   /** Creates the debrief of a finished drill. */
   public static Debrief of(DrillReducer fold, DrillProgress course) {
     Long ended = course.endMicros();
@@ -134,13 +143,23 @@ public record Debrief(
         course.holds(),
         seen(fold, course, to),
         truth(fold, course, to),
-        ServiceHistory.between(fold.traineeState(), course.begunMicros(), to),
+        clients(fold.traineeState(), course, to),
         due.counts().ended() == 0 ? List.of() : AccountFormatter.sentences(AccountSummary.of(due)),
         course.tasks(),
         effects(fold.actualState(), course),
         course.store().changes().stream().map(change -> describe(change, course)).toList(),
         EngineAdapter.of(fold.actualState())
             .forInstalledVersion(course.drill().solution(), fold.actualState()));
+  }
+
+  /** Commands in a terminal are known only by the changes that they made. */
+  private static ServiceHistory clients(ConsoleState trainee, DrillProgress course, long to) {
+    ServiceHistory seen = ServiceHistory.between(trainee, course.begunMicros(), to);
+    Stream<ServiceMark> changes =
+        course.store().changes().stream()
+            .map(each -> new ServiceMark(each.atMicros(), ServiceMark.Kind.COMMAND, each.words()));
+    return new ServiceHistory(
+        seen.fromMicros(), to, seen.bars(), Stream.concat(seen.marks().stream(), changes).toList());
   }
 
   private static Text describe(ObservedStore.Change change, DrillProgress course) {
@@ -211,16 +230,11 @@ public record Debrief(
     ConsoleState truth = fold.actualState();
     List<Span> spans = new ArrayList<>();
     for (StartedMalfunction each : course.malfunctions()) {
-      // A repair with the store's own tools ends no fault, but it completes the recovery.
-      Long restored = ScoreCalculator.restoredMicros(course, each.atMicros());
-      long latest =
-          course.drill().needsTerminal() && restored != null && restored > each.atMicros()
-              ? restored
-              : to;
+
       spans.add(
           new Span(
               each.atMicros(),
-              malfunctionEndMicros(fold, course, each, latest),
+              new MalfunctionEnd(fold, course, each, to).micros(),
               Lane.BROKEN,
               MalfunctionKind.describe(each.kind().word(), each.nodes()),
               true));
@@ -250,45 +264,6 @@ public record Debrief(
               bad));
     }
     return spans;
-  }
-
-  /** A malfunction lasts until its last fault has ended and the damage to its nodes is repaired. */
-  private static long malfunctionEndMicros(
-      DrillReducer fold, DrillProgress course, StartedMalfunction broken, long to) {
-    if (broken.kind() == MalfunctionKind.BAD_WRITE) {
-      StoredValues values = course.values();
-      boolean isUndone = values.wrongKeys().isEmpty() && values.changedMicros() > broken.atMicros();
-      return isUndone ? values.changedMicros() : to;
-    }
-    long next = to;
-    for (StartedMalfunction other : course.malfunctions()) {
-      if (other.atMicros() > broken.atMicros() && other.nodes().equals(broken.nodes())) {
-        next = Math.min(next, other.atMicros());
-      }
-    }
-    long last = Long.MIN_VALUE;
-    for (FaultSpan fault : fold.actualState().timeline().faultsWithin(broken.atMicros(), next)) {
-      boolean here =
-          fault.fromMicros() >= broken.atMicros()
-              && fault.fromMicros() < next
-              && (broken.nodes().isEmpty()
-                  || fault.targets().isEmpty()
-                  || fault.targets().stream().anyMatch(broken.nodes()::contains));
-      if (here && !fold.isTraineeFault(fault.id())) {
-        Long ended = fault.toMicros();
-        last = Math.max(last, ended == null ? to : ended);
-      }
-    }
-    for (NodeId node : broken.nodes()) {
-      long repaired =
-          course.copies().lacking().containsKey(node)
-              ? to
-              : course.copies().repairedMicros().getOrDefault(node, Long.MIN_VALUE);
-      if (repaired > broken.atMicros() && broken.kind().isDamage()) {
-        last = Math.max(last, repaired);
-      }
-    }
-    return last == Long.MIN_VALUE ? to : Math.min(last, to);
   }
 
   // The effects of actions

@@ -66,6 +66,9 @@ public record DrillResult(
     fields.put("passPercent", score.passPercent());
     fields.put("passed", score.passed());
     fields.put("verdict", messages.format(DrillFormatter.verdict(score)));
+    fields.put(
+        "checklist",
+        score.checklist().items().stream().map(item -> Item.of(item, messages)).toList());
     fields.put("end", score.end() == null ? null : score.end().name().toLowerCase(Locale.ROOT));
     fields.put("seconds", seconds(durationMicros));
     fields.put("hints", hints);
@@ -77,6 +80,17 @@ public record DrillResult(
     fields.put("gaps", hasGaps());
     fields.put("lines", score.lines().stream().map(line -> Line.of(line, messages)).toList());
     return fields;
+  }
+
+  /** One item of the checklist in JSON. */
+  record Item(String kind, String state, String title, String detail) {
+    static Item of(Checklist.Item item, Messages messages) {
+      return new Item(
+          EnumNames.kebabCase(item.kind()),
+          EnumNames.kebabCase(item.state()),
+          messages.format(item.title()),
+          messages.format(item.detail()));
+    }
   }
 
   /** One line of the score in JSON, with its reason. */

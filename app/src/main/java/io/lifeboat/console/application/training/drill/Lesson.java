@@ -1,7 +1,9 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.console.application.text.BilingualText;
+import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
@@ -15,6 +17,8 @@ import java.util.stream.Stream;
 public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
   private static final int BEFORE_THE_RULE = 2;
   private static final int MALFUNCTIONS_NAMED = 3;
+  private static final KeysByName<Checklist.Kind> ADVICE =
+      KeysByName.of(Checklist.Kind.class, ChecklistMsg.class, "advice-*");
 
   /** The kinds of lessons. */
   public enum Kind {
@@ -23,8 +27,11 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
     RULE
   }
 
-  /** What cost the most points, then what earned the most, and last the rule behind the drill. */
+  /**
+   * Unmet items of the checklist, the greatest losses, the greatest gains, and the drill's rule.
+   */
   public static List<Lesson> of(Debrief debrief) {
+    Stream<Lesson> unmet = debrief.score().checklist().unmet().map(Lesson::ofUnmetItem);
     Stream<Lesson> costly =
         debrief.score().lines().stream()
             .filter(line -> line.kind() != DrillScore.Kind.FLOOR && pointsLost(line) > 0)
@@ -40,8 +47,16 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
     Lesson rule =
         new Lesson(
             Kind.RULE, Text.of(DrillMsg.DEBRIEF_RULE), words(debrief.drill().rule().words()));
-    return Stream.concat(Stream.concat(costly, done).limit(BEFORE_THE_RULE), Stream.of(rule))
+    Stream<Lesson> missed = Stream.concat(unmet, costly);
+    return Stream.concat(Stream.concat(missed, done).limit(BEFORE_THE_RULE), Stream.of(rule))
         .toList();
+  }
+
+  private static Lesson ofUnmetItem(Checklist.Item item) {
+    return new Lesson(
+        Kind.MISSED,
+        Text.of(ChecklistMsg.LESSON, item.title()),
+        language -> ADVICE.text(item.kind(), item.detail().capitalised()));
   }
 
   private static Function<Language, Text> words(BilingualText phrase) {

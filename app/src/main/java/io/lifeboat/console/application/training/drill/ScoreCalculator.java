@@ -60,7 +60,7 @@ public final class ScoreCalculator {
         disqualification(course, checklist),
         course.end(),
         lines,
-        times(course),
+        times(course, checklist),
         course.missing(),
         course.attendance());
   }
@@ -248,7 +248,7 @@ public final class ScoreCalculator {
 
   // Times
 
-  private static DrillScore.Times times(DrillProgress course) {
+  private static DrillScore.Times times(DrillProgress course, Checklist checklist) {
     StartedMalfunction first =
         course.malfunctions().isEmpty() ? null : course.malfunctions().getFirst();
     Long broke = first == null ? null : (Long) first.atMicros();
@@ -264,7 +264,9 @@ public final class ScoreCalculator {
     return new DrillScore.Times(
         acknowledged,
         elapsedMicros(course, broke, diagnosed),
-        broke == null ? null : elapsedMicros(course, broke, restoredMicros(course, broke)),
+        broke == null || !checklist.isRecovered()
+            ? null
+            : elapsedMicros(course, broke, restoredMicros(course, broke)),
         course.unservedMicros(course.nowMicros()),
         course.outages().writesRefusedMicros());
   }

@@ -8,6 +8,8 @@ import static io.lifeboat.console.application.training.drill.DrillRecordings.wri
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.model.Latencies;
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -41,6 +43,8 @@ class DrillReportTest {
             "<h1>Respond to your first alarm</h1>",
             "&lt;b&gt;Ann",
             "95 %",
+            "Checklist",
+            "Clients are served",
             "What to do better",
             "Cost 3 points",
             "One diagnosis was wrong. What really happened: the leader’s process has died (n1).",
@@ -56,6 +60,14 @@ class DrillReportTest {
             "<details><summary>Full report",
             "<h1>Run report</h1>")
         .doesNotContain("<b>Ann", "Team score");
+  }
+
+  @Test
+  void chartShowsFailuresAndActions() throws IOException {
+    DrillRun run = started().requests(new RequestCounts(10, 5, 0, 5, 0, 0, 0), Latencies.NONE);
+
+    assertThat(html(finish(run)))
+        .containsSubsequence("What clients got", "height=\"30.0\"", "</b> Start n1", "Well done");
   }
 
   @Test
@@ -105,6 +117,7 @@ class DrillReportTest {
             .get("drill");
 
     assertThat(drill.at("/trainees/0").asString()).isEqualTo("=1+1");
+    assertThat(drill.at("/checklist/2/state").asString()).isEqualTo("met");
     assertThat(drill.get("points").asInt()).isEqualTo(67);
     assertThat(drill.get("timeline").findValuesAsString("kind"))
         .containsSubsequence("malfunction", "alarm", "diagnosis", "action");

@@ -14,10 +14,16 @@ import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.BreakerState;
+import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import java.util.List;
@@ -26,6 +32,7 @@ import java.util.List;
 public final class DrillRun {
   private final Facts facts = Facts.healthy(3);
   private int commands;
+  private int lastIndex = 30;
 
   /** A drill that asks for everything once. */
   public static String text() {
@@ -102,6 +109,16 @@ public final class DrillRun {
     return trainee(new LogbookCommand.Diagnose(kind.word(), where));
   }
 
+  /** A quarter of a second with these requests. */
+  public DrillRun requests(RequestCounts counts, Latencies latencies) {
+    long slot = DueRequests.slotMsOf(records().getLast().atMicros());
+    List<DueRequests> due =
+        List.of(new DueRequests(slot, RequestPriority.NORMAL, counts, latencies));
+    var breaker = Degradations.breaker(BreakerState.CLOSED);
+    return pause(250)
+        .tell(new Fact.GatewayFigures(250, List.of(), List.of(), breaker, 0, 32, 0, 0, due));
+  }
+
   public DrillRun acknowledgeAll() {
     return trainee(new ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0));
   }
@@ -141,7 +158,7 @@ public final class DrillRun {
   public DrillRun calm(int seconds) {
     for (int i = 0; i < seconds * 2; i++) {
       pause(499);
-      facts.levels(2, 2, 2, 30 + i);
+      facts.levels(2, 2, 2, lastIndex++);
     }
     return this;
   }

@@ -5,14 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.BreakerState;
-import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
-import io.lifeboat.cluster.model.RequestPriority;
-import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -91,24 +87,9 @@ class TaskConditionsTest {
   void latencyCountsEveryRequest(long fast, long slow, long refused, boolean isMet) {
     DrillRun run = asking("'latency', 'mostMs': 100").cue("restore");
     for (int i = 0; i < 24; i++) {
-      DueRequests due =
-          new DueRequests(
-              DueRequests.slotMsOf(run.records().getLast().atMicros()),
-              RequestPriority.NORMAL,
-              new RequestCounts(100, fast + slow, 0, refused, 0, 0, 0),
-              new Latencies(Map.of(100L, fast, 110L, slow)));
-      run.pause(250)
-          .tell(
-              new Fact.GatewayFigures(
-                  250,
-                  List.of(),
-                  List.of(),
-                  Degradations.breaker(BreakerState.CLOSED),
-                  0,
-                  32,
-                  0,
-                  0,
-                  List.of(due)));
+      run.requests(
+          new RequestCounts(100, fast + slow, 0, refused, 0, 0, 0),
+          new Latencies(Map.of(100L, fast, 110L, slow)));
     }
 
     assertThat(isMet(run)).isEqualTo(isMet);
