@@ -63,7 +63,6 @@ public final class ConsoleApplication {
 
   private static final String POLICIES = "policies.json";
 
-  private static final String DRILL_HISTORY = "drill-history.jsonl";
   private static final String TRAINEE_NAME = "trainee-name.txt";
   private static final String OWN_DRILLS = "drills";
   private static final String CONDITIONS = "initial-conditions";
@@ -208,7 +207,7 @@ public final class ConsoleApplication {
               }
             },
             new DrillFiles(data.resolve(OWN_DRILLS)),
-            new DrillHistory(data.resolve(DRILL_HISTORY)),
+            DrillHistory.in(data),
             FxThread::later);
     made.useName(name, names::save);
     return made;

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.DrillScore;
 import io.lifeboat.console.application.training.drill.RecordedScore;
+import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.bootstrap.ConsoleApplication;
 import io.lifeboat.console.bootstrap.VisitedConsole;
 import java.nio.file.Path;
@@ -15,14 +16,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.ListCell;
+import javafx.scene.control.TextField;
 import javafx.stage.Window;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.testfx.api.FxToolkit;
@@ -156,6 +160,40 @@ class DrillByClicksTest extends GuiTest {
     await("its faceplate", () -> textOf("face-name").equals(node));
     assertThat(textOf("face-runs")).isEqualTo("✕ no");
     click("action-start");
+  }
+
+  @Test
+  @Tag("slow")
+  @Timeout(value = 300, unit = TimeUnit.SECONDS)
+  void playsOnCallWithPause() throws Exception {
+    long seed =
+        LongStream.range(1, 1_000)
+            .filter(each -> OnCall.draw(each).id().equals("on-call-the-leader-dies"))
+            .findFirst()
+            .orElseThrow();
+    openConsole();
+    click("show-drills");
+    until("the drills", () -> isThere("drill-offer-the-leader-dies"));
+    onFx(
+        () -> {
+          ((TextField) find("drill-seed")).setText(String.valueOf(seed));
+          return null;
+        });
+    click("drill-on-call");
+    until("the briefing", () -> isThere("drill-begin"));
+    assertThat(textOf("drill-title")).isEqualTo("On call");
+    click("drill-begin");
+    String killed = whoIsDown();
+    until("the question", () -> isThere("drill-task-diagnose"));
+    click("drill-pause");
+    until("the pause", () -> textOf("drill-pause").equals("Resume clock"));
+    shot("on-call");
+    diagnose(killed);
+    restore(killed);
+    until("the debrief", () -> isThere("debrief-total"));
+    shot("on-call-debrief");
+    assertThat(textOf("frame-title")).isEqualTo("On call: Respond to your first alarm");
+    assertThat(textOf("frame-task")).startsWith("Passed").contains("paused");
   }
 
   @Test

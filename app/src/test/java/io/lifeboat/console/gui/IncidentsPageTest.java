@@ -8,10 +8,15 @@ import io.lifeboat.console.ui.incident.IncidentsPage;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.VBox;
 import org.junit.jupiter.api.Test;
 
 class IncidentsPageTest extends GuiTest {
   private final List<String> started = new CopyOnWriteArrayList<>();
+
+  private int sections() throws Exception {
+    return onFx(() -> ((VBox) find("incident-sections")).getChildren().size());
+  }
 
   @Test
   void choosesIncidentByKeyboardAndStartsIt() throws Exception {
@@ -25,6 +30,11 @@ class IncidentsPageTest extends GuiTest {
         950,
         600);
     assertThat(textOf("incident-title")).isEqualTo("43 seconds between two sites");
+    assertThat(sections()).as("only what they saw").isEqualTo(1);
+    click("incident-reveal");
+    await("the answer", () -> !isThere("incident-reveal"));
+    assertThat(sections()).isEqualTo(5);
+
     onFx(
         () -> {
           find("incident-list").requestFocus();
@@ -33,6 +43,7 @@ class IncidentsPageTest extends GuiTest {
 
     press(KeyCode.DOWN);
     await("the second card", () -> textOf("incident-title").startsWith("Clients stay"));
+    assertThat(sections()).isEqualTo(1);
     click("incident-play");
     click("incident-demonstrate");
 

@@ -35,10 +35,10 @@ public final class ClassFormatter {
         : Text.of(SurroundingsMsg.PLAIN, drill.title());
   }
 
-  public static Text round(ClassPlan.Round round) {
+  public static Text round(ClassPlan.Round round, ClassPlan plan) {
     return Text.of(
         round.seats().isEmpty() ? ClassMsg.ROUND : ClassMsg.ROUND_SELECTED,
-        title(round.drill()),
+        plan.conceals(round.drill()) ? round.drill().titleWhilePlayed() : title(round.drill()),
         String.valueOf(round.seed()),
         round.seats().size());
   }

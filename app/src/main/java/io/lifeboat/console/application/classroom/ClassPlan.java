@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.classroom;
 
 import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillParser;
 import java.io.IOException;
@@ -91,6 +92,27 @@ public record ClassPlan(List<Round> rounds, int ended) {
 
   public boolean hasEnded(Round round) {
     return round.number() <= ended;
+  }
+
+  /** Whether the drill's title would give an answer away to a trainee who may still be playing. */
+  public boolean conceals(Drill drill) {
+    if (!drill.hidesTitle()) {
+      return false;
+    }
+    for (Round round : rounds.reversed()) {
+      if (round.drill().id().equals(drill.id())) {
+        return !hasEnded(round);
+      }
+      if (round.seats().isEmpty()) {
+        return false;
+      }
+    }
+    return false;
+  }
+
+  /** The title that the class may see on a projector. */
+  public BilingualText titleOf(Drill drill) {
+    return conceals(drill) ? drill.titleWhilePlayed() : drill.title();
   }
 
   /** Each drill once, in the order of its first start. */

@@ -128,7 +128,7 @@ public final class TraineeClassController implements AutoCloseable {
     if (held != on) {
       held = on;
       window.setBlocked(on);
-      Optional.ofNullable(session).ifPresent(drill -> drill.hold(on));
+      Optional.ofNullable(session).ifPresent(drill -> drill.clock().hold(on));
     }
   }
 
@@ -160,6 +160,7 @@ public final class TraineeClassController implements AutoCloseable {
         joined.fail(round.number());
       } else {
         playing = round;
+        drill.clock().forbidPause();
         joined.play(round.number(), drill, recording, stopRecording);
       }
     }

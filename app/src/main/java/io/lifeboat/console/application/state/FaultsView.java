@@ -15,20 +15,30 @@ import org.jspecify.annotations.Nullable;
  * @param blockedReason why faults are locked, or null when they are not
  * @param hidden whether this is a trainee's state, which omits other actors' faults; the absence of
  *     a fault then proves nothing
+ * @param symptomsOnly whether the trainee is on call, so that no alarm or headline names a cause
  */
 public record FaultsView(
     List<FaultView> active,
     List<InjectedDamage> damage,
     @Nullable String blockedReason,
-    boolean hidden) {
-  public static final FaultsView NONE = new FaultsView(List.of(), List.of(), null, false);
+    boolean hidden,
+    boolean symptomsOnly) {
+
+  /** The name under which a trainee learns of a drill that shows only symptoms. */
+  public static final String ON_CALL = "on-call";
+
+  public static final FaultsView NONE = new FaultsView(List.of(), List.of(), null, false, false);
 
   /** The trainee's state before the first fact. */
-  static final FaultsView OF_TRAINEE = new FaultsView(List.of(), List.of(), null, true);
+  static final FaultsView OF_TRAINEE = new FaultsView(List.of(), List.of(), null, true, false);
 
   public FaultsView {
     active = List.copyOf(active);
     damage = List.copyOf(damage);
+  }
+
+  public FaultsView withSymptomsOnly(boolean on) {
+    return new FaultsView(active, damage, blockedReason, hidden, on);
   }
 
   /** The visible overload, of which there is at most one. */

@@ -4,9 +4,11 @@ import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Fields;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A text of a drill. If the file gives one language only, both show that text. */
 public record BilingualText(String english, String chinese) implements Translated {
@@ -17,6 +19,17 @@ public record BilingualText(String english, String chinese) implements Translate
 
   private static final String ENGLISH = "en";
   private static final String CHINESE = "zh";
+
+  /** A message in both languages. */
+  public static BilingualText of(Text text) {
+    return new BilingualText(
+        Messages.of(Language.ENGLISH).format(text), Messages.of(Language.CHINESE).format(text));
+  }
+
+  /** The form that {@link #read} reads. */
+  public ObjectNode toJson() {
+    return JsonMappers.ONE_LINE.createObjectNode().put(ENGLISH, english).put(CHINESE, chinese);
+  }
 
   /** These field names, followed by those that can hold a text. */
   public static List<String> fields(String... others) {

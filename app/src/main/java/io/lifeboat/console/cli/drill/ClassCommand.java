@@ -4,6 +4,7 @@ import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.classroom.ClassDrills;
 import io.lifeboat.console.application.classroom.ClassFolder;
 import io.lifeboat.console.application.classroom.ClassFormatter;
+import io.lifeboat.console.application.classroom.ClassPlan;
 import io.lifeboat.console.application.classroom.ClassResults;
 import io.lifeboat.console.application.classroom.ClassRow;
 import io.lifeboat.console.application.classroom.ClassServer;
@@ -86,7 +87,7 @@ public final class ClassCommand extends BaseCommand {
     if (asked.isEmpty() && !resume) {
       throw new UserErrorException(ClassMsg.NO_DRILL);
     }
-    Drill drill = asked.isEmpty() ? null : DrillFinder.find(asked);
+    Drill drill = asked.isEmpty() ? null : DrillFinder.find(asked, seed);
     Text refusal = drill == null ? null : ClassDrills.refusalReason(drill, seed);
     if (refusal != null) {
       throw new UserErrorException(SurroundingsMsg.PLAIN, refusal);
@@ -171,7 +172,8 @@ public final class ClassCommand extends BaseCommand {
   }
 
   private void printInvitation(ClassServer server) {
-    server.roster().plan().latest().map(ClassFormatter::round).ifPresent(this::print);
+    ClassPlan plan = server.roster().plan();
+    plan.latest().map(round -> ClassFormatter.round(round, plan)).ifPresent(this::print);
     List<String> others = addresses().skip(1).toList();
     if (server.isLocal() && !others.isEmpty()) {
       print(Text.of(ClassMsg.CLI_OTHER_ADDRESSES, String.join(", ", others)));

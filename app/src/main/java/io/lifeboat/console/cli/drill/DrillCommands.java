@@ -3,7 +3,12 @@ package io.lifeboat.console.cli.drill;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.settings.UserDirectories;
+import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillHistory;
+import io.lifeboat.console.application.training.drill.TraineeName;
+import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -69,8 +74,17 @@ public abstract class DrillCommands extends BaseCommand {
         return usage();
       }
       Logging.applyVerbosity(verbose);
+      if (DrillFinder.isOnCall(asked)
+          && !spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
+        DrillHistory history = DrillHistory.in(UserDirectories.ofCurrentUser().data());
+        seed =
+            OnCall.preferredSeed(
+                seed, history.load().done(), name == null ? "" : TraineeName.clean(name));
+        terminal.out().println(messages.get(OnCallMsg.SEED, String.valueOf(seed)));
+        terminal.out().flush();
+      }
       return open(
-          DrillFinder.beginning(DrillFinder.find(asked), seed, processes, language, theme)
+          DrillFinder.beginning(DrillFinder.find(asked, seed), seed, processes, language, theme)
               .withOperator(name));
     }
   }
@@ -96,7 +110,7 @@ public abstract class DrillCommands extends BaseCommand {
         ClusterConfig config = ClusterConfig.defaults(seed).withHosting(hosting);
         return open(new ConsoleOptions(new ConsoleOptions.Exercise(null), config, language, theme));
       }
-      Drill drill = DrillFinder.find(asked);
+      Drill drill = DrillFinder.find(asked, seed);
       return open(DrillFinder.beginning(drill, seed, processes, language, theme).asInstructor());
     }
   }

@@ -13,6 +13,7 @@ import io.lifeboat.console.application.training.drill.DrillParser;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
 import io.lifeboat.console.application.training.incident.IncidentParser;
+import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
@@ -64,6 +65,17 @@ public final class DrillFinder {
             .withHosting(processes ? Hosting.PROCESSES : config.hosting()),
         language,
         theme);
+  }
+
+  /** Whether this asks for a drawn case. A user's file of that name comes first. */
+  static boolean isOnCall(String asked) throws UserErrorException {
+    return KeywordMatcher.find(asked.strip(), List.of(OnCall.NAME)).isPresent()
+        && PathArgument.find(asked, ENDINGS).isEmpty();
+  }
+
+  /** Finds a drill, or draws the case of this seed. */
+  static Drill find(String asked, long seed) throws UserErrorException, BadScenarioException {
+    return isOnCall(asked) ? OnCall.draw(seed) : find(asked);
   }
 
   /** Finds a drill in the file system, then among the built-in drills. */

@@ -141,7 +141,9 @@ final class ClassRosterView extends BorderPane {
     Stream.of(progress, scores).forEach(table -> table.setEmptyText(empty));
     if (tabs.selected().equals(PROGRESS)) {
       progress.show(rows, columns.progress(plan));
-      showText(wrong, ClassFormatter.wrongAnswer(rows, plan).stream().toList());
+      boolean isSecret = plan.latest().filter(round -> plan.conceals(round.drill())).isPresent();
+      showText(
+          wrong, isSecret ? List.of() : ClassFormatter.wrongAnswer(rows, plan).stream().toList());
       return progress.selectedRows();
     }
     scores.show(rows, columns.scores(plan));
@@ -159,7 +161,7 @@ final class ClassRosterView extends BorderPane {
     plan.latest()
         .ifPresent(
             round -> {
-              Text words = ClassFormatter.round(round);
+              Text words = ClassFormatter.round(round, plan);
               parts.add(plan.hasEnded(round) ? Text.of(ClassMsg.ROUND_ENDED, words) : words);
             });
     if (roster.isHeld()) {

@@ -8,11 +8,13 @@ import io.lifeboat.console.application.classroom.Roster;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
+import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.control.Converters;
@@ -26,15 +28,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListCell;
 import javafx.scene.control.TextField;
+import org.jspecify.annotations.Nullable;
 
 /** Starts, holds and ends the drills of a class. */
 final class DrillBar extends ClassToolbar {
   private static final Pattern SEED = Pattern.compile("-?\\d{1,18}");
 
+  /** Stands for all cases in the list. The seed draws the one that starts. */
+  private final Drill onCall = OnCall.draw(0);
+
   private final DrillController drills;
   private final Confirmation confirmation;
   private final ComboBox<Drill> drill = new ComboBox<>();
+  private final ChosenCell chosenCell = new ChosenCell();
   private final TextField seed = new TextField();
   private final ActionButton startAll =
       new ActionButton("class-start", () -> start(List.of()), "kit-primary");
@@ -56,7 +64,8 @@ final class DrillBar extends ClassToolbar {
     startSelected = new ActionButton("class-start-selected", () -> start(selected));
     drill.setId("class-drill");
     drill.accessibleTextProperty().bind(i18n.bind(ClassMsg.DRILL));
-    Converters.follow(drill, i18n, one -> i18n.text(ClassFormatter.title(one)));
+    Converters.follow(drill, i18n, this::name);
+    drill.setButtonCell(chosenCell);
     seed.setId("class-seed");
     seed.setText(
         String.valueOf(
@@ -71,13 +80,40 @@ final class DrillBar extends ClassToolbar {
     arrange(drill, drill, seedName, seed, startAll, startSelected, hold, end);
   }
 
+  private Drill entryOf(Drill started) {
+    return OnCall.hasDrawn(started) ? onCall : started;
+  }
+
+  private String name(Drill entry) {
+    return i18n.text(entry.equals(onCall) ? Text.of(OnCallMsg.TITLE) : ClassFormatter.title(entry));
+  }
+
+  /** The closed list, which a projector may show while the class plays. */
+  private final class ChosenCell extends ListCell<Drill> {
+    private ClassPlan plan = new ClassPlan(List.of(), 0);
+
+    void show(ClassPlan current) {
+      plan = current;
+      Drill entry = drill.getValue();
+      if (entry != null) {
+        setText(plan.conceals(entry) ? entry.titleWhilePlayed().in(i18n.language()) : name(entry));
+      }
+    }
+
+    @Override
+    protected void updateItem(@Nullable Drill entry, boolean empty) {
+      super.updateItem(entry, empty);
+      show(plan);
+    }
+  }
+
   /** Starts the chosen drill for these trainees, or for all if there are none. */
   private void start(List<ClassRow> only) {
     if (!canStart()) {
       return;
     }
-    Drill chosen = drill.getValue();
     long number = Long.parseLong(seed.getText().strip());
+    Drill chosen = OnCall.hasDrawn(drill.getValue()) ? OnCall.draw(number) : drill.getValue();
     Set<Integer> seats = only.stream().map(ClassRow::seat).collect(Collectors.toSet());
     long working =
         (only.isEmpty() ? roster().rows() : only)
@@ -104,7 +140,7 @@ final class DrillBar extends ClassToolbar {
 
   private boolean isChosen(ClassPlan.Round round) {
     return canStart()
-        && round.drill().equals(drill.getValue())
+        && entryOf(round.drill()).equals(drill.getValue())
         && round.seed() == Long.parseLong(seed.getText().strip());
   }
 
@@ -125,6 +161,7 @@ final class DrillBar extends ClassToolbar {
   void show(Roster roster, List<ClassRow> selectedRows) {
     selected = selectedRows;
     showDrills(roster.plan());
+    chosenCell.show(roster.plan());
     boolean held = roster.isHeld();
     boolean valid = canStart();
     boolean idle = !teaching.isBusy();
@@ -161,7 +198,7 @@ final class DrillBar extends ClassToolbar {
       String chosen =
           Optional.ofNullable(drill.getValue())
               .or(() -> plan.latest().map(ClassPlan.Round::drill))
-              .map(Drill::id)
+              .map(each -> entryOf(each).id())
               .orElse("");
       drill
           .getItems()
@@ -170,6 +207,7 @@ final class DrillBar extends ClassToolbar {
                       offered.stream().map(DrillController.ListEntry::drill),
                       BuiltInIncidents.all().stream().map(Incident::drill))
                   .toList());
+      drill.getItems().add(onCall);
       List<String> ids = drill.getItems().stream().map(Drill::id).toList();
       drill.getSelectionModel().select(Math.max(0, ids.indexOf(chosen)));
     }

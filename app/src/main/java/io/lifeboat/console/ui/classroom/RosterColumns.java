@@ -92,7 +92,8 @@ final class RosterColumns {
   String legend(ClassPlan plan) {
     Map<String, String> headings = headings(plan);
     return plan.drills().stream()
-        .map(drill -> headings.get(drill.id()) + ".\u00a0" + drill.title().in(i18n.language()))
+        .map(
+            drill -> headings.get(drill.id()) + ".\u00a0" + plan.titleOf(drill).in(i18n.language()))
         .collect(Collectors.joining("  ·  "));
   }
 

@@ -17,6 +17,7 @@ import io.lifeboat.console.application.training.drill.TraineeNames;
 import io.lifeboat.console.application.training.incident.Incident;
 import io.lifeboat.console.application.training.incident.IncidentParser;
 import io.lifeboat.console.application.training.incident.OriginalTimes;
+import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
@@ -101,7 +102,7 @@ public final class DebriefView extends BorderPane {
     clients = new DebriefCanvas(i18n, look, false);
     checklist = new ChecklistView("debrief-checklist", ChecklistMsg.HEADING, i18n);
     again = new ActionButton("debrief-again", () -> desk.repeat(true));
-    other = new ActionButton("debrief-other", () -> desk.repeat(false));
+    other = new ActionButton("debrief-other", () -> OnCall.startOther(desk));
     next =
         new ActionButton(
             "debrief-next",
@@ -209,7 +210,7 @@ public final class DebriefView extends BorderPane {
                 .map(each -> createLessonView(each, debrief.drill()))
                 .toList());
     again.show(i18n, DrillMsg.AGAIN, DrillMsg.AGAIN_MEANS, true);
-    boolean drawn = debrief.drill().isDrawn();
+    boolean drawn = debrief.drill().isDrawn() || OnCall.hasDrawn(debrief.drill());
     other.show(
         i18n, DrillMsg.OTHER, drawn ? DrillMsg.OTHER_MEANS : DrillMsg.OTHER_NOT_DRAWN, drawn);
     showNext();

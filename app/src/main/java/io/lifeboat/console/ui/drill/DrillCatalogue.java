@@ -2,11 +2,13 @@ package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
+import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.training.drill.Difficulty;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillController.ListEntry;
 import io.lifeboat.console.application.training.drill.DrillHistory;
+import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Buttons;
@@ -46,10 +48,11 @@ public final class DrillCatalogue extends BorderPane {
   private final List<DrillCard> cards = new ArrayList<>();
   private final Label story = new Label();
   private final TextField seed = new TextField(String.valueOf(DrillController.randomSeed()));
+  private boolean isSeedTyped;
   private final Label note = Labels.wrapping("drill-state");
   private final ProgressChart progress;
   private final Label unreadable = Labels.wrapping("drill-wrong");
-  private final ActionButton blind;
+  private final ActionButton onCall;
   private final ActionButton lead;
   private final ActionButton next = new ActionButton("drill-next", this::startNext);
   private final CheckBox inTerminal = new CheckBox();
@@ -63,7 +66,7 @@ public final class DrillCatalogue extends BorderPane {
     this.i18n = i18n;
     setId("drills");
     setMinSize(280, 150);
-    blind = new ActionButton("drill-blind", () -> desk.startBlind(DrillController.randomSeed()));
+    onCall = new ActionButton("drill-on-call", this::startOnCall);
     lead = new ActionButton("drill-lead", desk::startExercise);
     progress = new ProgressChart(i18n, look);
     unreadable.setId("drill-unreadable");
@@ -77,11 +80,13 @@ public final class DrillCatalogue extends BorderPane {
     setBottom(story);
     i18n.languageProperty().addListener((o, was, is) -> rebuildCards());
     refresh();
+    updateStartButtons();
   }
 
   private HBox createHeader() {
     seed.setId("drill-seed");
     seed.setPrefColumnCount(6);
+    seed.textProperty().addListener((o, was, is) -> isSeedTyped = true);
     seed.accessibleTextProperty().bind(i18n.bind(DrillMsg.SEED));
     seed.textProperty().subscribe(this::updateStartButtons);
     TextField name = new TextField(desk.name());
@@ -96,7 +101,7 @@ public final class DrillCatalogue extends BorderPane {
         name,
         Labels.bound(i18n.bind(DrillMsg.SEED), "muted"),
         seed,
-        blind,
+        onCall,
         lead);
   }
 
@@ -157,7 +162,7 @@ public final class DrillCatalogue extends BorderPane {
     Labels.showOrHide(note, i18n, desk.statusMessage());
     int bad = desk.results().unreadable();
     unreadable.setText(bad == 0 ? "" : i18n.text(DrillMsg.UNREADABLE, bad));
-    blind.show(i18n, DrillMsg.BLIND, DrillMsg.BLIND_MEANS, true);
+
     lead.show(i18n, InstructorMsg.LEAD, InstructorMsg.LEAD_MEANS, true);
     Labels.setShown(lead, desk.canLead());
   }
@@ -188,6 +193,14 @@ public final class DrillCatalogue extends BorderPane {
     updateStartButtons();
   }
 
+  private void startOnCall() {
+    if (isSeedTyped) {
+      start(OnCall.draw(Long.parseLong(seed.getText().strip())));
+    } else {
+      OnCall.start(desk);
+    }
+  }
+
   private void startNext() {
     shownNext.ifPresent(this::start);
   }
@@ -203,6 +216,7 @@ public final class DrillCatalogue extends BorderPane {
   private void updateStartButtons() {
     boolean hasSeed = SEED.matcher(seed.getText().strip()).matches();
     cards.forEach(card -> card.setStartEnabled(hasSeed));
+    onCall.show(i18n, OnCallMsg.TITLE, hasSeed ? OnCallMsg.MEANS : DrillMsg.START_SEED, hasSeed);
     Labels.setShown(next, shownNext.isPresent());
     shownNext.ifPresent(
         drill ->

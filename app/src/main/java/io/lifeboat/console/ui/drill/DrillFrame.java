@@ -29,6 +29,7 @@ public final class DrillFrame extends HBox {
 
   private final DrillController desk;
   private final I18n i18n;
+  private final PauseButton pause;
   private final BooleanSupplier areTasksShown;
   private final Label title = Labels.withId(new Label(), "frame-title");
   private final Label clock = Labels.withId(new Label(), "frame-clock");
@@ -57,6 +58,7 @@ public final class DrillFrame extends HBox {
     this.i18n = i18n;
     setId("drill-frame");
     setMinWidth(0);
+    pause = new PauseButton(desk, i18n);
     title.setWrapText(true);
     task.setWrapText(true);
     task.setTooltip(wholeTask);
@@ -69,7 +71,7 @@ public final class DrillFrame extends HBox {
     Stream.of(clock, points, tasks, leave).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
     Labels.setShown(leave, mayLeave);
     ask.visibleProperty().subscribe(isAsking -> pseudoClassStateChanged(ASKING, isAsking));
-    getChildren().addAll(title, clock, task, points, tasks, leave, ask);
+    getChildren().addAll(title, clock, pause, task, points, tasks, leave, ask);
   }
 
   /** Leaves the drill, after a question if that loses a score. */
@@ -82,6 +84,7 @@ public final class DrillFrame extends HBox {
   }
 
   public void show() {
+    pause.show();
     if (!desk.isRunning()) {
       ask.close();
     }

@@ -37,6 +37,8 @@ public final class IncidentsPage extends BorderPane {
   private final ActionButton play;
   private final ActionButton demonstrate;
   private final ActionButton copy = new ActionButton("incident-copy", this::copyAddress);
+  private final ActionButton reveal = new ActionButton("incident-reveal", this::showAnswer);
+  private @Nullable Incident revealed;
 
   /** Both actions replace the cluster in the window. */
   public IncidentsPage(I18n i18n, Consumer<Drill> onPlay, Consumer<Demo> onDemonstrate) {
@@ -62,7 +64,7 @@ public final class IncidentsPage extends BorderPane {
     VBox card =
         new VBox(
             new VBox(title, origin),
-            Boxes.flow("drill-tools", play, demonstrate),
+            Boxes.flow("drill-tools", play, demonstrate, reveal),
             sections,
             new VBox(Labels.bound(i18n.bind(IncidentMsg.SOURCE), "drill-state"), source),
             Boxes.flow("drill-tools", copy, scenario));
@@ -91,12 +93,28 @@ public final class IncidentsPage extends BorderPane {
         .setContent(Map.of(DataFormat.PLAIN_TEXT, selected().source().url()));
   }
 
+  private void showAnswer() {
+    revealed = selected();
+    scroll.requestFocus();
+    showCard();
+  }
+
   private void showCard() {
     Incident incident = selected();
     title.setText(incident.drill().title().in(i18n.language()));
     origin.setText(i18n.text(incident.origin()));
-    sections.getChildren().setAll(incident.sections().stream().map(this::paragraph).toList());
-    source.setText(incident.source().title() + "\n" + incident.source().url());
+    boolean isRevealed = incident.equals(revealed);
+    Labels.setShown(reveal, !isRevealed);
+    reveal.show(i18n, IncidentMsg.REVEAL, IncidentMsg.REVEAL_MEANS, true);
+    sections
+        .getChildren()
+        .setAll(
+            incident.sections().stream()
+                .filter(each -> isRevealed || each.heading() == IncidentMsg.SAW)
+                .map(this::paragraph)
+                .toList());
+    // An address often spells out the cause.
+    source.setText(incident.source().title() + (isRevealed ? "\n" + incident.source().url() : ""));
     scenario.setText(i18n.text(IncidentMsg.SCENARIO_HINT, incident.id()));
     play.show(i18n, IncidentMsg.PLAY, IncidentMsg.PLAY_MEANS, true);
     demonstrate.show(i18n, IncidentMsg.DEMONSTRATE, IncidentMsg.DEMONSTRATE_MEANS, true);

@@ -2,9 +2,12 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
+import io.lifeboat.console.application.text.OnCallMsg;
+import io.lifeboat.console.application.training.drill.DrillClock;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.drill.Workplace;
+import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.ui.control.Deck;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.display.Display;
@@ -128,11 +131,11 @@ final class DrillUiCoordinator {
         || role == WindowRole.INSTRUCTOR) {
       all.add(
           new PaletteEntry(
-              i18n.text(DrillMsg.BLIND),
-              i18n.text(desk.isRunning() ? DrillMsg.START_RUNNING : DrillMsg.BLIND_MEANS),
+              i18n.text(OnCallMsg.TITLE),
+              i18n.text(desk.isRunning() ? DrillMsg.START_RUNNING : OnCallMsg.MEANS),
               "",
               !desk.isRunning(),
-              () -> desk.startBlind(DrillController.randomSeed())));
+              () -> OnCall.start(desk)));
       for (DrillController.ListEntry offer : desk.entries()) {
         all.add(
             new PaletteEntry(
@@ -153,6 +156,7 @@ final class DrillUiCoordinator {
           PaletteEntry.of(
               i18n.text(DrillMsg.DIAGNOSIS), i18n.text(DrillMsg.DIAGNOSIS_FOCUS), focusDiagnosis));
     }
+    desk.pausableClock().map(this::pauseEntry).ifPresent(all::add);
     if (desk.canLead()) {
       all.add(
           PaletteEntry.of(
@@ -161,6 +165,13 @@ final class DrillUiCoordinator {
               desk::startExercise));
     }
     return all;
+  }
+
+  private PaletteEntry pauseEntry(DrillClock clock) {
+    return PaletteEntry.of(
+        i18n.text(clock.isPaused() ? OnCallMsg.RESUME : OnCallMsg.PAUSE),
+        i18n.text(clock.isPaused() ? OnCallMsg.RESUME_MEANS : OnCallMsg.PAUSE_MEANS),
+        clock::togglePause);
   }
 
   /** Starts the first drill, or shows the catalogue if none has loaded yet. */

@@ -10,6 +10,7 @@ import io.lifeboat.console.application.state.alarm.AlarmContext.Phase;
 import io.lifeboat.console.application.state.alarm.AlarmContext.Replica;
 import io.lifeboat.console.application.text.Text;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -191,6 +192,16 @@ record AlarmConditionMonitor(
         next,
         earliestEnd(next),
         after);
+  }
+
+  /** The conditions that may raise an alarm. */
+  Map<AlarmKey, Signal> announced() {
+    if (last == null || !last.symptomsOnly()) {
+      return signals;
+    }
+    Map<AlarmKey, Signal> symptoms = new HashMap<>(signals);
+    symptoms.keySet().removeIf(key -> !key.kind().isSymptom());
+    return symptoms;
   }
 
   /** The conditions at {@link ProgressSignals#dueMicros()}, if no fact has come until then. */

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param storeAlarms the other conditions that it reports
  * @param silent those of {@code down} that may run, but do not answer
  * @param failing null while clients get their answers
+ * @param symptomsOnly whether alarms that name a cause are left out
  */
 public record AlarmContext(
     Phase phase,
@@ -51,7 +52,8 @@ public record AlarmContext(
     List<Fact.StoreAlarm> storeAlarms,
     Fact.Certificates certificates,
     Set<NodeId> silent,
-    @Nullable FailingRequests failing) {
+    @Nullable FailingRequests failing,
+    boolean symptomsOnly) {
 
   /** The phases of a run. */
   public enum Phase {

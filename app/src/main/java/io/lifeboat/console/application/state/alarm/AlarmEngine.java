@@ -59,7 +59,7 @@ public final class AlarmEngine {
       return new Step(new AlarmEngine(watch, last.book(), true), last.transitions());
     }
     AlarmConditionMonitor nextWatch = watch.next(record, after);
-    return step(nextWatch, book.next(nextWatch.signals(), record.atMicros()));
+    return step(nextWatch, book.next(nextWatch.announced(), record.atMicros()));
   }
 
   /** The state after some time without a fact. */
@@ -95,7 +95,7 @@ public final class AlarmEngine {
   /** Starts the next condition on a replica's progress at its own time, then takes a step. */
   private Step advanceThenApply(Function<AlarmEngine, Step> then) {
     AlarmConditionMonitor due = watch.advanceToDueTime();
-    Step first = step(due, book.next(due.signals(), due.progress().atMicros()));
+    Step first = step(due, book.next(due.announced(), due.progress().atMicros()));
     Step second = then.apply(first.desk());
     return new Step(
         second.desk(),

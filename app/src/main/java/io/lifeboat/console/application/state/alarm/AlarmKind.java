@@ -156,6 +156,24 @@ public enum AlarmKind {
         || this == DEGRADED;
   }
 
+  /** Whether it leaves the cause of a fault open. A trainee on call gets only these alarms. */
+  public boolean isSymptom() {
+    return switch (this) {
+      case SAFETY_BROKEN,
+          QUORUM_LOST,
+          NO_LEADER,
+          EMERGENCY,
+          QUORUM_MARGIN_ZERO,
+          LEADER_FLAPPING,
+          REPLICA_LAGGING,
+          BREAKER_OPEN,
+          REPAIR_FAILED,
+          FORCE_EXPIRING ->
+          true;
+      default -> isAboutClients();
+    };
+  }
+
   /** The condition for the alarm. */
   public Text condition() {
     return CONDITIONS.text(this);

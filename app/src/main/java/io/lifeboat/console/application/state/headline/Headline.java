@@ -112,7 +112,7 @@ public record Headline(
     if (state.phase() == Phase.STOPPED) {
       return new Headline(Text.of(FactsMsg.CLUSTER_STOPPED), null, false, null);
     }
-    Headline now = ofPresent(state);
+    Headline now = state.ledger().symptomsOnly() ? ofSymptoms(state) : ofPresent(state);
     boolean refused = !state.run().surroundings().certificates().refused().isEmpty();
     Command offer =
         refused && now.offer == null
@@ -228,6 +228,10 @@ public record Headline(
         ended == null ? fault.fromMicros() : ended,
         ended == null,
         null);
+  }
+
+  private static Headline ofSymptoms(ConsoleState state) {
+    return ProblemHeadline.ofAlarm(state, AlarmPriority.LOW).orElseGet(() -> ofNormalState(state));
   }
 
   private static Headline ofStartup(ConsoleState state) {

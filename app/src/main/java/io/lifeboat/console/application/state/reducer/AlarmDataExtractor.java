@@ -82,7 +82,8 @@ final class AlarmDataExtractor {
         nodes(
             state,
             node -> node.canParticipate() && state.cluster().links().isUnresponsive(node.node())),
-        rests ? null : RequestAlarms.extract(state));
+        rests ? null : RequestAlarms.extract(state),
+        state.ledger().symptomsOnly());
   }
 
   /** Members whose processes have ended, except quarantined ones, which have their own alarm. */

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.FaultsView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import io.lifeboat.console.application.state.timeline.TimelineReducer;
@@ -217,6 +218,12 @@ record FactRouter(StateBuilder draft) {
       draft.addMark(TimelineMark.Kind.NOTE, null);
     } else if (f.command() instanceof LogbookCommand.Housekeeping(boolean begins)) {
       draft.run = draft.run.withHousekeeping(begins);
+    } else if (f.command() instanceof LogbookCommand.BeginDrill start && draft.ledger.hidden()) {
+      // A trainee learns only of drills that conceal comparisons, so the last digests would go
+      // stale.
+      draft.digests = DigestTracker.EMPTY;
+      draft.digestsChanged = true;
+      draft.ledger = draft.ledger.withSymptomsOnly(start.drill().equals(FaultsView.ON_CALL));
     }
   }
 

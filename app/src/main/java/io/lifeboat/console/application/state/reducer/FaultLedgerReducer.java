@@ -29,13 +29,14 @@ final class FaultLedgerReducer {
     if (f.phase().isActive()) {
       next.add(place, updateFault(was, f, at, cause));
     }
-    return new FaultsView(next, before.damage(), before.blockedReason(), before.hidden());
+    return new FaultsView(
+        next, before.damage(), before.blockedReason(), before.hidden(), before.symptomsOnly());
   }
 
   static FaultsView withDamage(FaultsView before, List<InjectedDamage> damage) {
     return before.hidden() || damage.equals(before.damage())
         ? before
-        : new FaultsView(before.active(), damage, before.blockedReason(), false);
+        : new FaultsView(before.active(), damage, before.blockedReason(), false, false);
   }
 
   private static FaultView updateFault(
@@ -53,7 +54,8 @@ final class FaultLedgerReducer {
   }
 
   static FaultsView withLockReason(FaultsView before, @Nullable String reason) {
-    return new FaultsView(before.active(), before.damage(), reason, before.hidden());
+    return new FaultsView(
+        before.active(), before.damage(), reason, before.hidden(), before.symptomsOnly());
   }
 
   static Chronicle<CommandView> onCommandCompleted(

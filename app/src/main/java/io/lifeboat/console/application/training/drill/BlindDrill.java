@@ -2,9 +2,7 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.console.application.files.BuiltInFile;
 
-/**
- * A drill for a person who trains alone: the seed chooses the malfunctions, so they are a surprise.
- */
+/** The random faults that a trainee on call may get. */
 public final class BlindDrill {
 
   private BlindDrill() {}

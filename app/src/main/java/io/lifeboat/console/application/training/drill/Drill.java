@@ -14,8 +14,8 @@ import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.IncidentMsg;
-import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.OnCallMsg;
+import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +39,7 @@ public record Drill(
     Difficulty grade,
     BilingualText title,
     BilingualText story,
+    Concealment conceals,
     InitialCluster beginning,
     List<Step> preparation,
     List<MalfunctionPool> malfunctions,
@@ -142,11 +143,17 @@ public record Drill(
 
   /** The title, unless it would give the fault away. */
   public BilingualText titleWhilePlayed() {
-    return isIncident
-        ? new BilingualText(
-            Messages.of(Language.ENGLISH).get(IncidentMsg.ON_CALL),
-            Messages.of(Language.CHINESE).get(IncidentMsg.ON_CALL))
+    return hidesTitle()
+        ? BilingualText.of(Text.of(isOnCall() ? OnCallMsg.TITLE : IncidentMsg.ON_CALL))
         : title;
+  }
+
+  public boolean hidesTitle() {
+    return isIncident || isOnCall();
+  }
+
+  public boolean isOnCall() {
+    return conceals == Concealment.CAUSE;
   }
 
   /** The malfunctions for this seed, sorted by time. */

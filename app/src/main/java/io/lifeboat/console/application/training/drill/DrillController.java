@@ -301,9 +301,11 @@ public final class DrillController {
     opener.leave();
   }
 
-  /** Starts a drill with random malfunctions of all kinds. Its seed is its name. */
-  public void startBlind(long seed) {
-    choose(BlindDrill.drill(), seed);
+  /** The clock of the running drill, if its trainee may pause it. */
+  public Optional<DrillClock> pausableClock() {
+    return Optional.ofNullable(isRunning() ? session : null)
+        .map(DrillSession::clock)
+        .filter(DrillClock::mayPause);
   }
 
   /** Repeats the drill, with the same or different malfunctions. */

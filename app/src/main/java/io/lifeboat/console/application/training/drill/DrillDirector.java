@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -46,6 +47,7 @@ final class DrillDirector {
   private final Set<String> given = new HashSet<>();
   private final Set<NodeId> broken = new HashSet<>();
   private int stepsLeft;
+  private long nextHandoverMicros;
   private @Nullable Long quietSince;
   private boolean ended;
   private boolean isFaultMissing;
@@ -242,10 +244,20 @@ final class DrillDirector {
       }
     }
     progress.malfunctions().forEach(each -> repair(each, progress));
+    keepFaultVisible(progress, nowMicros);
     DrillEnd end = endReason(progress, nowMicros);
     if (end != null) {
       ended = true;
       submitter.submit(new LogbookCommand.EndDrill(end));
+    }
+  }
+
+  private void keepFaultVisible(DrillProgress progress, long now) {
+    if (now >= nextHandoverMicros && malfunctions.stream().allMatch(each -> each.begun)) {
+      nextHandoverMicros = now + InvisibleFaults.SETTLED_MICROS;
+      InvisibleFaults.leaderNeeded(progress)
+          .map(OperatorCommand.TransferLeadership::new)
+          .ifPresent(submitter::submit);
     }
   }
 
@@ -261,7 +273,7 @@ final class DrillDirector {
               && malfunctions.stream().noneMatch(RunningMalfunction::isCausePending);
       case Cue.After after ->
           progress.tasks().stream()
-              .anyMatch(task -> task.task().id().equals(after.task()) && task.stage().isOver());
+              .noneMatch(task -> task.task().id().equals(after.task()) && !task.stage().isOver());
       case Cue.Raised raised -> broke != null && isRaised(raised.alarms(), reducer, broke);
     };
   }
@@ -273,7 +285,7 @@ final class DrillDirector {
   }
 
   private void repair(StartedMalfunction started, DrillProgress progress) {
-    Long diagnosed = started.diagnosedMicros();
+    Long diagnosed = started.settledMicros();
     if (diagnosed == null) {
       return;
     }

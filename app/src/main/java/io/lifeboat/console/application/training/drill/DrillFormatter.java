@@ -7,6 +7,7 @@ import io.lifeboat.console.application.state.alarm.AlarmNames;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,13 @@ public final class DrillFormatter {
 
   /** Whether the drill is passed, and why. */
   public static Text verdict(DrillScore score) {
+    long pausedSeconds = Math.ceilDiv(score.times().pausedMicros(), 1_000_000);
+    return pausedSeconds == 0
+        ? passOrFail(score)
+        : Text.of(OnCallMsg.PAUSED, passOrFail(score), pausedSeconds);
+  }
+
+  private static Text passOrFail(DrillScore score) {
     Text reason = score.disqualification();
     if (score.end() == null) {
       return Text.of(DrillMsg.FAILED, Text.of(DrillMsg.FAILED_UNFINISHED));

@@ -50,6 +50,11 @@ public final class DrillHistory {
     this.file = file;
   }
 
+  /** The history in a user's data folder. */
+  public static DrillHistory in(Path data) {
+    return new DrillHistory(data.resolve("drill-history.jsonl"));
+  }
+
   /**
    * The result of one drill.
    *

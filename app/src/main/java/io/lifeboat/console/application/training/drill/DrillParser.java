@@ -52,6 +52,8 @@ public final class DrillParser {
           "grade",
           "title",
           "story",
+          "complaint",
+          "conceal",
           "cluster",
           "preparation",
           "malfunctions",
@@ -122,6 +124,9 @@ public final class DrillParser {
     Difficulty grade = fields.constant("grade", Difficulty.class);
     BilingualText title = BilingualText.read(file, fields, "title", MAX_TEXT_CHARS);
     BilingualText story = BilingualText.read(file, fields, "story", MAX_TEXT_CHARS);
+    if (fields.has("complaint")) {
+      BilingualText.read(file, fields, "complaint", MAX_TEXT_CHARS);
+    }
     InitialCluster beginning = parseInitialCluster(fields);
     Limits limits = parseLimits(fields);
     List<Step> preparation =
@@ -138,6 +143,7 @@ public final class DrillParser {
         grade,
         title,
         story,
+        fields.has("conceal") ? fields.constant("conceal", Concealment.class) : Concealment.NOTHING,
         beginning,
         preparation,
         malfunctions,

@@ -179,6 +179,8 @@ final class DrillProgressReducer {
     }
     flagRiskyAction();
     updateDataRisk();
+    malfunctions = InvisibleFaults.withdraw(malfunctions, was);
+    tasks = InvisibleFaults.stillAsked(tasks, malfunctions);
     DrillProgress so = course();
     causedOutage = CausedOutage.next(so, moment);
     actions = Cures.credit(so);

@@ -63,13 +63,15 @@ public record DrillScore(
    *     that restores something
    * @param unservedMicros how long the service was unavailable
    * @param writesRefusedMicros how long all writes were refused, even if reads were served
+   * @param pausedMicros how long the clock was stopped for a trainee on call
    */
   public record Times(
       @Nullable Long acknowledgeMicros,
       @Nullable Long diagnoseMicros,
       @Nullable Long restoreMicros,
       long unservedMicros,
-      long writesRefusedMicros) {}
+      long writesRefusedMicros,
+      long pausedMicros) {}
 
   /** False while the drill runs. */
   public boolean passed() {

@@ -86,7 +86,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private final AtomicLong dropped = new AtomicLong();
   private final AtomicInteger unanswered = new AtomicInteger();
   private final AtomicReference<@Nullable String> trainee = new AtomicReference<>();
-  private final AtomicReference<@Nullable Boolean> hold = new AtomicReference<>();
+  private final DrillClock clock;
 
   private final List<MalfunctionKind> drawnKinds;
   private volatile boolean isBriefing;
@@ -117,6 +117,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     this.seed = seed;
     this.nanos = nanos;
     this.isBriefing = isBriefing;
+    this.clock = new DrillClock(isBriefing && drill.isOnCall());
     this.drawnKinds = drill.selectMalfunctions(seed).stream().map(Malfunction::kind).toList();
     this.view = createView(fold, 0);
     this.director = new DrillDirector(drill, seed, this::submit);
@@ -238,9 +239,8 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     trainee.set(name);
   }
 
-  /** Stops the drill's clock, or lets it run again. Also possible before the cluster starts. */
-  public void hold(boolean on) {
-    hold.set(on);
+  public DrillClock clock() {
+    return clock;
   }
 
   /** The cluster accepts entries only after it has started. */
@@ -249,10 +249,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     if (name != null && !name.isBlank()) {
       submitLogbookEntry(new LogbookCommand.Attend(name, true), null);
     }
-    Boolean on = hold.getAndSet(null);
-    if (on != null) {
-      submit(new LogbookCommand.Hold(on));
-    }
+    clock.takeRequest().ifPresent(this::submit);
   }
 
   private void submitLogbookEntry(LogbookCommand said, @Nullable String name) {
@@ -324,6 +321,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     heardNanos = nanos.getAsLong();
     written = written || record.fact() instanceof Fact.FirstWriteAcknowledged;
     director.accept(record);
+    clock.accept(record.fact());
     fold = fold.next(record);
   }
 

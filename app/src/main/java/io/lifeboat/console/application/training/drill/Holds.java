@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The times during which the instructor stopped the drill's clock, on the fact clock.
+ * The times during which the instructor or a trainee on call stopped the drill's clock, on the fact
+ * clock.
  *
  * @param all oldest first; a hold that has not ended lasts until {@link Long#MAX_VALUE}
  * @param sleeps when the machine slept outside a hold, which stops the clock too
@@ -55,6 +56,11 @@ public record Holds(List<Pauses.Pause> all, List<Pauses.Pause> sleeps) {
   /** How long the clock was stopped between two moments. */
   long heldMicros(long fromMicros, long toMicros) {
     return overlap(all, fromMicros, toMicros) + overlap(sleeps, fromMicros, toMicros);
+  }
+
+  /** How long a person stopped the clock between two moments. */
+  long pausedMicros(long fromMicros, long toMicros) {
+    return overlap(all, fromMicros, toMicros);
   }
 
   /** How long the cluster ran between two moments. It runs during a hold, but not in a sleep. */

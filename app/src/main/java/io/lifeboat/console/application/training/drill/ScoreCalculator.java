@@ -116,7 +116,7 @@ public final class ScoreCalculator {
           course.end() == DrillEnd.GIVEN_UP || task.task().standard() instanceof Standard.Standing;
       case Cue.After after ->
           course.tasks().stream()
-              .anyMatch(each -> each.task().id().equals(after.task()) && isScored(each, course));
+              .noneMatch(each -> each.task().id().equals(after.task()) && !isScored(each, course));
       case Cue.At _, Cue.Broken _ -> true;
     };
   }
@@ -268,7 +268,10 @@ public final class ScoreCalculator {
             ? null
             : elapsedMicros(course, broke, restoredMicros(course, broke)),
         course.unservedMicros(course.nowMicros()),
-        course.outages().writesRefusedMicros());
+        course.outages().writesRefusedMicros(),
+        course.drill().isOnCall()
+            ? course.holds().pausedMicros(course.begunMicros(), course.nowMicros())
+            : 0);
   }
 
   private static @Nullable Long elapsedMicros(

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param named those of its nodes that correct diagnoses have named so far
  * @param nearMissMicros when a diagnosis first came close; null until then
  * @param diagnosedMicros when the trainee diagnosed it correctly; null until then
+ * @param withdrawnMicros since when it is not asked for, because an election hid it; or null
  */
 public record StartedMalfunction(
     MalfunctionKind kind,
@@ -22,7 +23,8 @@ public record StartedMalfunction(
     long atMicros,
     Set<NodeId> named,
     @Nullable Long nearMissMicros,
-    @Nullable Long diagnosedMicros) {
+    @Nullable Long diagnosedMicros,
+    @Nullable Long withdrawnMicros) {
 
   public StartedMalfunction {
     nodes = List.copyOf(nodes);
@@ -30,24 +32,36 @@ public record StartedMalfunction(
   }
 
   static StartedMalfunction at(long micros, MalfunctionKind kind, List<NodeId> nodes) {
-    return new StartedMalfunction(kind, nodes, micros, Set.of(), null, null);
+    return new StartedMalfunction(kind, nodes, micros, Set.of(), null, null, null);
   }
 
   /** Whether a diagnosis was right or close by then. */
   boolean wasApproachedBy(long micros) {
-    return Stream.of(nearMissMicros, diagnosedMicros).anyMatch(at -> at != null && at <= micros);
+    return Stream.of(nearMissMicros, settledMicros()).anyMatch(at -> at != null && at <= micros);
+  }
+
+  /** Since when it needs no further diagnosis, or null. */
+  @Nullable Long settledMicros() {
+    return withdrawnMicros == null ? diagnosedMicros : withdrawnMicros;
+  }
+
+  StartedMalfunction withdrawnAt(long micros) {
+    return new StartedMalfunction(
+        kind, nodes, atMicros, named, nearMissMicros, diagnosedMicros, micros);
   }
 
   StartedMalfunction withDiagnosisAt(long micros) {
     return diagnosedMicros != null
         ? this
-        : new StartedMalfunction(kind, nodes, atMicros, named, nearMissMicros, micros);
+        : new StartedMalfunction(
+            kind, nodes, atMicros, named, nearMissMicros, micros, withdrawnMicros);
   }
 
   StartedMalfunction withNearMissAt(long micros, List<NodeId> rightNodes) {
     Set<NodeId> all = new HashSet<>(named);
     all.addAll(rightNodes);
     long first = Objects.requireNonNullElse(nearMissMicros, micros);
-    return new StartedMalfunction(kind, nodes, atMicros, all, first, diagnosedMicros);
+    return new StartedMalfunction(
+        kind, nodes, atMicros, all, first, diagnosedMicros, withdrawnMicros);
   }
 }

@@ -131,7 +131,7 @@ final class TaskEvaluator {
     int right = 0;
     for (StartedMalfunction each : course.malfunctions()) {
       if (kind == null || each.kind() == kind) {
-        Long at = each.diagnosedMicros();
+        Long at = each.settledMicros();
         if (at == null) {
           return null;
         }

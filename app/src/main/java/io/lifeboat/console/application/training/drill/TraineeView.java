@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.LogbookCommand.BeginDrill;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
@@ -30,11 +31,13 @@ import org.jspecify.annotations.Nullable;
  * @param frozen frozen nodes, which report nothing
  * @param own the trainee's commands
  * @param ownFaults the faults that these commands injected
+ * @param hidesComparisons whether the drill conceals them, and the trainee has not asked for one
  */
-public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ownFaults) {
+public record TraineeView(
+    Set<NodeId> frozen, Set<CommandId> own, Set<String> ownFaults, boolean hidesComparisons) {
 
   /** The state before the first fact. */
-  public static final TraineeView START = new TraineeView(Set.of(), Set.of(), Set.of());
+  public static final TraineeView START = new TraineeView(Set.of(), Set.of(), Set.of(), false);
 
   public TraineeView {
     frozen = Set.copyOf(frozen);
@@ -68,16 +71,22 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
 
   private TraineeView after(FactRecord record) {
     return switch (record.fact()) {
-      case Fact.NodeFrozen f -> new TraineeView(with(frozen, f.node()), own, ownFaults);
+      case Fact.NodeFrozen f ->
+          new TraineeView(with(frozen, f.node()), own, ownFaults, hidesComparisons);
       case Fact.NodeUnfrozen f -> withoutFrozen(f.node());
       case Fact.NodeKilled f -> withoutFrozen(f.node());
       case Fact.NodeStopped f -> withoutFrozen(f.node());
       case Fact.NodeStarting f -> withoutFrozen(f.node());
+      case Fact.CommandRequested f when f.command() instanceof BeginDrill start ->
+          new TraineeView(frozen, own, ownFaults, Concealment.announce(start).isPresent());
       case Fact.CommandRequested f ->
-          isAnnounced(f) ? new TraineeView(frozen, with(own, f.id()), ownFaults) : this;
+          isAnnounced(f)
+              ? new TraineeView(
+                  frozen, with(own, f.id()), ownFaults, hidesComparisons && !isComparison(f))
+              : this;
       case Fact.FaultChanged f ->
           f.phase() == FaultPhase.INJECTING && isOwn(record.cause())
-              ? new TraineeView(frozen, own, with(ownFaults, f.id()))
+              ? new TraineeView(frozen, own, with(ownFaults, f.id()), hidesComparisons)
               : this;
       default -> this;
     };
@@ -90,13 +99,17 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
             && asked.command() instanceof OperatorCommand.TransferLeadership);
   }
 
+  private static boolean isComparison(Fact.CommandRequested asked) {
+    return asked.command() instanceof OperatorCommand.CompareReplicas;
+  }
+
   private TraineeView withoutFrozen(NodeId node) {
     if (!frozen.contains(node)) {
       return this;
     }
     Set<NodeId> next = new HashSet<>(frozen);
     next.remove(node);
-    return new TraineeView(next, own, ownFaults);
+    return new TraineeView(next, own, ownFaults, hidesComparisons);
   }
 
   private static <T> Set<T> with(Set<T> set, T one) {
@@ -118,6 +131,10 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
       case Fact.LinkCut _, Fact.LinkHealed _, Fact.LinkDisturbed _ -> null;
       case Fact.MessagesInFlight _, Fact.MessageActedOn _ -> null;
       case Fact.FaultChanged f -> ownFaults.contains(f.id()) ? f : null;
+      case Fact.CommandRequested f when f.command() instanceof BeginDrill start ->
+          Concealment.announce(start)
+              .map(known -> new Fact.CommandRequested(f.id(), known, f.actor()))
+              .orElse(null);
       case Fact.CommandRequested f -> isVisible(f) ? f : null;
       case Fact.CommandCompleted f ->
           own.contains(f.id()) ? new Fact.CommandCompleted(f.id(), redact(f.outcome())) : null;
@@ -146,7 +163,8 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
       case Fact.MessageSent f -> unlessFrozen(f.from(), f);
       case Fact.MessageAnswered f -> unlessFrozen(f.from(), f);
       case Fact.MessageUnanswered f -> unlessFrozen(f.from(), f);
-      case Fact.ReplicaDigest f -> unlessFrozen(f.node(), f);
+      case Fact.ReplicaDigest f -> hidesComparisons ? null : unlessFrozen(f.node(), f);
+      case Fact.ReplicasDiffer _, Fact.KeysDiffer _ -> hidesComparisons ? null : fact;
       case Fact.Traffic f -> filterTraffic(f);
       case Fact.Suspicions f -> filterSuspicions(f);
 
@@ -177,8 +195,6 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
           Fact.NodeQuarantined _,
           Fact.JournalRecords _,
           Fact.ReplicasAgree _,
-          Fact.ReplicasDiffer _,
-          Fact.KeysDiffer _,
           Fact.RepairChanged _,
           Fact.RepairWaiting _,
           Fact.StateReceived _,
@@ -223,8 +239,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
 
   /**
    * Whether a logbook entry is visible: the trainee's own entries and those meant for the trainee
-   * are. Automatic responses to alarms are hidden. So is the start of the drill, which names the
-   * drill and contains its malfunctions.
+   * are. Automatic responses to alarms are hidden.
    */
   private boolean isVisible(Fact.CommandRequested asked) {
     return isAnnounced(asked)

@@ -92,7 +92,8 @@ class AlarmDataExtractorTest {
             List.of(),
             SurroundingsView.NONE.certificates(),
             Set.of(),
-            null);
+            null,
+            false);
     Fact told = new Fact.ReplicaDigest(NodeId.of(1), 7, "00");
     AlarmEngine desk =
         AlarmEngine.BLANK.next(new FactRecord(1, 1_000, "test", null, told), bad).desk();

@@ -62,7 +62,7 @@ class DrillControllerTest {
     assertThat(desk.entries().getLast().own()).isTrue();
     assertThat(desk.entries().getFirst().best()).isNull();
     desk.start(desk.entries().getLast().drill(), 9);
-    desk.startBlind(4);
+    desk.choose(BlindDrill.drill(), 4);
     assertThat(opened).containsExactly("mine 9", "blind 4");
   }
 

@@ -237,7 +237,7 @@ class DrillSessionTest {
   }
 
   private void hold(boolean on) {
-    session.hold(on);
+    session.clock().hold(on);
     until("the hold", () -> session.reducer().isHeld() == on);
   }
 
@@ -293,7 +293,7 @@ class DrillSessionTest {
 
   @Test
   void drillDoesNotStartDuringHold() {
-    session.hold(true);
+    session.clock().hold(true);
     cluster.start();
     until("the hold", () -> session.reducer().isHeld());
 

@@ -287,7 +287,10 @@ final class ModelTrainee implements FactListener {
     if (raised.contains(AlarmKind.LEADER_FLAPPING)) {
       say(MalfunctionKind.LEADER_FLAPPING, List.of());
     }
-    if (seen.hasDifferentDigests() && seen.service().leaderReady() && once("compare", 6)) {
+    boolean isConcealed = session.drill().conceals() != Concealment.NOTHING;
+    if ((isConcealed || seen.hasDifferentDigests())
+        && seen.service().leaderReady()
+        && once("compare", 6)) {
       cluster.submit(new OperatorCommand.CompareReplicas(), Actor.OPERATOR);
     }
     double rate = seen.client().acknowledgedPerSecond() + seen.client().refusedPerSecond();

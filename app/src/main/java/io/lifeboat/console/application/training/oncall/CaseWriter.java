@@ -1,0 +1,89 @@
+package io.lifeboat.console.application.training.oncall;
+
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.cluster.scenario.Fields;
+import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.text.BilingualText;
+import io.lifeboat.console.application.text.OnCallMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillParser;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Rewrites a drill's file for a trainee on call. The recording holds the result, and so scores
+ * itself.
+ */
+final class CaseWriter {
+
+  private static final Pattern NODE = Pattern.compile("\\bn([1-9])\\b");
+  private static final String COMPLAINT = "complaint";
+  private static final int MAX_DELAY_MS = 12_000;
+
+  private CaseWriter() {}
+
+  static boolean hasComplaint(Drill source) {
+    return JsonMappers.ONE_LINE.readTree(source.text()).has(COMPLAINT);
+  }
+
+  static Drill write(Drill source, long seed) {
+    SplittableRandom random = new SplittableRandom(seed).split().split();
+    String text = permuteNodes(source, random);
+    ObjectNode file = (ObjectNode) JsonMappers.ONE_LINE.readTree(text);
+    delay(file, random.nextInt(MAX_DELAY_MS));
+    String id = OnCall.idOf(source);
+    try {
+      Fields fields = Fields.open(id, Located.parse(id, text), FileError.A_DRILL.of());
+      BilingualText complaint = BilingualText.read(id, fields, COMPLAINT, BilingualText.MAX_CHARS);
+      file.put("id", id).put("conceal", "cause");
+      file.set("title", BilingualText.of(Text.of(OnCallMsg.REVEALED, source.title())).toJson());
+      file.set(
+          "story",
+          BilingualText.of(Text.of(OnCallMsg.STORY, complaint, String.valueOf(seed))).toJson());
+      file.set("tasks", NeutralTasks.of(DrillParser.parse(id, text), seed));
+      // The tasks for which the steps of the cure waited are gone.
+      file.path("cure")
+          .findParents("task")
+          .forEach(step -> ((ObjectNode) step).put("task", NeutralTasks.RECOVERY));
+      file.withObjectProperty("limits").put("timeMs", NeutralTasks.TIME_MS);
+      return DrillParser.parse(id, file.toString());
+    } catch (BadScenarioException e) {
+      throw new IllegalStateException(id, e);
+    }
+  }
+
+  /** Hints and lessons name nodes too. Members that join later keep their names. */
+  private static String permuteNodes(Drill source, SplittableRandom random) {
+    List<Integer> numbers =
+        new ArrayList<>(IntStream.rangeClosed(1, source.beginning().nodes()).boxed().toList());
+    Collections.shuffle(numbers, random);
+    return NODE.matcher(source.text())
+        .replaceAll(
+            node -> {
+              int index = Integer.parseInt(node.group(1)) - 1;
+              return index < numbers.size() ? "n" + numbers.get(index) : node.group();
+            });
+  }
+
+  private static void delay(ObjectNode file, int ms) {
+    for (String section : List.of("malfunctions", "cure", "incident")) {
+      file.path(section).findParents("atMs").forEach(step -> add(step, "atMs", ms));
+    }
+    add(file.path("incident"), "durationMs", ms);
+  }
+
+  private static void add(JsonNode parent, String field, int ms) {
+    if (parent instanceof ObjectNode object) {
+      object.put(field, object.path(field).asLong() + ms);
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package io.lifeboat.console.application.training.oncall;
+
+import io.lifeboat.console.application.training.drill.BlindDrill;
+import io.lifeboat.console.application.training.drill.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.Debrief;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillHistory;
+import io.lifeboat.console.application.training.incident.BuiltInIncidents;
+import io.lifeboat.console.application.training.incident.Incident;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/** Draws one of the built-in drills and incidents that have a customer's complaint. */
+public final class OnCall {
+
+  /** The name on the command line. */
+  public static final String NAME = "on-call";
+
+  private OnCall() {}
+
+  /** The case of a seed, which is the same for every trainee. */
+  public static Drill draw(long seed) {
+    return CaseWriter.write(sourceOf(seed), seed);
+  }
+
+  /** Whether {@link #draw} made this drill. */
+  public static boolean hasDrawn(Drill drill) {
+    return drill.isOnCall() && drill.id().startsWith(NAME + "-");
+  }
+
+  /** Starts a case that suits the trainee's results. */
+  public static void start(DrillController desk) {
+    long seed = preferredSeed(DrillController.randomSeed(), desk.results().done(), desk.name());
+    desk.choose(draw(seed), seed);
+  }
+
+  /** Follows a debrief with different faults: another case, or the same drill with a new seed. */
+  public static void startOther(DrillController desk) {
+    Debrief last = desk.debrief();
+    if (last != null && hasDrawn(last.drill())) {
+      start(desk);
+    } else {
+      desk.repeat(false);
+    }
+  }
+
+  /**
+   * Returns the first seed from {@code first} on whose case the trainee has passed least often, on
+   * call or as a drill.
+   *
+   * @param trainee empty to count the results of all names
+   */
+  public static long preferredSeed(long first, List<DrillHistory.Attempt> history, String trainee) {
+    List<String> passed =
+        history.stream()
+            .filter(DrillHistory.Attempt::wasPassed)
+            .filter(each -> trainee.isEmpty() || each.name() == null || trainee.equals(each.name()))
+            .map(DrillHistory.Attempt::drill)
+            .toList();
+    int least = sources().stream().mapToInt(each -> countPasses(each, passed)).min().orElseThrow();
+    long seed = first;
+    while (countPasses(sourceOf(seed), passed) > least) {
+      seed++;
+    }
+    return seed;
+  }
+
+  private static int countPasses(Drill source, List<String> passed) {
+    return Collections.frequency(passed, source.id()) + Collections.frequency(passed, idOf(source));
+  }
+
+  static String idOf(Drill source) {
+    return NAME + "-" + source.id();
+  }
+
+  /** The generator is split, because the same seed also draws the case's malfunctions. */
+  private static Drill sourceOf(long seed) {
+    return sources().get(new SplittableRandom(seed).split().nextInt(sources().size()));
+  }
+
+  static List<Drill> sources() {
+    return Holder.SOURCES;
+  }
+
+  private static final class Holder {
+    static final List<Drill> SOURCES =
+        Stream.of(
+                BuiltInDrills.NAMES.stream().map(BuiltInDrills::load),
+                BuiltInIncidents.all().stream().map(Incident::drill),
+                Stream.of(BlindDrill.drill()))
+            .flatMap(drills -> drills)
+            .filter(CaseWriter::hasComplaint)
+            .toList();
+  }
+}

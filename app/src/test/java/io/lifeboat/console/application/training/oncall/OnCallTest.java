@@ -1,0 +1,101 @@
+package io.lifeboat.console.application.training.oncall;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.classroom.ClassFormatter;
+import io.lifeboat.console.application.classroom.ClassPlan;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillHistory;
+import io.lifeboat.console.application.training.drill.Malfunction;
+import io.lifeboat.console.application.training.incident.BuiltInIncidents;
+import io.lifeboat.console.application.training.incident.IncidentParser;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class OnCallTest {
+
+  @Test
+  void seedFixesCaseAndSeedsReachAllCases() {
+    assertThat(OnCall.draw(-5).text()).isEqualTo(OnCall.draw(-5).text());
+    assertThat(LongStream.range(0, 200).mapToObj(seed -> OnCall.draw(seed).id()).distinct())
+        .hasSameSizeAs(OnCall.sources())
+        .contains("on-call-blind", "on-call-half-dead-switch", "on-call-the-leader-dies");
+  }
+
+  @Test
+  void casesLookAlikeAndKeepTheirLessons() throws Exception {
+    Set<Object> looks = new HashSet<>();
+    for (Drill source : OnCall.sources()) {
+      Drill drawn = CaseWriter.write(source, 3);
+      looks.add(
+          List.of(
+              drawn.titleWhilePlayed(),
+              drawn.limits(),
+              drawn.tasks().stream()
+                  .map(task -> List.of(task.cue(), task.points(), task.withinMs()))
+                  .toList()));
+      assertThat(drawn.story().english()).doesNotContainPattern("n[1-9]");
+      assertThat(drawn.title().chinese()).contains(source.title().chinese());
+      assertThat(IncidentParser.parse(drawn.id(), drawn).isPresent())
+          .isEqualTo(source.isIncident());
+    }
+    assertThat(looks).hasSize(1);
+  }
+
+  @Test
+  void seedVariesNodeAndTime() {
+    Drill source = BuiltInIncidents.load("empty-disk").drill();
+    List<Malfunction> drawn =
+        LongStream.range(0, 20)
+            .mapToObj(seed -> CaseWriter.write(source, seed).selectMalfunctions(seed).getFirst())
+            .toList();
+    assertThat(drawn.stream().map(Malfunction::atMs).distinct()).hasSizeGreaterThan(10);
+    assertThat(drawn).allMatch(each -> each.steps().getLast().atMs() == each.atMs() + 4_000);
+    assertThat(
+            LongStream.range(0, 20)
+                .mapToObj(
+                    seed ->
+                        JsonMappers.ONE_LINE
+                            .readTree(CaseWriter.write(source, seed).text())
+                            .at("/malfunctions/0/steps/0/target")
+                            .asString()))
+        .containsOnly("n1", "n2", "n3");
+  }
+
+  @Test
+  void drawsEveryCaseBeforeRepeatingPassedOne() {
+    List<DrillHistory.Attempt> history = new ArrayList<>();
+    for (int i = 0; i < OnCall.sources().size(); i++) {
+      history.add(attempt(OnCall.draw(OnCall.preferredSeed(1, history, "Ada")).id(), true));
+    }
+    assertThat(history).doesNotHaveDuplicates();
+    assertThat(OnCall.preferredSeed(1, history, "Ada")).isEqualTo(1);
+    assertThat(OnCall.preferredSeed(1, history.subList(0, 1), "Bo")).isEqualTo(1);
+    assertThat(OnCall.preferredSeed(1, List.of(attempt(OnCall.draw(1).id(), false)), "Ada"))
+        .isEqualTo(1);
+  }
+
+  @Test
+  void classSeesTitleOnlyAfterTheRound() {
+    Messages english = Messages.strict(Language.ENGLISH);
+    for (Drill drill : List.of(OnCall.draw(1), BuiltInIncidents.load("empty-disk").drill())) {
+      ClassPlan.Round round = new ClassPlan.Round(1, drill, 1, Set.of());
+      assertThat(english.format(ClassFormatter.round(round, new ClassPlan(List.of(round), 0))))
+          .startsWith("On call")
+          .doesNotContain(drill.title().english());
+      assertThat(english.format(ClassFormatter.round(round, new ClassPlan(List.of(round), 1))))
+          .contains(drill.title().english());
+    }
+  }
+
+  private static DrillHistory.Attempt attempt(String drill, boolean passed) {
+    return new DrillHistory.Attempt("", drill, 1, 50, 50, "done", null, null, null, "Ada", passed);
+  }
+}
