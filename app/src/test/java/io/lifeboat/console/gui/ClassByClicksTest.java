@@ -11,11 +11,13 @@ import io.lifeboat.console.application.classroom.Roster;
 import io.lifeboat.console.application.classroom.TraineeProgress;
 import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.RecordedScore;
+import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.bootstrap.ConsoleApplication;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -89,6 +91,33 @@ class ClassByClicksTest extends ClassConsoleTest {
       await("the trainee", () -> textOf("class-summary").startsWith("1 of 1"));
       assertThat(JoinLine.parse(textOf("class-line"))).contains(line);
       await("the focus", () -> find("class-drill").equals(stage().getScene().getFocusOwner()));
+    }
+  }
+
+  @Test
+  void pageHidesTitlesWhileClassPlays() throws Exception {
+    try (var _ = trainee(openClass(), "Ada")) {
+      await("the name", () -> textOf("class-names").equals("Ada"));
+      ComboBox<?> list = (ComboBox<?>) find("class-drill");
+      await("the drills", () -> !list.getItems().isEmpty());
+      onFx(
+          () -> {
+            list.getSelectionModel().selectLast();
+            ((TextField) find("class-seed")).setText("42");
+            return null;
+          });
+      click("class-start");
+      await("the case", () -> orders.contains(OnCall.draw(42).id()));
+      await(
+          "the round",
+          () -> isThere("class-state") && textOf("class-state").equals("On call · seed 42"));
+
+      focus("class-drill");
+      press(KeyCode.UP);
+      await("the choice", () -> list.getButtonCell().getText().equals("A majority on one host"));
+      click("class-start");
+      await("no title", () -> list.getButtonCell().getText().equals("On call: a real incident"));
+      assertThat(textOf("class-state")).startsWith("On call: a real incident");
     }
   }
 

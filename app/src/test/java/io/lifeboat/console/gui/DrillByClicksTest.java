@@ -192,7 +192,7 @@ class DrillByClicksTest extends GuiTest {
     restore(killed);
     until("the debrief", () -> isThere("debrief-total"));
     shot("on-call-debrief");
-    assertThat(textOf("frame-title")).isEqualTo("On call: Respond to your first alarm");
+    assertThat(textOf("debrief-title")).isEqualTo("On call: Respond to your first alarm");
     assertThat(textOf("frame-task")).startsWith("Passed").contains("paused");
   }
 

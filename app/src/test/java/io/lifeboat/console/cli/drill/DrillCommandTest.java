@@ -56,6 +56,17 @@ class DrillCommandTest extends ConsoleCommandTest {
   }
 
   @Test
+  void onCallPrintsSeedThatRepeatsTheCase() {
+    assertThat(execute("drill", "on-call")).isEqualTo(OPENED);
+    String seed = String.valueOf(opened.getFirst().drill().seed());
+    assertThat(out.toString()).contains("on-call --seed " + seed);
+
+    assertThat(execute("drill", "on-call", "--seed", seed)).isEqualTo(OPENED);
+    assertThat(opened.getLast().drill().drill().text())
+        .isEqualTo(opened.getFirst().drill().drill().text());
+  }
+
+  @Test
   void listsAllDrillsWithGrade() {
     assertThat(execute("drills", "--lang", "en")).isZero();
     assertThat(out.toString().lines())

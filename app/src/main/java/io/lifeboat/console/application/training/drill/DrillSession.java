@@ -465,7 +465,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         drill.id(),
         seed,
         drill.grade(),
-        shown == Phase.OVER ? drill.title() : drill.titleWhilePlayed(),
+        shown == Phase.OVER && !drill.isOnCall() ? drill.title() : drill.titleWhilePlayed(),
         drill.story(),
         drill.limits().timeMs(),
         drill.passPercent(),

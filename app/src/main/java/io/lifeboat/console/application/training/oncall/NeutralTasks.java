@@ -38,9 +38,7 @@ final class NeutralTasks {
     recover.set("cue", words(OnCallMsg.RECOVER).put("after", "diagnose"));
     recover.set(
         "standard", recovery(source, seed).put("heldMs", HELD_MS).put("withinMs", WITHIN_MS));
-    recover.set(
-        "hints",
-        hints(source, asked -> asked.isRecovery() || asked instanceof Standard.QueueShort));
+    recover.set("hints", hints(source, Standard::isRecovery));
 
     ObjectNode data = task("data", OTHER_POINTS, OnCallMsg.DATA_MET, OnCallMsg.DATA_NOT_MET);
     data.set("cue", words(OnCallMsg.DATA).put("atMs", 0));
@@ -48,11 +46,9 @@ final class NeutralTasks {
     return JsonMappers.ONE_LINE.createArrayNode().add(cause).add(recover).add(data);
   }
 
-  /** The margin says nothing about an overload, a wrong value or a bad link. */
+  /** The margin says nothing about a wrong value or a bad link. */
   private static ObjectNode recovery(Drill source, long seed) {
-    if (source.tasks().stream().anyMatch(task -> task.standard() instanceof Standard.QueueShort)) {
-      return standard("queue-short");
-    }
+
     if (source.selectMalfunctions(seed).stream()
         .allMatch(
             each ->
