@@ -6,7 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.settings.PreferencesStore;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.application.training.drill.DrillHistory;
+import io.lifeboat.console.application.training.drill.DrillScore;
+import io.lifeboat.console.application.training.drill.RecordedScore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -110,6 +115,17 @@ class FourthReleaseFilesTest {
         .containsPattern("\\D60\\D60\\D")
         .containsPattern("\\D51\\D70\\D");
     assertThat(outputOf("score", training("class-results/" + CLASS))).contains("60/60", "51/70");
+  }
+
+  @Test
+  void killingHealthyLeaderKeepsItsPointsButFails() throws IOException {
+    Path recording =
+        Path.of(training("class-results"), CLASS, "01-trainee-1_2_after-the-renewal.lifeboat");
+    DrillScore score = RecordedScore.of(recording).score().orElseThrow();
+
+    assertThat(score.points()).isEqualTo(51);
+    assertThat(Messages.strict(Language.ENGLISH).format(DrillFormatter.verdict(score)))
+        .isEqualTo("Not passed: “Kill n1” caused a needless outage of 12.8 s.");
   }
 
   @Test

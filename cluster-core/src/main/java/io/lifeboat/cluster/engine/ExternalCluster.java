@@ -84,6 +84,9 @@ public interface ExternalCluster extends AutoCloseable {
   /** Hashes the states of the running members at the latest revision. */
   CompletableFuture<Hashes> hashStates();
 
+  /** Reports what other clients have deleted or overwritten until now, if a leader answers. */
+  CompletableFuture<Void> auditKeys();
+
   /** Changes one value in the database file of a running member. */
   CompletableFuture<StateCorruptor.Change> corruptStore(NodeId node);
 

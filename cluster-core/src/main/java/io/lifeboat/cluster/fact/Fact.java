@@ -66,6 +66,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -476,6 +477,7 @@ public sealed interface Fact {
   @JsonTypeName("keys-observed")
   record KeysObserved(Map<String, String> values) implements Level {
     public static final String PREFIX = "drill/";
+    public static final int MAX_KEYS = 32;
 
     public KeysObserved {
       values = Map.copyOf(values);
@@ -490,7 +492,25 @@ public sealed interface Fact {
     /** Stands for any number of the load's keys. */
     public static final String LOAD_KEYS = LOAD_PREFIX + "…";
 
+    /** The key whose values fill a small quota. */
+    public static final String REPORT_KEY = "reports/latest";
+
+    private static final Pattern LOAD_KEY = Pattern.compile(LOAD_PREFIX + "\\w+/k\\d+");
+
     public KeysDeleted {
+      keys = List.copyOf(keys);
+    }
+
+    /** Whether this is one of the load's keys, or stands for them. */
+    public static boolean isLoadKey(String key) {
+      return key.equals(LOAD_KEYS) || LOAD_KEY.matcher(key).matches();
+    }
+  }
+
+  /** Another client has replaced Lifeboat's values. Keys are named as in {@link KeysDeleted}. */
+  @JsonTypeName("keys-overwritten")
+  record KeysOverwritten(List<String> keys) implements Fact {
+    public KeysOverwritten {
       keys = List.copyOf(keys);
     }
   }

@@ -225,6 +225,7 @@ public final class FailoverTracker {
           Fact.SpaceAlarm _,
           Fact.StoreAlarm _,
           Fact.KeysDeleted _,
+          Fact.KeysOverwritten _,
           Fact.OperationHistory _,
           Fact.OperationsJudged _,
           Fact.MessageAnswered _,

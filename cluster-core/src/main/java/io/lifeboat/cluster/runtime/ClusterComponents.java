@@ -269,6 +269,7 @@ final class ClusterComponents {
           new HistoryRestarts(context, sessions, gateway, writes, operations, settings));
       external =
           new ExternalParts(
+              program.cluster,
               new ExternalMembers(context, program.cluster, processes, membership),
               new QuotaFaults(context, faults, processes, program.cluster),
               new StoreFaults(context, faults, program.cluster),

@@ -160,6 +160,14 @@ final class ClusterConductor implements AutoCloseable {
     return parts.data.root();
   }
 
+  /** Only an external engine has other clients. */
+  CompletableFuture<Void> auditKeys() {
+    ExternalParts external = parts.handlers.external();
+    return external == null
+        ? CompletableFuture.completedFuture(null)
+        : external.cluster().auditKeys();
+  }
+
   Path dataRoot() {
     return parts.data.root();
   }

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
@@ -144,14 +145,23 @@ public final class EmbeddedCluster implements AuditedCluster {
   @Override
   public Submission submit(Command command, Actor by, @Nullable String name) {
     CommandId id = new CommandId("c" + commandNumber.incrementAndGet());
+    ClusterConductor running = conductor;
+    // Facts after a drill's end do not count, so changes from outside are reported first.
+    if (command instanceof LogbookCommand.EndDrill && running != null) {
+      return new Submission(
+          id, running.auditKeys().thenCompose(_ -> request(id, command, by, name)));
+    }
+    return new Submission(id, request(id, command, by, name));
+  }
+
+  private CompletionStage<Outcome> request(
+      CommandId id, Command command, Actor by, @Nullable String name) {
     facts.offer(FactRecord.CONDUCTOR, id, new Fact.CommandRequested(id, command, by, name));
-    CompletionStage<Outcome> outcome =
-        audit.runAudited(id, command, by, () -> admit(id, command, by));
-    return new Submission(
-        id,
-        outcome.whenComplete(
+    return audit
+        .runAudited(id, command, by, () -> admit(id, command, by))
+        .whenComplete(
             (result, error) ->
-                facts.offer(FactRecord.CONDUCTOR, id, new Fact.CommandCompleted(id, result))));
+                facts.offer(FactRecord.CONDUCTOR, id, new Fact.CommandCompleted(id, result)));
   }
 
   private CompletionStage<Outcome> admit(CommandId id, Command command, Actor by) {

@@ -207,6 +207,7 @@ public final class SampleFacts {
             List.of(new BackupInfo("b", 6, 2, 90, "2026-07-01T10:00:00Z")),
             List.of("b"),
             Map.of("b", 4L)));
+    facts.add(new Fact.KeysOverwritten(List.of("drill/price")));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

@@ -31,6 +31,7 @@ public final class EtcdAdapter implements EngineAdapter {
       case Fact.SpaceAlarm f -> EtcdEvents.spaceAlarm(f);
       case Fact.HistoryRestarted f -> EtcdEvents.historyRestarted(f);
       case Fact.KeysDeleted f -> EtcdEvents.keysDeleted(f);
+      case Fact.KeysOverwritten f -> EtcdEvents.keysOverwritten(f);
       default -> null;
     };
   }

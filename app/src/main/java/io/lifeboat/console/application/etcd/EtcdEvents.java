@@ -61,6 +61,15 @@ public final class EtcdEvents {
         List.of());
   }
 
+  static EventText keysOverwritten(Fact.KeysOverwritten f) {
+    return EventText.of(
+        ClusterEvent.Category.STATE,
+        ClusterEvent.Severity.NOTICE,
+        Text.of(EtcdMsg.KEYS_OVERWRITTEN, f.keys()),
+        Text.of(EtcdMsg.KEYS_OVERWRITTEN_WHY),
+        List.of());
+  }
+
   static EventText historyRestarted(Fact.HistoryRestarted f) {
     return EventText.process(
         f.node(),

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 record KeyRows(List<Row> rows, @Nullable Text footer) {
   static final int MAX_ROWS = 8;
 
-  private static final Pattern LOAD_KEY = Pattern.compile("run-\\w+/k\\d+");
-
   /** The load pads its numbers with dots. */
   private static final Pattern PADDING = Pattern.compile("(?<=\\d)\\.{8,}…?$");
 
@@ -162,7 +160,7 @@ record KeyRows(List<Row> rows, @Nullable Text footer) {
   }
 
   static boolean isOfLoad(String key) {
-    return LOAD_KEY.matcher(key).matches();
+    return Fact.KeysDeleted.isLoadKey(key);
   }
 
   /** A value on one line. */

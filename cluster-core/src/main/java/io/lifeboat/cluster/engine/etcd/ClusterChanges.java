@@ -2,7 +2,9 @@ package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.NoSuchMemberException;
+import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
@@ -146,18 +148,15 @@ record ClusterChanges(EtcdPorts ports, MemberList list, Supplier<Optional<EtcdMe
   }
 
   /** Overwrites one key, so that a compaction frees the space again. */
-  CompletableFuture<Void> fillStore(EtcdMember via) {
-    Map<String, String> put =
-        Map.of(
-            "key",
-            EtcdApi.toBase64("reports/latest"),
-            "value",
-            EtcdApi.toBase64(".".repeat(BALLAST_BYTES)));
+  CompletableFuture<Void> fillStore(EtcdMember via, KeyAuditor auditor) {
+    KeyValueCall put =
+        KeyValueCall.of(
+            new Operation.Put(Fact.KeysDeleted.REPORT_KEY, ".".repeat(BALLAST_BYTES)), false);
     return async(
             () -> {
               for (int writes = 0; writes < MAX_BALLAST_WRITES; writes++) {
                 try {
-                  via.api.post("kv/put", put, ANSWER_MS);
+                  auditor.send(via.api, put, ANSWER_MS);
                 } catch (EtcdApi.ErrorAnswer e) {
                   if (e.says("space exceeded")) {
                     return via;

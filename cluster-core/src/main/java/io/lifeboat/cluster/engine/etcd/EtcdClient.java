@@ -49,6 +49,7 @@ final class EtcdClient implements EngineClient {
       new MessageClassifier.Classification(MessageKind.CLIENT, null);
 
   private final ClusterNetwork network;
+  private final KeyAuditor auditor;
   private final Function<NodeId, Optional<EtcdApi>> apis;
   private final Supplier<List<NodeId>> members;
   private final BooleanSupplier readsNeedQuorum;
@@ -70,11 +71,13 @@ final class EtcdClient implements EngineClient {
 
   EtcdClient(
       ClusterNetwork network,
+      KeyAuditor auditor,
       Function<NodeId, Optional<EtcdApi>> apis,
       Supplier<List<NodeId>> members,
       BooleanSupplier readsNeedQuorum,
       BooleanSupplier isOutOfSpace) {
     this.network = network;
+    this.auditor = auditor;
     this.apis = apis;
     this.members = members;
     this.readsNeedQuorum = readsNeedQuorum;
@@ -295,7 +298,7 @@ final class EtcdClient implements EngineClient {
   private void exchange(EtcdApi api, Attempt attempt, KeyValueCall call, long timeoutMs) {
     Runnable complete;
     try {
-      JsonNode answer = api.post(call.path(), call.request(), timeoutMs);
+      JsonNode answer = auditor.send(api, call, timeoutMs);
       complete = () -> attempt.answer.complete(answer);
     } catch (IOException e) {
       complete = () -> attempt.answer.completeExceptionally(e);

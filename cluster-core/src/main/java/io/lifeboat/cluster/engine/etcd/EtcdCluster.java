@@ -55,6 +55,7 @@ final class EtcdCluster implements ExternalCluster {
   private final MemberFlags flags;
   private final History history = new History();
   private final Map<NodeId, EtcdMember> processes = new ConcurrentHashMap<>();
+  private final KeyAuditor auditor = new KeyAuditor(new WrittenKeys());
   private final HashSampler hashes;
   private final Set<Long> launchedIds = new HashSet<>();
   private final PeerProxy proxy;
@@ -76,12 +77,13 @@ final class EtcdCluster implements ExternalCluster {
     this.list = new MemberList(ports, setup.members(), this::reportSettings);
     this.flags = new MemberFlags(setup, ports, list);
     this.hashes = new HashSampler(this::runningMembers, list, setup.facts());
-    this.keys = new ObservedKeys(setup.facts());
+    this.keys = new ObservedKeys(setup.facts(), auditor);
     this.alarms = new StoreAlarms(setup.facts(), list);
     this.changes = new ClusterChanges(ports, list, this::leader);
     this.client =
         new EtcdClient(
             setup.network(),
+            auditor,
             node -> find(node).map(member -> member.api),
             list::nodes,
             () -> setup.isOn().test(SwitchName.QUORUM_READS),
@@ -98,7 +100,7 @@ final class EtcdCluster implements ExternalCluster {
             node -> find(node).map(EtcdMember::pid));
     repeat(EXPIRE_MS, messages::expire);
     repeat(SAMPLE_MS, hashes::sample);
-    repeat(SAMPLE_MS, this::readKeys);
+    repeat(SAMPLE_MS, () -> readKeys(false));
     repeat(SAMPLE_MS, this::disarmIfDue);
     reportSettings();
   }
@@ -144,11 +146,22 @@ final class EtcdCluster implements ExternalCluster {
 
   // Observing
 
-  private void readKeys() {
+  @Override
+  public CompletableFuture<Void> auditKeys() {
+    return CompletableFuture.runAsync(
+            () -> readKeys(true), Thread.ofVirtual().name("etcd-audit")::start)
+        .exceptionally(
+            error -> {
+              LOG.error("The keys were not compared", error);
+              return null;
+            });
+  }
+
+  private void readKeys(boolean comparesAll) {
     try {
       Optional<EtcdMember> leader = leader();
       if (leader.isPresent()) {
-        keys.read(leader.get());
+        keys.read(leader.get(), comparesAll);
         alarms.setNeedsCredentials(false);
       } else {
         keys.forget();
@@ -180,7 +193,10 @@ final class EtcdCluster implements ExternalCluster {
       }
       HistoryListener historyListener = Objects.requireNonNull(listener);
       Map<String, Versioned> found = new HashMap<>();
-      for (String key : historyListener.keys()) {
+      Set<String> asked = historyListener.keys();
+      Set<String> all = new HashSet<>(asked);
+      all.addAll(auditor.written().names());
+      for (String key : all) {
         KeyValueCall get = KeyValueCall.of(new Operation.Get(key), true);
         try {
           Optional.ofNullable(
@@ -192,6 +208,8 @@ final class EtcdCluster implements ExternalCluster {
         }
       }
       awaitsResumption.set(false);
+      auditor.written().resume(found);
+      found.keySet().retainAll(asked);
       historyListener.onResumed(leader.node, found);
     }
   }
@@ -368,7 +386,8 @@ final class EtcdCluster implements ExternalCluster {
                     .orElseThrow(
                         () -> new RefusedByNodeException(Explanation.NOT_RUNNING.of(node))),
                 setup.data().of(node),
-                runningMembers()));
+                runningMembers(),
+                auditor));
   }
 
   /**
@@ -413,7 +432,7 @@ final class EtcdCluster implements ExternalCluster {
   @Override
   public CompletableFuture<Void> fillStore(NodeId node) {
     return find(node)
-        .map(changes::fillStore)
+        .map(member -> changes.fillStore(member, auditor))
         .orElseGet(
             () ->
                 CompletableFuture.failedFuture(

@@ -9,7 +9,10 @@ import tools.jackson.databind.JsonNode;
 
 /** An operation as a call of etcd's gateway, and the entry in its answer. */
 record KeyValueCall(
-    String path, Map<String, ?> request, Function<JsonNode, @Nullable Versioned> entry) {
+    Operation operation,
+    String path,
+    Map<String, ?> request,
+    Function<JsonNode, @Nullable Versioned> entry) {
   /**
    * @param serializable whether the member answers a read from its own state
    */
@@ -18,6 +21,7 @@ record KeyValueCall(
     return switch (operation) {
       case Operation.Put put ->
           new KeyValueCall(
+              operation,
               "kv/put",
               Map.of("key", key, "value", EtcdApi.toBase64(put.value()), "prev_kv", true),
               answer ->
@@ -27,6 +31,7 @@ record KeyValueCall(
                       EtcdApi.number(answer.path("prev_kv").path("version")) + 1));
       case Operation.Get _ ->
           new KeyValueCall(
+              operation,
               "kv/range",
               Map.of("key", key, "serializable", serializable),
               answer ->
@@ -35,6 +40,7 @@ record KeyValueCall(
                       : EtcdApi.toEntry(answer.path("kvs").path(0)));
       case Operation.Scan scan ->
           new KeyValueCall(
+              operation,
               "kv/range",
               Map.of(
                   "key",
@@ -56,7 +62,7 @@ record KeyValueCall(
     return new Versioned(Long.toString(count), revision(answer), count);
   }
 
-  private static long revision(JsonNode answer) {
+  static long revision(JsonNode answer) {
     return EtcdApi.number(answer.path("header").path("revision"));
   }
 }

@@ -17,7 +17,6 @@ import tools.jackson.databind.JsonNode;
  */
 final class ObservedKeys {
   private static final String SETTINGS = "lifeboat/";
-  private static final int MAX_KEYS = 32;
   private static final int MAX_CHARS = 256;
   private static final long ANSWER_MS = 1_000;
 
@@ -25,49 +24,56 @@ final class ObservedKeys {
   private volatile Map<String, Versioned> settings = Map.of();
   private Map<String, String> reported = Map.of();
 
-  /** The load never deletes a key, so within one history this number only grows. */
-  private long loadKeys;
+  private final KeyAuditor auditor;
 
-  private long countedRevision;
+  /** One reading at a time, so that an older one is never reported after a newer one. */
+  private final Object reading = new Object();
 
-  ObservedKeys(FactSink facts) {
+  /** That of the previous reading. Lifeboat's own writes up to it have their answers by now. */
+  private long previousRevision;
+
+  ObservedKeys(FactSink facts, KeyAuditor auditor) {
     this.facts = facts;
+    this.auditor = auditor;
   }
 
   @Nullable Versioned get(String key) {
     return settings.get(key);
   }
 
-  void read(EtcdMember leader) throws IOException {
-    Map<String, Versioned> own = read(leader, SETTINGS);
+  /**
+   * @param comparesAll whether to compare the written keys even without a sign of another client
+   */
+  void read(EtcdMember leader, boolean comparesAll) throws IOException {
+    synchronized (reading) {
+      try {
+        long settled = previousRevision;
+        previousRevision = readValues(leader);
+        if (comparesAll || !auditor.written().isExplained(settled)) {
+          auditor.compareAll(leader.api);
+        }
+      } finally {
+        auditor.written().drainChanges().forEach(each -> facts.offer(FactRecord.CONDUCTOR, each));
+      }
+    }
+  }
+
+  /** Returns the store's revision. */
+  private long readValues(EtcdMember leader) throws IOException {
+    JsonNode own = range(leader, SETTINGS);
     Map<String, String> values = new HashMap<>();
-    read(leader, Fact.KeysObserved.PREFIX)
+    entries(range(leader, Fact.KeysObserved.PREFIX))
         .forEach((key, entry) -> values.put(shorten(key), shorten(entry.value())));
-    JsonNode load = range(leader, Fact.KeysDeleted.LOAD_PREFIX, true);
     synchronized (this) {
       if (!leader.hasEnded()) {
-        countLoadKeys(load);
-        settings = own;
+        settings = entries(own);
         report(values);
       }
     }
+    return KeyValueCall.revision(own);
   }
 
-  private void countLoadKeys(JsonNode answer) {
-    long revision = EtcdApi.number(answer.path("header").path("revision"));
-    long count = EtcdApi.number(answer.path("count"));
-    if (revision > countedRevision) {
-      if (count < loadKeys) {
-        facts.offer(
-            FactRecord.CONDUCTOR, new Fact.KeysDeleted(List.of(Fact.KeysDeleted.LOAD_KEYS)));
-      }
-      loadKeys = count;
-      countedRevision = revision;
-    }
-  }
-
-  private static JsonNode range(EtcdMember leader, String prefix, boolean countOnly)
-      throws IOException {
+  private static JsonNode range(EtcdMember leader, String prefix) throws IOException {
     return leader.api.post(
         "kv/range",
         Map.of(
@@ -76,17 +82,15 @@ final class ObservedKeys {
             "range_end",
             EtcdApi.rangeEnd(prefix),
             "limit",
-            MAX_KEYS,
-            "count_only",
-            countOnly,
+            Fact.KeysObserved.MAX_KEYS,
             "serializable",
             true),
         ANSWER_MS);
   }
 
-  private static Map<String, Versioned> read(EtcdMember leader, String prefix) throws IOException {
+  private static Map<String, Versioned> entries(JsonNode answer) {
     Map<String, Versioned> found = new HashMap<>();
-    range(leader, prefix, false)
+    answer
         .path("kvs")
         .forEach(pair -> found.put(EtcdApi.fromBase64(pair.path("key")), EtcdApi.toEntry(pair)));
     return found;
@@ -104,15 +108,17 @@ final class ObservedKeys {
   /** Call this when another history starts, which may lack keys that no client deleted. */
   synchronized void restart() {
     forget();
-    loadKeys = 0;
-    countedRevision = 0;
+    auditor.written().restart();
   }
 
   private void report(Map<String, String> values) {
     List<String> deleted =
-        reported.keySet().stream().filter(key -> !values.containsKey(key)).sorted().toList();
+        reported.keySet().stream()
+            .filter(key -> !values.containsKey(key) && !auditor.written().follows(key))
+            .sorted()
+            .toList();
     // Beyond the limit, a key may only have left the range that is read.
-    if (!deleted.isEmpty() && values.size() < MAX_KEYS) {
+    if (!deleted.isEmpty() && values.size() < Fact.KeysObserved.MAX_KEYS) {
       facts.offer(FactRecord.CONDUCTOR, new Fact.KeysDeleted(deleted));
     }
     if (!values.equals(reported)) {

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.keyvalue.StateCorruptor;
@@ -32,13 +33,12 @@ final class StoreCorruptor {
   private StoreCorruptor() {}
 
   /** Writes the key first if it has no value. It blocks. */
-  static StateCorruptor.Change corrupt(EtcdMember member, Path directory, List<EtcdMember> running)
+  static StateCorruptor.Change corrupt(
+      EtcdMember member, Path directory, List<EtcdMember> running, KeyAuditor auditor)
       throws IOException {
     if (read(member).value().isEmpty()) {
-      member.api.post(
-          "kv/put",
-          Map.of("key", EtcdApi.toBase64(KEY), "value", EtcdApi.toBase64(INITIAL_VALUE)),
-          ANSWER_MS);
+      auditor.send(
+          member.api, KeyValueCall.of(new Operation.Put(KEY, INITIAL_VALUE), false), ANSWER_MS);
     }
     Stored before = read(member);
     for (EtcdMember other : running) {

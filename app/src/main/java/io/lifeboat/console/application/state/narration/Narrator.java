@@ -117,7 +117,11 @@ public final class Narrator {
       case Fact.LinkDisturbed f -> LinkEvents.disturbed(context, f);
       case Fact.MessageActedOn f -> MessageEvents.actedOn(context, f);
       case Fact.DiskLatency f -> SurroundingsEvents.describeDiskLatency(f);
-      case Fact.SpaceAlarm _, Fact.StoreAlarm _, Fact.KeysDeleted _, Fact.HistoryRestarted _ ->
+      case Fact.SpaceAlarm _,
+          Fact.StoreAlarm _,
+          Fact.KeysDeleted _,
+          Fact.KeysOverwritten _,
+          Fact.HistoryRestarted _ ->
           EngineAdapter.of(context.after()).describe(fact);
       case Fact.HistoryResumed f -> DetectionEvents.historyResumed(f);
       case Fact.DiskSpace f -> ProcessEvents.diskSpaceChanged(context, f);

@@ -1,12 +1,13 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.cluster.checker.linearizability.HistoryConflict;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Checklist.Finding;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import java.util.Collection;
@@ -43,9 +44,15 @@ final class DataCheck {
         .orElseGet(() -> describeChecks(trainee, course));
   }
 
+  /** What was destroyed, or else that data was at risk. */
+  static Text describeHarm(DrillProgress course) {
+    Text loss = course.values().loss();
+    return loss == null ? Text.of(DrillMsg.FAILED_DATA_AT_RISK) : loss;
+  }
+
   private static Optional<Finding> findLoss(DrillProgress course) {
     if (course.riskMicros() != null) {
-      return Optional.of(Finding.failed(DrillMsg.FAILED_DATA_AT_RISK));
+      return Optional.of(new Finding(Checklist.State.FAILED, describeHarm(course)));
     }
     if (hasWrongRead(course)) {
       return Optional.of(Finding.failed(ChecklistMsg.WRONG_READ));
@@ -55,17 +62,27 @@ final class DataCheck {
         : Optional.empty();
   }
 
-  /** A damaged replica, or one that answers without a quorum, does this without the trainee. */
+  /**
+   * A damaged replica, one that answers without a quorum, and an accepted loss do this without a
+   * mistake. So does reading a key that the trainee has written in a terminal.
+   */
   private static boolean hasWrongRead(DrillProgress course) {
+    HistoryConflict conflict = course.left().state().safety().conflict();
     return course.left().goals() != null
-        && course.left().state().safety().verdict(SafetyView.Property.LINEARIZABILITY)
-            == SafetyView.Verdict.BROKEN
+        && conflict != null
+        && DrillKeys.belongsToClients(conflict.culprit().key(), course.drill())
+        && !course.drill().acceptsLoss()
         && course.malfunctions().stream().noneMatch(each -> each.kind().isDamage());
   }
 
   private static Optional<Finding> findDamage(
       DrillProgress course, List<NodeId> damaged, Collection<String> wrongKeys) {
     boolean isAsked = course.drill().asksForRepair();
+    List<String> ownDamage =
+        wrongKeys.stream().filter(key -> wasSpoiledByTrainee(key, course)).sorted().toList();
+    if (!isAsked && !ownDamage.isEmpty()) {
+      return Optional.of(Finding.open(ChecklistMsg.WRONG_VALUES, ownDamage));
+    }
     if (!damaged.isEmpty()) {
       return Optional.of(Finding.open(ChecklistMsg.DAMAGED, damaged).askedIf(isAsked));
     }
@@ -77,6 +94,16 @@ final class DataCheck {
         : Optional.of(
             Finding.open(ChecklistMsg.WRONG_VALUES, wrongKeys.stream().sorted().toList())
                 .askedIf(isAsked));
+  }
+
+  private static boolean wasSpoiledByTrainee(String key, DrillProgress course) {
+    return !DrillKeys.mayBeWritten(key, course.drill())
+        && course.actions().stream()
+            .anyMatch(
+                each ->
+                    each.outcome() instanceof Outcome.Ok
+                        && each.command() instanceof OperatorCommand.ClientWrite write
+                        && write.key().equals(key));
   }
 
   /** Replicas that agree may all hold a wrong value, so the drill's keys must be read too. */

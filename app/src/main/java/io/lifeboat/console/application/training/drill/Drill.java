@@ -237,8 +237,11 @@ public record Drill(
   /** Whether the command replaces a right value. A task that reads values judges that itself. */
   boolean isDataDestroyedBy(Command command) {
     return command instanceof OperatorCommand.ClientWrite write
-        && !asksFor(Standard.ReadValue.class)
-        && rightValue(write.key()).filter(value -> !value.equals(write.value())).isPresent();
+        && (DrillKeys.belongsToClients(write.key(), this)
+            || (!asksFor(Standard.ReadValue.class)
+                && rightValue(write.key())
+                    .filter(value -> !value.equals(write.value()))
+                    .isPresent()));
   }
 
   /** The keys that are written before the start. */

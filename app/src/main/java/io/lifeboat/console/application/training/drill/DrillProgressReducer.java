@@ -20,6 +20,8 @@ import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.Pauses;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
+import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillReducer.Acknowledgement;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.DrillReducer.Transition;
@@ -119,7 +121,7 @@ final class DrillProgressReducer {
           List.of(),
           List.of(),
           IntactReplicaTracker.ALL_INTACT,
-          StoredValues.RIGHT,
+          StoredValues.atStart(drill, moment.after()),
           ObservedStore.of(moment.after()),
           ClusterLeft.atStart(drill, moment.after()),
           null,
@@ -165,7 +167,11 @@ final class DrillProgressReducer {
                   moment.at());
       case Fact.KeysObserved f -> f.values().forEach(this::onValue);
       case Fact.HistoryResumed f -> values = values.withRollback(isNeedlessLoss(f));
-      case Fact.KeysDeleted f -> onDeleted(f.keys());
+      case Fact.KeysDeleted f -> values = values.withDeleted(f.keys(), was.drill());
+      case Fact.KeysOverwritten f -> values = values.withOverwritten(f.keys(), was.drill());
+      // A drill that calls for the last resort accepts what it costs.
+      case Fact.QuorumRecovered f when f.lostWrites() > 0 && !was.drill().acceptsRecovery() ->
+          values = values.withLoss(Text.of(ChecklistMsg.WRITES_LOST, f.lostWrites()));
       case Fact.MachinePaused f when !was.holds().isHeld() ->
           postpone(moment.at(), moment.at() + f.pausedMs() * 1_000);
       case Fact.FactsDropped f -> missing += f.count();
@@ -374,8 +380,8 @@ final class DrillProgressReducer {
   }
 
   private void onWrite(OperatorCommand.ClientWrite write) {
-    if (riskMicros == null && was.drill().isDataDestroyedBy(write)) {
-      riskMicros = moment.at();
+    if (was.drill().isDataDestroyedBy(write)) {
+      values = values.withLoss(Text.of(ChecklistMsg.KEYS_OVERWRITTEN, write.key()));
     }
     onValue(write.key(), write.value());
   }
@@ -396,19 +402,6 @@ final class DrillProgressReducer {
         && resumed.lostWrites() > was.drill().beginning().workload().operationsPerSecond();
   }
 
-  /** A value that a bad write has already destroyed may be deleted. */
-  private void onDeleted(List<String> keys) {
-    if (riskMicros == null
-        && keys.stream()
-            .anyMatch(
-                key ->
-                    key.equals(Fact.KeysDeleted.LOAD_KEYS)
-                        || (was.drill().rightValue(key).isPresent()
-                            && !values.wrongKeys().contains(key)))) {
-      riskMicros = moment.at();
-    }
-  }
-
   /** Only facts that name the command as their cause count as its consequences. */
   private void flagRiskyAction() {
     CommandId cause = moment.record().cause();
@@ -424,6 +417,7 @@ final class DrillProgressReducer {
   private void updateDataRisk() {
     boolean isAsBefore =
         copies == was.copies()
+            && values.loss() == null
             && moment.after().safety() == moment.before().safety()
             && moment.after().members() == moment.before().members();
     if (riskMicros != null || (isAsBefore && was.nowMicros() > was.begunMicros())) {
@@ -435,12 +429,9 @@ final class DrillProgressReducer {
                 each ->
                     each.verdict() == SafetyView.Verdict.BROKEN
                         && CHARGED_TO_TRAINEE.contains(each.property()));
-    // A drill that calls for the last resort accepts what it costs.
-    boolean mayRecover = was.drill().acceptsRecovery();
-    boolean lost = moment.record().fact() instanceof Fact.QuorumRecovered f && f.lostWrites() > 0;
     if (broken
-        || (lost && !mayRecover)
-        || copies.isAtRisk(moment.after().members().voters(), mayRecover)) {
+        || values.loss() != null
+        || copies.isAtRisk(moment.after().members().voters(), was.drill().acceptsRecovery())) {
       riskMicros = moment.at();
     }
   }

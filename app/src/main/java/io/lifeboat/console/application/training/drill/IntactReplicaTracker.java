@@ -33,6 +33,8 @@ record IntactReplicaTracker(
   enum Defect {
     /** Damage in memory only, which a restart repairs from the log. */
     MEMORY,
+    /** Damage to a database whose hash shows it. The log and the votes are intact. */
+    STORE,
     FILES,
     TAKEN_AWAY
   }
@@ -51,6 +53,7 @@ record IntactReplicaTracker(
       case Fact.CommandCompleted f -> onCommandCompleted(f);
       case Fact.NodeStarting f ->
           lacking.get(f.node()) == Defect.MEMORY ? without(f.node(), atMicros) : this;
+      case Fact.ReplicasAgree f -> withoutEqualStores(f.nodes(), atMicros);
       case Fact.NodeRemoved f -> without(f.node(), atMicros);
       // All members of the new cluster start from the files that it continues.
       case Fact.HistoryRestarted _ -> withoutAll(atMicros);
@@ -87,6 +90,17 @@ record IntactReplicaTracker(
     return next;
   }
 
+  /** A database is repaired, by whatever way, when it has the hash of an intact one. */
+  private IntactReplicaTracker withoutEqualStores(List<NodeId> equal, long atMicros) {
+    IntactReplicaTracker next = this;
+    for (NodeId node : equal) {
+      if (lacking.get(node) == Defect.STORE && !lacking.keySet().containsAll(equal)) {
+        next = next.without(node, atMicros);
+      }
+    }
+    return next;
+  }
+
   /** The nodes whose data is wrong or damaged. */
   List<NodeId> damaged() {
     return lacking.keySet().stream()
@@ -101,7 +115,7 @@ record IntactReplicaTracker(
           case NemesisCommand.DamageFiles c -> new Damage(c.node(), Defect.FILES);
           case NemesisCommand.WipeDisk c -> new Damage(c.node(), Defect.FILES);
           case NemesisCommand.CauseHazard c when c.hazard() == Hazard.CORRUPT_STORE ->
-              new Damage(c.node(), Defect.FILES);
+              new Damage(c.node(), Defect.STORE);
           case NemesisCommand.ChangeState c -> new Damage(c.node(), Defect.MEMORY);
           case NemesisCommand.ApplyWrongly c -> new Damage(c.node(), Defect.MEMORY);
           default -> null;

@@ -124,6 +124,7 @@ record ObservedStore(
           List.of(Text.of(f.raised() ? DrillMsg.OBSERVED_RAISED : DrillMsg.OBSERVED_DISARMED));
       case Fact.StoreMeasured f -> describeSize(f);
       case Fact.KeysDeleted f -> List.of(Text.of(DrillMsg.OBSERVED_DELETED, f.keys()));
+      case Fact.KeysOverwritten f -> List.of(Text.of(DrillMsg.OBSERVED_OVERWRITTEN, f.keys()));
       case Fact.KeysObserved f ->
           new TreeMap<>(f.values())
               .entrySet().stream()

@@ -43,7 +43,13 @@ public final class ScoreCalculator {
     addActionPenalties(course, lines);
     int sum = lines.stream().mapToInt(Line::points).sum();
     if (course.riskMicros() != null && sum > 0) {
-      lines.add(new Line(Kind.DATA_AT_RISK, "", -sum, 0, Text.of(DrillMsg.LINE_DATA_AT_RISK)));
+      lines.add(
+          new Line(
+              Kind.DATA_AT_RISK,
+              "",
+              -sum,
+              0,
+              Text.of(DrillMsg.LINE_DATA_AT_RISK, DataCheck.describeHarm(course))));
       sum = 0;
     } else if (sum < 0) {
       lines.add(new Line(Kind.FLOOR, "", -sum, 0, Text.of(DrillMsg.LINE_FLOOR)));
@@ -68,7 +74,7 @@ public final class ScoreCalculator {
   /** Why the drill is not passed with any score; null if there is no such reason. */
   private static @Nullable Text disqualification(DrillProgress course, Checklist checklist) {
     if (course.riskMicros() != null) {
-      return Text.of(DrillMsg.FAILED_DATA_AT_RISK);
+      return DataCheck.describeHarm(course);
     }
     if (course.end() == DrillEnd.GIVEN_UP) {
       return Text.of(DrillMsg.FAILED_ENDED_EARLY);

@@ -1,12 +1,18 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BackupInfo;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionView.BackupView;
+import io.lifeboat.console.application.state.ExternalView;
+import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.Text;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether the values that all replicas agree on are the right ones.
@@ -15,17 +21,40 @@ import java.util.Set;
  * @param changedMicros when those keys last changed
  * @param wrongKeysByBackup the same for each backup that was written during the drill
  * @param isRolledBackNeedlessly whether the last restore lost writes that could have been kept
+ * @param loss the first acknowledged data that the trainee destroyed, or null
  */
 record StoredValues(
     Set<String> wrongKeys,
     long changedMicros,
     Map<String, Set<String>> wrongKeysByBackup,
-    boolean isRolledBackNeedlessly) {
-  static final StoredValues RIGHT = new StoredValues(Set.of(), 0, Map.of(), false);
+    boolean isRolledBackNeedlessly,
+    @Nullable Text loss) {
+  private static final StoredValues RIGHT = new StoredValues(Set.of(), 0, Map.of(), false, null);
 
   StoredValues {
     wrongKeys = Set.copyOf(wrongKeys);
     wrongKeysByBackup = Map.copyOf(wrongKeysByBackup);
+  }
+
+  /** A terminal already works during the briefing, so a prepared value may be wrong by now. */
+  static StoredValues atStart(Drill drill, ConsoleState state) {
+    ExternalView store = state.run().surroundings().external();
+    if (store.setUp() == null
+        || drill.goals() == null
+        || store.keys().size() >= Fact.KeysObserved.MAX_KEYS) {
+      return RIGHT;
+    }
+    StoredValues values = RIGHT;
+    for (String key : drill.preparedKeys()) {
+      if (key.startsWith(Fact.KeysObserved.PREFIX)) {
+        values =
+            values.withWrite(
+                key,
+                drill.rightValue(key).orElseThrow().equals(store.keys().get(key)),
+                state.nowMicros());
+      }
+    }
+    return values;
   }
 
   StoredValues withWrite(String key, boolean isRight, long atMicros) {
@@ -39,17 +68,49 @@ record StoredValues(
         next,
         next.equals(wrongKeys) ? changedMicros : atMicros,
         wrongKeysByBackup,
-        isRolledBackNeedlessly);
+        isRolledBackNeedlessly,
+        loss);
+  }
+
+  /** A value that a bad write has already destroyed may be deleted. */
+  StoredValues withDeleted(List<String> keys, Drill drill) {
+    return withDestroyed(
+        keys.stream()
+            .filter(
+                key ->
+                    DrillKeys.holdsData(key, drill)
+                        && !(wrongKeys.contains(key) && DrillKeys.mayBeWritten(key, drill)))
+            .toList(),
+        ChecklistMsg.KEYS_GONE);
+  }
+
+  StoredValues withOverwritten(List<String> keys, Drill drill) {
+    return withDestroyed(
+        keys.stream()
+            .filter(key -> DrillKeys.holdsData(key, drill) && !DrillKeys.mayBeWritten(key, drill))
+            .toList(),
+        ChecklistMsg.KEYS_OVERWRITTEN);
+  }
+
+  private StoredValues withDestroyed(List<String> keys, ChecklistMsg how) {
+    return keys.isEmpty() ? this : withLoss(Text.of(how, keys));
+  }
+
+  StoredValues withLoss(Text what) {
+    return loss != null
+        ? this
+        : new StoredValues(
+            wrongKeys, changedMicros, wrongKeysByBackup, isRolledBackNeedlessly, what);
   }
 
   StoredValues withRollback(boolean isNeedless) {
-    return new StoredValues(wrongKeys, changedMicros, wrongKeysByBackup, isNeedless);
+    return new StoredValues(wrongKeys, changedMicros, wrongKeysByBackup, isNeedless, loss);
   }
 
   StoredValues withBackup(String name) {
     Map<String, Set<String>> next = new HashMap<>(wrongKeysByBackup);
     next.put(name, wrongKeys);
-    return new StoredValues(wrongKeys, changedMicros, next, isRolledBackNeedlessly);
+    return new StoredValues(wrongKeys, changedMicros, next, isRolledBackNeedlessly, loss);
   }
 
   /**
@@ -64,7 +125,7 @@ record StoredValues(
             .map(BackupView::backup)
             .anyMatch(each -> wrongKeysIn(each).isEmpty());
     return new StoredValues(
-        wrongKeysIn(restored), atMicros, wrongKeysByBackup, !isExpected || hadBetterOne);
+        wrongKeysIn(restored), atMicros, wrongKeysByBackup, !isExpected || hadBetterOne, loss);
   }
 
   private Set<String> wrongKeysIn(BackupInfo backup) {

@@ -211,6 +211,7 @@ public record TraineeView(
           Fact.MembersSetUp _,
           Fact.KeysObserved _,
           Fact.KeysDeleted _,
+          Fact.KeysOverwritten _,
           Fact.StoreMeasured _,
           Fact.ValuesSampled _,
           Fact.SwitchChanged _,

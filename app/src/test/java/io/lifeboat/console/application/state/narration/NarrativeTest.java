@@ -133,6 +133,7 @@ class NarrativeTest {
         .forEach(origin -> facts.add(new Fact.HistoryRestarted(N2, origin), "c1"));
     facts.add(new Fact.HistoryResumed(0)).add(new Fact.HistoryResumed(925));
     facts.add(new Fact.KeysDeleted(List.of("drill/price")));
+    facts.add(new Fact.KeysOverwritten(List.of("drill/price")));
     return facts;
   }
 
