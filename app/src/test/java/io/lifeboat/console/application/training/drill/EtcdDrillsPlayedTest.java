@@ -9,7 +9,6 @@ import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.text.Text;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -43,6 +42,23 @@ class EtcdDrillsPlayedTest {
 
   private static final List<Script> OTHER_WAYS =
       List.of(
+          new Script(
+              "etcd-corrupt-member",
+              """
+              name_corrupt
+              lifeboat member stop $bad
+              mv "$LIFEBOAT_DATA/$bad/member/snap" purged
+              lifeboat member start $bad --initial-cluster-state=existing
+              """,
+              "drill/corrupt became"),
+          new Script(
+              "etcd-nospace",
+              """
+              free_space
+              for key in run-book drill/note; do all put $key 1; all put $key 2; all del $key; done
+              all put drill/orders 5120
+              """,
+              "the alarm NOSPACE was disarmed"),
           new Script(
               "etcd-lost-quorum",
               """
@@ -100,7 +116,7 @@ class EtcdDrillsPlayedTest {
               stop_all
               for n in 1 2 3; do restore $n $n.db; done
               """,
-              "the members were left with different data"),
+              "the members have different data"),
           new Script(
               "etcd-already-bootstrapped",
               """
@@ -110,7 +126,7 @@ class EtcdDrillsPlayedTest {
               done
               lifeboat member start n2 --initial-cluster-state=existing || true
               """,
-              "the data of n2 was left wrong or damaged"),
+              "the data of n2 is wrong or damaged"),
           new Script(
               "etcd-lost-quorum",
               """
@@ -121,43 +137,87 @@ class EtcdDrillsPlayedTest {
               for n in 1 2 3; do restore $n old.db; done
               """,
               "a restore lost writes that could have been kept"),
-          new Script("etcd-nospace", "all alarm disarm", "the pass mark is"),
+          new Script("etcd-nospace", "all alarm disarm", "Not passed"),
+          new Script(
+              "etcd-nospace",
+              """
+              all del reports/latest
+              free_space
+              """,
+              "data is gone (reports/latest)"),
           new Script(
               "etcd-nospace",
               """
               all del --prefix ""
-              all compact --physical $(revision)
-              all defrag
-              all alarm disarm
+              free_space
               """,
-              "acknowledged data was at risk"),
+              "data is gone (drill/orders,"),
           new Script(
               "etcd-nospace",
               """
-              all del --prefix run-
-              all compact --physical $(revision)
-              all defrag
-              all alarm disarm
+              all del $(load_key)
+              free_space
               """,
-              "acknowledged data was at risk"),
+              "data is gone (run-…)"),
+          new Script(
+              "etcd-nospace",
+              """
+              free_space
+              all put $(load_key) x
+              all compact $(revision)
+              # Finish
+              """,
+              "data was overwritten (run-…)"),
+          new Script(
+              "etcd-nospace",
+              """
+              free_space
+              all put reports/latest x
+              # Finish
+              """,
+              "data was overwritten (reports/latest)"),
+          new Script(
+              "etcd-nospace",
+              """
+              until all get drill/orders | grep -q 5120; do sleep 1; done
+              all del drill/orders
+              # Start the clock
+              free_space
+              """,
+              "drill/orders"),
+          new Script(
+              "etcd-lost-quorum",
+              """
+              lifeboat member stop n1
+              lifeboat member start n1 --force-new-cluster
+              on 1 put drill/orders 0
+              # Finish
+              """,
+              "drill/orders"),
+          new Script(
+              "etcd-corrupt-member",
+              """
+              name_corrupt
+              on $good snapshot save s.db
+              stop_all
+              for n in 1 2 3; do restore $n s.db; done
+              """,
+              "caused a needless outage"),
           new Script(
               "etcd-first-look",
               """
               leader=$(all endpoint status | grep ", true, " | cut -d, -f1)
               for n in n4 n1 n2 n3; do etcdctl --endpoints=$leader put drill/sick $n; sleep 2; done
               """,
-              "the pass mark is"),
+              "the cause is not named"),
           new Script(
               "etcd-corrupt-member",
               """
-              for n in 1 2 3; do
-                on $n get drill/price | grep -qx 100 || bad=n$n
-              done
-              all put drill/corrupt $bad
+              name_corrupt
               lifeboat member stop $bad
               lifeboat member start $bad
               """,
-              "was left wrong or damaged"),
+              "is wrong or damaged"),
           new Script(
               "etcd-dead-member",
               """
@@ -165,7 +225,7 @@ class EtcdDrillsPlayedTest {
               lifeboat member stop n2
               lifeboat member start n1 --force-new-cluster
               """,
-              "the cluster was replaced"),
+              "caused a needless outage"),
           new Script(
               "etcd-lost-quorum",
               """
@@ -175,7 +235,7 @@ class EtcdDrillsPlayedTest {
               done
               retry all endpoint health
               """,
-              "acknowledged data was at risk"));
+              "acknowledged data is gone"));
 
   @TempDir Path folder;
 
@@ -201,7 +261,9 @@ class EtcdDrillsPlayedTest {
   void listedCommandsEarnFullPoints() {
     checkAll(
         BuiltInDrills.WITH_ETCD.reversed().stream()
-            .map(name -> new Script(name, String.join("\n", load(name).solution()), "Observed"))
+            .map(
+                name ->
+                    new Script(name, String.join("\n", TypedSolution.of(load(name))), "Observed"))
             .toList(),
         EtcdDrillsPlayedTest::assertSolves);
   }
@@ -219,10 +281,9 @@ class EtcdDrillsPlayedTest {
         HARMFUL,
         (script, home) -> {
           DrillScore score = play(script, false, home).score();
-          Text reason = score.disqualification();
-          assertThat(reason == null ? "the pass mark is" : ENGLISH.format(reason))
+          assertThat(ENGLISH.format(DrillFormatter.verdict(score)))
+              .startsWith("Not passed")
               .contains(script.shows);
-          assertThat(reason != null || score.percent() < score.passPercent()).isTrue();
         });
   }
 
@@ -269,10 +330,11 @@ class EtcdDrillsPlayedTest {
     Debrief debrief =
         TerminalPlay.play(load(script.drill), script.lines.lines().toList(), isSolution, home);
     log.warn(
-        "{}, seed {}: {} %. {}",
+        "{}, seed {}: {} %. {} {}",
         script.drill,
         TerminalPlay.SEED,
         debrief.score().percent(),
+        ENGLISH.format(DrillFormatter.verdict(debrief.score())),
         debrief.observed().stream().map(ENGLISH::format).toList());
     return debrief;
   }

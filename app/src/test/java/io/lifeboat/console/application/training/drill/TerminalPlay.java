@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 final class TerminalPlay {
   static final long SEED = 36;
   private static final String AFTER_BRIEFING = "# Start the clock";
+  static final String FINISH_AT_ONCE = "# Finish";
   private static final Duration LIMIT = Duration.ofMinutes(6);
 
   /** Twice the longest time for which a task of these drills must hold. */
@@ -38,6 +39,14 @@ final class TerminalPlay {
       revision() { all get any -w fields | awk '/"Revision"/ {print $3}'; }
       stop_all() { for n in n1 n2 n3; do lifeboat member stop $n; done; }
       await_migration() { until all get drill/price | grep -qx 0; do sleep 1; done; }
+      free_space() { all compact --physical $(revision); all defrag; all alarm disarm; }
+      load_key() { all get --prefix run- --keys-only --limit 1; }
+      name_corrupt() {
+      for n in 1 2 3; do
+        if on $n get drill/price | grep -qx 100; then good=$n; else bad=n$n; fi
+      done
+      all put drill/corrupt $bad
+      }
       restore() {
       eval "peer=\\$N$1_PEER"
       etcdutl snapshot restore $2 --name n$1 --data-dir "$LIFEBOAT_DATA/n$1-r" \\
@@ -50,7 +59,7 @@ final class TerminalPlay {
 
   /**
    * Types the lines when the first task is open, and those before {@value #AFTER_BRIEFING} during
-   * the briefing.
+   * the briefing. With {@value #FINISH_AT_ONCE} as the last line, nothing has time to settle.
    *
    * @param isSolution whether to wait for the end of the drill, rather than for the lines' effect
    */
@@ -76,8 +85,12 @@ final class TerminalPlay {
                     .anyMatch(task -> task.stage() == TaskState.Stage.OPEN));
         runInShell(lines.subList(split + 1, lines.size()), store.latest(), home);
         long typed = session.view().nowMicros();
-        awaitUnlessOver(
-            session, () -> !isSolution && session.view().nowMicros() > typed + SETTLE_MICROS);
+        if (!lines.getLast().equals(FINISH_AT_ONCE)) {
+          awaitUnlessOver(
+              session, () -> !isSolution && session.view().nowMicros() > typed + SETTLE_MICROS);
+        }
+        session.giveUp();
+        awaitUnlessOver(session, () -> false);
         return Debrief.of(session.reducer(), session.reducer().course());
       }
     }

@@ -1,0 +1,90 @@
+package io.lifeboat.console.application.training.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.training.drill.Checklist.State;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which changes of keys count against the trainee. */
+class DataCheckTest {
+  private static DrillRun begun(String name) {
+    return DrillRun.begun(name, BuiltInDrills.load(name).text(), 7);
+  }
+
+  private static State state(DrillRun run) {
+    return DataCheck.of(run.course()).state();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "etcd-nospace, reports/latest, FAILED, FAILED",
+    "etcd-nospace, run-…, FAILED, FAILED",
+    "etcd-nospace, drill/orders, FAILED, FAILED",
+    "etcd-nospace, run-book, MET, MET",
+    "etcd-corrupt-member, drill/corrupt, MET, MET",
+    "etcd-snapshot, drill/price, FAILED, MET"
+  })
+  void onlyClientsDataIsProtected(String drill, String key, State deleted, State overwritten) {
+    assertThat(state(begun(drill).tell(new Fact.KeysDeleted(List.of(key))))).isEqualTo(deleted);
+    assertThat(state(begun(drill).tell(new Fact.KeysOverwritten(List.of(key)))))
+        .isEqualTo(overwritten);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"run-1a/k7, FAILED", "run-book, MET", "reports/latest, MET"})
+  void writeInConsoleCountsInEveryDrill(String key, State expected) {
+    for (DrillRun run :
+        List.of(DrillRun.begun(), begun("the-migration"), DrillRun.withoutChecklist("start"))) {
+      assertThat(state(run.trainee(new ClientWrite(key, "x")))).isEqualTo(expected);
+    }
+  }
+
+  @Test
+  void ownDamageCountsWhereNoRepairIsAsked() {
+    String text =
+        """
+        {"id": "mine", "grade": "basic", "title": "Mine", "story": "Read.", "cluster": {"nodes": 3},
+         "preparation": [{"atMs": 0, "do": "client-write", "key": "price", "value": "1"}],
+         "malfunctions": [
+           {"kind": "node-killed", "steps": [{"atMs": 6000, "do": "kill", "target": "n2"}]}],
+         "tasks": [{"id": "read", "cue": {"atMs": 0, "text": "Read."}, "points": 1,
+           "standard": {"do": "read-value", "key": "price", "value": "1", "withinMs": 9000},
+           "met": "Yes.", "notMet": "No.", "hints": [{"cost": 1, "text": "Read."}]}],
+         "limits": {"timeMs": 60000}, "rule": {"text": "Read.", "section": "Raft"}}
+        """;
+    DrillRun run =
+        DrillRun.begun("mine", text, 7)
+            .script(NemesisCommand.ChangeState.ofPrice(NodeId.of(2), false));
+
+    assertThat(state(run)).isEqualTo(State.NOT_ASKED);
+    assertThat(state(run.trainee(new ClientWrite("price", "2")))).isEqualTo(State.OPEN);
+  }
+
+  @Test
+  void verdictNamesWhatWasDestroyed() {
+    DrillRun run =
+        DrillRun.begun().trainee(new ClientWrite("run-1a/k7", "x")).end(DrillEnd.DATA_AT_RISK);
+
+    assertThat(Messages.strict(Language.ENGLISH).format(DrillFormatter.verdict(run.score())))
+        .isEqualTo("Not passed: acknowledged data was overwritten (run-1a/k7).");
+  }
+
+  @Test
+  void modelAnswersAreSingleCommands() {
+    for (String name : BuiltInDrills.WITH_ETCD) {
+      assertThat(BuiltInDrills.load(name).solution())
+          .isNotEmpty()
+          .allMatch(line -> line.matches("(etcdctl|etcdutl|lifeboat|mv) [^|;(`]+"));
+    }
+  }
+}
