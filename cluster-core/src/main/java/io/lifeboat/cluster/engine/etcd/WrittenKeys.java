@@ -36,7 +36,12 @@ final class WrittenKeys {
 
   private final NavigableSet<Long> laterOwnRevisions = new TreeSet<>();
 
+  private boolean hasRestarted;
+
   private static final class Key {
+    /** Its last state in the first history, until the second one has resumed. */
+    Map.@Nullable Entry<Long, Long> beforeRestart;
+
     /** The hashes of its last values by revision, because answers arrive in any order. */
     final NavigableMap<Long, Long> states = new TreeMap<>();
 
@@ -138,17 +143,28 @@ final class WrittenKeys {
 
   /** Call this when another history starts, which may lack values that no client removed. */
   synchronized void restart() {
-    keys.values().forEach(key -> key.states.clear());
+    for (Key key : keys.values()) {
+      // A later restart may return to a history with newer values.
+      key.beforeRestart = hasRestarted ? null : key.states.lastEntry();
+      key.states.clear();
+    }
+    hasRestarted = true;
     laterOwnRevisions.clear();
     explainedRevision = 0;
   }
 
-  /** Takes the values that the new history starts with. */
+  /** Takes the values that the new history starts with. Another client may have been faster. */
   synchronized void resume(Map<String, Versioned> found) {
     found.forEach(
         (name, entry) -> {
           Key key = keys.get(name);
           if (key != null) {
+            Map.Entry<Long, Long> last = key.beforeRestart;
+            key.beforeRestart = null;
+            if (last != null && last.getKey() < entry.version()) {
+              key.remember(last.getKey(), last.getValue());
+              compare(name, entry.version(), entry);
+            }
             key.remember(entry.version(), hash(entry.value()));
           }
         });

@@ -86,6 +86,24 @@ class WrittenKeysTest {
   }
 
   @Test
+  void newerValueAtFirstRestartIsChange() {
+    keys.restart();
+    keys.resume(Map.of(KEY, at(11, "x")));
+
+    assertThat(keys.drainChanges()).containsExactly(OVERWRITTEN);
+  }
+
+  @Test
+  void secondRestoreMayBringNewerValueBack() {
+    keys.restart();
+    keys.resume(Map.of(KEY, at(3, "old")));
+    keys.restart();
+    keys.resume(Map.of(KEY, at(10, "a")));
+
+    assertThat(keys.drainChanges()).isEmpty();
+  }
+
+  @Test
   void limitsBlameNoClient() {
     for (int i = 0; i <= WrittenKeys.MAX_KEYS; i++) {
       keys.onSending("run-1/k" + i, "v");

@@ -191,9 +191,8 @@ class EtcdDrillsPlayedTest {
               lifeboat member stop n1
               lifeboat member start n1 --force-new-cluster
               on 1 put drill/orders 0
-              # Finish
               """,
-              "drill/orders"),
+              "data was overwritten (drill/orders)"),
           new Script(
               "etcd-corrupt-member",
               """
