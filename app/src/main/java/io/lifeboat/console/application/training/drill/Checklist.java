@@ -137,9 +137,14 @@ public record Checklist(List<Item> items) {
     return items.stream().allMatch(item -> item.state.allowsPass());
   }
 
-  /** Whether the items about the cluster hold. */
-  boolean isRecovered() {
-    return items.stream().allMatch(item -> item.kind == Kind.CAUSE || item.state.allowsPass());
+  /** Whether the cluster is as it should be now, even after a needless outage. */
+  static boolean isRecovered(DrillProgress course) {
+    ConsoleState actual = course.left().state();
+    return Stream.of(
+            ServiceCheck.ofPresent(course, actual),
+            DataCheck.of(course),
+            MarginCheck.of(course, actual))
+        .allMatch(finding -> finding.state.allowsPass());
   }
 
   boolean hasFailed() {

@@ -11,6 +11,7 @@ import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -169,7 +170,12 @@ public final class DrillController {
     return new ListEntry(
         drill,
         own,
-        attempts.stream().map(DrillHistory.Attempt::percent).max(Integer::compare).orElse(null),
+        attempts.stream()
+            .max(
+                Comparator.comparing(DrillHistory.Attempt::wasPassed)
+                    .thenComparingInt(DrillHistory.Attempt::percent))
+            .map(DrillHistory.Attempt::percent)
+            .orElse(null),
         attempts.stream().anyMatch(DrillHistory.Attempt::wasPassed));
   }
 

@@ -66,7 +66,7 @@ public final class ScoreCalculator {
         disqualification(course, checklist),
         course.end(),
         lines,
-        times(course, checklist),
+        times(course),
         course.missing(),
         course.attendance());
   }
@@ -254,7 +254,7 @@ public final class ScoreCalculator {
 
   // Times
 
-  private static DrillScore.Times times(DrillProgress course, Checklist checklist) {
+  private static DrillScore.Times times(DrillProgress course) {
     StartedMalfunction first =
         course.malfunctions().isEmpty() ? null : course.malfunctions().getFirst();
     Long broke = first == null ? null : (Long) first.atMicros();
@@ -270,7 +270,7 @@ public final class ScoreCalculator {
     return new DrillScore.Times(
         acknowledged,
         elapsedMicros(course, broke, diagnosed),
-        broke == null || !checklist.isRecovered()
+        broke == null || !Checklist.isRecovered(course)
             ? null
             : elapsedMicros(course, broke, restoredMicros(course, broke)),
         course.unservedMicros(course.nowMicros()),

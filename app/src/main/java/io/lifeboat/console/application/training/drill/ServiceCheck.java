@@ -22,8 +22,12 @@ final class ServiceCheck {
       return Finding.failed(
           ChecklistMsg.OUTAGE_CAUSED, caused.cause(), caused.lengthMicros() / 1e6);
     }
+    return ofPresent(course, state);
+  }
+
+  static Finding ofPresent(DrillProgress course, ConsoleState state) {
     return findObstacle(course, state)
-        .map(open -> open.askedIf(caused != null || course.asksForRecovery()))
+        .map(open -> open.askedIf(course.causedOutage() != null || course.asksForRecovery()))
         .orElseGet(
             () ->
                 Finding.met(state.workload().enabled() ? ChecklistMsg.SERVED : ChecklistMsg.IDLE));

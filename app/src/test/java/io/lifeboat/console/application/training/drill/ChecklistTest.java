@@ -145,4 +145,13 @@ class ChecklistTest {
     assertThat(run.end(DrillEnd.FINISHED).score())
         .matches(score -> score.percent() > 90 && !score.passed());
   }
+
+  @Test
+  void recoveryAfterNeedlessOutageHasItsTime() {
+    DrillRun run =
+        kill(DrillRun.begun().leaderDies().cue("restore"), 3).outage(4).starts(1).starts(3).calm(3);
+
+    assertThat(actual(run, Kind.SERVICE).state()).isEqualTo(State.FAILED);
+    assertThat(run.score().times().restoreMicros()).isPositive();
+  }
 }
