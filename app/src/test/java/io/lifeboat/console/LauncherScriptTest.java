@@ -115,6 +115,7 @@ class LauncherScriptTest {
       strings = {
         "--lang zh scenarios",
         "drill check x.json",
+        "drill rehearse x.json",
         "run x",
         "present --list",
         "smoke --help"

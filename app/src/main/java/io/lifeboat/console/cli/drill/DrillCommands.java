@@ -5,10 +5,14 @@ import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.OnCallMsg;
+import io.lifeboat.console.application.text.RehearsalMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import io.lifeboat.console.application.training.drill.TraineeName;
 import io.lifeboat.console.application.training.oncall.OnCall;
+import io.lifeboat.console.application.training.rehearsal.CureParser;
+import io.lifeboat.console.application.training.rehearsal.DrillCompatibility;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -18,6 +22,7 @@ import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.Logging;
 import io.lifeboat.console.cli.common.UserErrorException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -60,7 +65,7 @@ public abstract class DrillCommands extends BaseCommand {
 
     @Override
     protected List<BaseCommand> subcommands() {
-      return List.of(new Check(context));
+      return List.of(new Check(context), new RehearseCommand(context));
     }
 
     @Override
@@ -135,6 +140,11 @@ public abstract class DrillCommands extends BaseCommand {
     @Override
     protected int run() throws UserErrorException, BadScenarioException {
       Drill drill = DrillFinder.load(file);
+      Optional<Text> problem =
+          DrillCompatibility.findProblem(drill, CureParser.parseOwn(file, drill));
+      if (problem.isPresent()) {
+        throw new UserErrorException(RehearsalMsg.CANNOT_START, file, problem.get());
+      }
       terminal
           .out()
           .println(

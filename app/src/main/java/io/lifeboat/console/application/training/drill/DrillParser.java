@@ -63,6 +63,7 @@ public final class DrillParser {
           "limits",
           "penalties",
           "passPercent",
+          "cure",
           "rule",
           "solution",
           "incident");

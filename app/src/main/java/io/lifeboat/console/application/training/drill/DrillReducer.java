@@ -138,7 +138,7 @@ public final class DrillReducer {
     }
 
     /** The time since a moment, without holds and pauses of the machine. */
-    long runningMicros(long sinceMicros, long nowMicros) {
+    public long runningMicros(long sinceMicros, long nowMicros) {
       return Math.max(
           0, holds.elapsedMicros(sinceMicros, nowMicros) - pauses.pausedMicrosSince(sinceMicros));
     }

@@ -1,0 +1,132 @@
+package io.lifeboat.console.application.training.rehearsal;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.FactListener;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.scenario.Step;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.Malfunction;
+import io.lifeboat.console.application.training.drill.StepExecutor;
+import io.lifeboat.console.application.training.drill.TaskState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * Carries out a cure as the operator, one step after the other. It must receive all facts. Apart
+ * from that, one thread at a time uses it.
+ */
+public final class CureRunner implements FactListener {
+  /** Leaves time for the alarms that tasks wait for. */
+  private static final long REACTION_MS = 5_000;
+
+  /** Lets the facts about one step arrive before the next chooses its nodes. */
+  private static final long PAUSE_MS = 1_000;
+
+  /** How long a step waits for a leader, or for a node that is busy. */
+  private static final long MAX_WAIT_MS = 15_000;
+
+  private final Cluster cluster;
+  private final StepExecutor executor;
+  private final List<CureStep> steps;
+  private final List<StepResult> started = new ArrayList<>();
+  private List<CompletableFuture<Outcome>> underWay = List.of();
+  private long freeMs;
+  private long dueMs;
+
+  public CureRunner(Cluster cluster, Drill drill, long seed, List<CureStep> cure) {
+    this.cluster = cluster;
+    executor = new StepExecutor(seed);
+    List<Malfunction> drawn = drill.selectMalfunctions(seed);
+    steps =
+        cure.stream()
+            .filter(step -> drawn.stream().map(Malfunction::kind).anyMatch(step::isFor))
+            .toList();
+  }
+
+  @Override
+  public void onFact(FactRecord record) {
+    synchronized (executor) {
+      executor.accept(record);
+    }
+  }
+
+  /** Starts the next step if it is due. */
+  public void act(DrillProgress course) {
+    long now = PlayTime.nowMs(course);
+    if (isBusy() && underWay.stream().allMatch(CompletableFuture::isDone)) {
+      started.add(
+          started
+              .removeLast()
+              .withOutcomes(underWay.stream().map(CompletableFuture::join).toList()));
+      underWay = List.of();
+      freeMs = now + PAUSE_MS;
+    }
+    if (isBusy() || started.size() == steps.size() || course.end() != null) {
+      return;
+    }
+    CureStep next = steps.get(started.size());
+    if (now < freeMs || !isDue(next, course)) {
+      dueMs = now;
+    } else {
+      commandsFor(next.resolve(course), now - dueMs < MAX_WAIT_MS)
+          .ifPresent(commands -> submit(next, commands, now));
+    }
+  }
+
+  boolean isBusy() {
+    return !underWay.isEmpty();
+  }
+
+  /** One for each step whose malfunction was drawn. */
+  List<StepResult> results() {
+    return Stream.concat(
+            started.stream(),
+            steps.stream()
+                .skip(started.size())
+                .map(step -> new StepResult(step, null, List.of(), List.of())))
+        .toList();
+  }
+
+  private boolean isDue(CureStep step, DrillProgress course) {
+    Long atMs = step.atMs();
+    if (atMs == null && step.task() == null) {
+      boolean followsPrevious =
+          !started.isEmpty() && step.malfunction() == null && step.onFaulty().isEmpty();
+      return followsPrevious || PlayTime.haveLasted(course, step::isFor, REACTION_MS);
+    }
+    return (atMs == null || PlayTime.nowMs(course) >= atMs)
+        && course.tasks().stream()
+            .noneMatch(
+                task ->
+                    task.task().id().equals(step.task())
+                        && task.stage() == TaskState.Stage.WAITING);
+  }
+
+  private Optional<List<Command>> commandsFor(List<Step> resolved, boolean mayWait) {
+    synchronized (executor) {
+      if (mayWait && !resolved.stream().map(Step::action).allMatch(executor::isReady)) {
+        return Optional.empty();
+      }
+      StepExecutor.ResolvedRoles roles = new StepExecutor.ResolvedRoles(List.of());
+      return Optional.of(
+          resolved.stream()
+              .flatMap(step -> executor.commandsFor(step.action(), roles).commands().stream())
+              .toList());
+    }
+  }
+
+  private void submit(CureStep step, List<Command> commands, long nowMs) {
+    started.add(new StepResult(step, nowMs, commands, List.of()));
+    underWay =
+        commands.stream()
+            .map(command -> cluster.submit(command, Actor.OPERATOR).outcome().toCompletableFuture())
+            .toList();
+  }
+}

@@ -1,0 +1,153 @@
+package io.lifeboat.console.application.training.rehearsal;
+
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.state.alarm.AlarmTransition;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.RehearsalMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.Checklist;
+import io.lifeboat.console.application.training.drill.Cue;
+import io.lifeboat.console.application.training.drill.Debrief;
+import io.lifeboat.console.application.training.drill.DrillFormatter;
+import io.lifeboat.console.application.training.drill.DrillReducer;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.DrillScore;
+import io.lifeboat.console.application.training.drill.TaskState;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Describes a play for the drill's author. */
+public final class PlayFormatter {
+  private PlayFormatter() {}
+
+  /** Indented lines for a terminal. */
+  public static List<String> lines(Play play, Messages messages) {
+    List<String> lines = new ArrayList<>();
+    List<Text> result =
+        switch (play) {
+          case Play.Unscored unscored -> unscored.reasons();
+          case Play.Scored scored -> {
+            for (Section section : sections(scored)) {
+              if (!section.lines.isEmpty()) {
+                lines.add("  " + messages.get(section.heading));
+                section.lines.forEach(line -> lines.add("    " + messages.format(line)));
+              }
+            }
+            if (scored.wasDelayed()) {
+              lines.add("  " + messages.get(RehearsalMsg.DELAYED, scored.lagMs() / 1_000));
+            }
+            yield result(scored);
+          }
+        };
+    result.forEach(line -> lines.add("  " + messages.format(line)));
+    return lines;
+  }
+
+  private record Section(RehearsalMsg heading, List<Text> lines) {}
+
+  private static List<Section> sections(Play.Scored play) {
+    DrillProgress course = play.course();
+    return List.of(
+        new Section(
+            RehearsalMsg.MALFUNCTIONS,
+            course.malfunctions().stream()
+                .map(
+                    each ->
+                        at(
+                            course,
+                            each.atMicros(),
+                            MalfunctionKind.describe(each.kind().word(), each.nodes())))
+                .toList()),
+        new Section(RehearsalMsg.ALARMS, alarms(play.fold(), course)),
+        new Section(RehearsalMsg.STEPS, play.steps().stream().map(StepResult::describe).toList()),
+        new Section(RehearsalMsg.CLIENTS, Debrief.of(play.fold(), course).account()),
+        new Section(
+            RehearsalMsg.CHECKLIST,
+            play.score().checklist().items().stream().map(PlayFormatter::describe).toList()),
+        new Section(RehearsalMsg.POINTS_LOST, pointsLost(play)));
+  }
+
+  /** Each alarm when it first came, and the tasks whose alarm never did. */
+  static List<Text> alarms(DrillReducer fold, DrillProgress course) {
+    Set<AlarmKey> seen = new HashSet<>();
+    List<Text> lines = new ArrayList<>();
+    for (AlarmTransition each : fold.traineeState().alarms().history()) {
+      if (each.reason() == AlarmTransition.Reason.RAISED
+          && each.atMicros() >= course.begunMicros()
+          && seen.add(each.alarm())) {
+        lines.add(
+            at(
+                course,
+                each.atMicros(),
+                Text.of(RehearsalMsg.ALARM, each.title(), each.alarm().kind().id())));
+      }
+    }
+    if (lines.isEmpty()) {
+      lines.add(Text.of(RehearsalMsg.NO_ALARM));
+    }
+    course.tasks().stream()
+        .filter(
+            task ->
+                task.stage() == TaskState.Stage.WAITING
+                    && task.task().cue().when() instanceof Cue.Raised)
+        .forEach(task -> lines.add(Text.of(RehearsalMsg.NOT_CUED, task.task().id())));
+    return lines;
+  }
+
+  private static List<Text> pointsLost(Play.Scored play) {
+    List<String> undecided =
+        play.course().tasks().stream()
+            .filter(task -> play.course().end() == null && !task.stage().isOver())
+            .map(task -> task.task().id())
+            .toList();
+    return play.score().lines().stream()
+        .filter(line -> line.points() < line.of() && !undecided.contains(line.subject()))
+        .map(
+            line ->
+                Text.of(
+                    RehearsalMsg.LOST,
+                    DrillFormatter.lineTitle(line),
+                    line.of() - line.points(),
+                    line.why()))
+        .toList();
+  }
+
+  private static Text describe(Checklist.Item item) {
+    String mark =
+        switch (item.state()) {
+          case MET -> "✓";
+          case OPEN, FAILED -> "✗";
+          case NOT_CHECKED -> "?";
+          case NOT_ASKED -> "-";
+        };
+    return Text.of(RehearsalMsg.ITEM, mark, item.title(), item.detail());
+  }
+
+  private static List<Text> result(Play.Scored play) {
+    DrillScore score = play.score();
+    long seconds = PlayTime.nowMs(play.course()) / 1_000;
+    Text reason = play.cutShort();
+    if (score.missing() > 0) {
+      return List.of(Text.of(RehearsalMsg.EVENTS_MISSING));
+    }
+    return List.of(
+        score.end() == null
+            ? Text.of(
+                RehearsalMsg.CUT_SHORT, seconds, play.course().drill().limits().timeMs() / 1_000)
+            : Text.of(
+                RehearsalMsg.ENDED,
+                DrillFormatter.endReason(score.end()),
+                seconds,
+                score.points(),
+                score.of()),
+        reason == null ? DrillFormatter.verdict(score) : Text.of(DrillMsg.FAILED, reason));
+  }
+
+  private static Text at(DrillProgress course, long micros, Text what) {
+    return Text.of(RehearsalMsg.AT, (micros - course.begunMicros()) / 1e6, what);
+  }
+}

@@ -1,0 +1,133 @@
+package io.lifeboat.console.application.training.rehearsal;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.text.RehearsalMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillReducer;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.DrillSession;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+
+/** Plays a drill without a trainee, on the calling thread. Each play has a new cluster. */
+public final class Rehearsal {
+  private static final long TICK_MS = 100;
+
+  private final Drill drill;
+  private final ClusterConfig config;
+  private final Function<ClusterConfig, ? extends Cluster> clusters;
+  private final LongConsumer progress;
+
+  /**
+   * Starts nothing yet.
+   *
+   * @param progress receives the time on the drill's clock in milliseconds
+   */
+  public Rehearsal(
+      Drill drill,
+      ClusterConfig config,
+      Function<ClusterConfig, ? extends Cluster> clusters,
+      LongConsumer progress) {
+    this.drill = drill;
+    this.config = config.withAccess(drill.beginning().config(config.seed()).access());
+    this.clusters = clusters;
+    this.progress = progress;
+  }
+
+  public Play doNothing() throws InterruptedException {
+    return play(List.of(), true);
+  }
+
+  public Play apply(List<CureStep> cure) throws InterruptedException {
+    return play(cure, false);
+  }
+
+  private Play play(List<CureStep> cure, boolean isIdle) throws InterruptedException {
+    try (Cluster cluster = clusters.apply(config);
+        DrillSession session = DrillSession.of(cluster, drill, config.seed())) {
+      CureRunner runner = new CureRunner(cluster, drill, config.seed(), cure);
+      RoutineResponder responder = new RoutineResponder(cluster, session);
+      RefusedSteps refused = new RefusedSteps();
+      AtomicLong latestMicros = new AtomicLong();
+      long lagMs = 0;
+      cluster.subscribe(record -> latestMicros.set(record.atMicros()));
+      cluster.subscribe(runner);
+      cluster.subscribe(refused);
+      BlockingQueue<Text> obstacles = start(cluster, session);
+      while (true) {
+        // Read before the wait, so that the drill has had time for this fact.
+        long reportedMicros = latestMicros.get();
+        Text obstacle = obstacles.poll(TICK_MS, TimeUnit.MILLISECONDS);
+        DrillReducer fold = session.reducer();
+        DrillProgress course = fold.course();
+        if (obstacle != null) {
+          return explain(obstacle, refused, fold);
+        }
+        if (course == null || course.isVoid()) {
+          continue;
+        }
+        lagMs = Math.max(lagMs, (reportedMicros - course.nowMicros()) / 1_000);
+        progress.accept(PlayTime.nowMs(course));
+        Optional<Text> failure;
+        if (isIdle) {
+          failure = course.end() == null ? CertainFailure.ofDoingNothing(course) : Optional.empty();
+        } else {
+          runner.act(course);
+          responder.act(course, fold.traineeState(), runner.isBusy());
+          failure = CertainFailure.ofCure(course, runner.results());
+        }
+        if (failure.isPresent() || course.end() != null) {
+          return new Play.Scored(fold, course, runner.results(), failure.orElse(null), lagMs);
+        }
+      }
+    }
+  }
+
+  /** Returns the queue that receives the reason if the drill cannot go on. */
+  private static BlockingQueue<Text> start(Cluster cluster, DrillSession session) {
+    BlockingQueue<Text> obstacles = new ArrayBlockingQueue<>(1);
+    session.setOnChange(
+        () -> Optional.ofNullable(session.view().obstacle()).ifPresent(obstacles::offer));
+    cluster
+        .start()
+        .whenComplete(
+            (_, error) -> {
+              if (error != null) {
+                Throwable cause =
+                    error instanceof CompletionException
+                        ? Objects.requireNonNullElse(error.getCause(), error)
+                        : error;
+                obstacles.offer(
+                    Text.of(RehearsalMsg.NOT_STARTED, Phrases.toText(Phrase.of(cause))));
+              }
+            });
+    return obstacles;
+  }
+
+  private static Play explain(Text obstacle, RefusedSteps refused, DrillReducer fold) {
+    List<Text> reasons = new ArrayList<>(List.of(obstacle));
+    reasons.addAll(refused.all());
+    DrillProgress course = fold.course();
+    if (course == null) {
+      fold.actualState().alarms().active().stream()
+          .filter(line -> line.clearedMicros() == null)
+          .forEach(line -> reasons.add(Text.of(RehearsalMsg.STILL_ACTIVE, line.key().kind().id())));
+    } else {
+      reasons.addAll(PlayFormatter.alarms(fold, course));
+    }
+    return new Play.Unscored(reasons);
+  }
+}

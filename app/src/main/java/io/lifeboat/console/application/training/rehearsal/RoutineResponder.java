@@ -1,0 +1,88 @@
+package io.lifeboat.console.application.training.rehearsal;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.DrillSession;
+import io.lifeboat.console.application.training.drill.Standard;
+import io.lifeboat.console.application.training.drill.StartedMalfunction;
+import io.lifeboat.console.application.training.drill.TaskState;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Does what no cure needs to list: it acknowledges alarms, diagnoses, and confirms a repair. */
+final class RoutineResponder {
+  private static final long ROUND_MS = 2_000;
+
+  private final Cluster cluster;
+  private final DrillSession session;
+  private final Set<Integer> diagnosed = new HashSet<>();
+  private CompletableFuture<Outcome> comparison =
+      CompletableFuture.completedFuture(Outcome.Ok.PLAIN);
+  private long nextRoundMs;
+
+  RoutineResponder(Cluster cluster, DrillSession session) {
+    this.cluster = cluster;
+    this.session = session;
+  }
+
+  void act(DrillProgress course, ConsoleState seen, boolean isRepairing) {
+    if (course.end() != null) {
+      return;
+    }
+    for (int i = 0; i < course.malfunctions().size(); i++) {
+      StartedMalfunction each = course.malfunctions().get(i);
+      if (isDiagnosisDue(each, course) && diagnosed.add(i)) {
+        session.diagnose(each.kind(), each.nodes());
+      }
+    }
+    if (PlayTime.nowMs(course) < nextRoundMs) {
+      return;
+    }
+    nextRoundMs = PlayTime.nowMs(course) + ROUND_MS;
+    if (seen.alarms().active().stream().anyMatch(line -> line.state().needsAcknowledgement())) {
+      cluster.submit(new LogbookCommand.ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0), Actor.OPERATOR);
+    }
+    if (!isRepairing
+        && comparison.isDone()
+        && seen.service().leaderReady()
+        && awaitsAgreement(course)) {
+      comparison =
+          cluster
+              .submit(new OperatorCommand.CompareReplicas(), Actor.OPERATOR)
+              .outcome()
+              .toCompletableFuture();
+    }
+  }
+
+  /** Without a task, a diagnosis is only needed to have another team repair the malfunction. */
+  private static boolean isDiagnosisDue(StartedMalfunction started, DrillProgress course) {
+    List<TaskState> questions =
+        course.tasks().stream()
+            .filter(
+                task ->
+                    task.task().standard() instanceof Standard.Diagnose asked
+                        && (asked.kind() == null || asked.kind() == started.kind()))
+            .toList();
+    return PlayTime.sinceMs(course, started.atMicros()) >= ROUND_MS
+        && (questions.isEmpty()
+            ? course.drill().selectMalfunctions(course.seed()).stream()
+                .anyMatch(each -> each.kind() == started.kind() && each.repairedAfterMs() > 0)
+            : questions.stream().anyMatch(task -> task.stage() != TaskState.Stage.WAITING));
+  }
+
+  private static boolean awaitsAgreement(DrillProgress course) {
+    return course.tasks().stream()
+        .anyMatch(
+            task ->
+                task.stage() == TaskState.Stage.OPEN
+                    && task.task().standard() instanceof Standard.ReplicasAgree);
+  }
+}

@@ -1,0 +1,115 @@
+package io.lifeboat.console.cli.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.console.cli.ConsoleCommandTest;
+import io.lifeboat.console.cli.LifeboatCommand;
+import io.lifeboat.console.cli.common.ExitCode;
+import io.lifeboat.console.cli.common.Terminal;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(300)
+class RehearseCommandTest extends ConsoleCommandTest {
+  private static final String DRILL =
+      """
+      {"id": "mine", "grade": "basic", "title": "Mine", "story": "-",
+       "cluster": {"nodes": 3, "workload": {"operationsPerSecond": 20}},
+       "malfunctions": [{"kind": "node-killed",
+         "steps": [{"atMs": 500, "do": "kill", "target": "follower"}]}],
+       "tasks": [
+         {"id": "cause", "cue": {"brokenMs": 500, "text": "-"}, "points": 10,
+          "standard": {"do": "diagnose", "withinMs": 60000}, "met": "-", "notMet": "-"},
+         {"id": "mend", "cue": {"after": "cause", "text": "-"}, "points": 10,
+          "standard": {"do": "nodes-running", "withinMs": 60000}, "met": "-", "notMet": "-"}],
+       "checklist": {}, "limits": {"timeMs": 240000},
+       "cure": [{"do": "start", "target": "faulty"}],
+       "rule": {"text": "-", "section": "-"}}
+      """;
+
+  private String write(String text) throws IOException {
+    return Files.writeString(directory.resolve("mine.drill.json"), text).toString();
+  }
+
+  private int rehearse(String text) throws IOException {
+    Terminal terminal = new Terminal(new PrintWriter(out, true), new PrintWriter(err, true));
+    return new LifeboatCommand(_ -> OPENED, EmbeddedCluster::new, RunLimits.DEFAULT, terminal)
+        .execute(List.of("drill", "rehearse", write(text), "--seed", "7", "--lang", "en"));
+  }
+
+  @Test
+  @Tag("slow")
+  void showsThatDoingNothingFailsAndTheCurePasses() throws IOException {
+    assertThat(rehearse(DRILL)).as("%s", out).isZero();
+    assertThat(out.toString())
+        .containsSubsequence(
+            "seed 7",
+            "Doing nothing",
+            "(node-down)",
+            "Clients",
+            "✗ One node may fail",
+            "Stopped after",
+            "Not passed",
+            "succeeded",
+            "✓ One node may fail",
+            "The drill works");
+  }
+
+  @Test
+  @Tag("slow")
+  void reportsTheStepAtWhichACureFails() throws IOException {
+    assertThat(rehearse(DRILL.replace("faulty", "stopped")))
+        .as("%s", out)
+        .isEqualTo(ExitCode.BROKEN);
+    assertThat(out.toString()).contains("step 1 (start) found no such node", "so does the cure");
+  }
+
+  @Test
+  @Tag("slow")
+  void waitsForADrillThatPassesByItself() throws IOException {
+    String text =
+        DRILL
+            .replace("diagnose", "nodes-running")
+            .replace("\"follower\"", "\"follower\", \"durationMs\": 25000");
+
+    assertThat(rehearse(text)).as("%s", out).isEqualTo(ExitCode.BROKEN);
+    assertThat(out.toString()).contains("Doing nothing passes").doesNotContain("Stopped after");
+  }
+
+  @Test
+  @Tag("integration")
+  void explainsWhyAMalfunctionCouldNotBeCaused() throws IOException {
+    String text =
+        DRILL
+            .replace("node-killed", "silent-change")
+            .replace("\"kill\"", "\"change-state\", \"key\": \"missing\"");
+
+    assertThat(rehearse(text)).as("%s", out).isEqualTo(ExitCode.NOT_KNOWN);
+    assertThat(out.toString()).contains("could not be caused", "The drill’s step", "Not known");
+  }
+
+  @Test
+  void refusesAStepThatNeedsProcessesBeforeItStarts() throws IOException {
+    String text = DRILL.replace("\"kill\"", "\"fill-disk\"");
+
+    assertThat(rehearse(text)).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("In “node-killed”: Step 1 (fill-disk) cannot run");
+    assertThat(execute("drill", "check", write(text))).isZero();
+  }
+
+  @Test
+  void checkReportsAStepThatTheEngineNeverOffers() throws IOException {
+    String text =
+        DRILL.replace("\"kill\"", "\"slow-disk\"").replace("\"nodes\": 3", "\"engine\": \"etcd\"");
+
+    assertThat(execute("drill", "check", write(text), "--lang", "zh")).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("无法开始", "slow-disk");
+  }
+}
