@@ -229,8 +229,9 @@ final class DrillDirector {
    * Gives the tasks that are due, repairs correctly diagnosed malfunctions, and ends the drill.
    *
    * @param reducer the current state, including alarms
+   * @param isUpToDate false while facts are waiting, which may reopen the checklist before the end
    */
-  void advance(DrillReducer reducer, long nowMicros) {
+  void advance(DrillReducer reducer, long nowMicros, boolean isUpToDate) {
     DrillProgress progress = reducer.course();
     if (progress == null || ended) {
       return;
@@ -246,7 +247,7 @@ final class DrillDirector {
     progress.malfunctions().forEach(each -> repair(each, progress));
     keepFaultVisible(progress, nowMicros);
     DrillEnd end = endReason(progress, nowMicros);
-    if (end != null) {
+    if (end != null && (isUpToDate || end != DrillEnd.DONE)) {
       ended = true;
       submitter.submit(new LogbookCommand.EndDrill(end));
     }

@@ -437,7 +437,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     }
     if (!course.holds().isHeld()) {
       director.runDue(DrillDirector.agendaMicros(course, now));
-      director.advance(due, now);
+      director.advance(due, now, inbox.isEmpty());
       hasInjectedAll = director.hasInjectedAll();
     }
   }

@@ -134,6 +134,35 @@ class DrillSessionTest {
   }
 
   @Test
+  void doesNotEndOnAChecklistThatWaitingFactsReopen() {
+    begin();
+    breakIt();
+    cluster.submit(new ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0));
+    session.diagnose(MalfunctionKind.LEADER_KILLED, List.of(N1));
+    until("the cue to start it", () -> asked(new LogbookCommand.GiveCue("restore")));
+
+    // On the drill's thread, so that more facts pile up than it takes at once.
+    session.setOnChange(
+        () -> {
+          session.setOnChange(() -> {});
+          cluster.submit(new StartNode(N1));
+          pass(3_000);
+          for (int i = 0; i < 2_100; i++) {
+            cluster.beat();
+          }
+          cluster.submit(new KillNode(N1, 0));
+          cluster.submit(new LogbookCommand.TakeHint("restore", 1));
+        });
+    until(
+        "the last fact", () -> session.view().tasks().stream().anyMatch(task -> task.hints() > 0));
+    assertThat(asked(new LogbookCommand.EndDrill(DrillEnd.DONE))).isFalse();
+
+    cluster.submit(new StartNode(N1));
+    until("the end", () -> session.view().phase() == Phase.OVER);
+    assertThat(session.view().score().passed()).isTrue();
+  }
+
+  @Test
   void waitsInBriefingHoweverLongItTakes() {
     session.close();
     session = DrillSession.of(cluster, session.drill(), 7, nanos::get, true);
