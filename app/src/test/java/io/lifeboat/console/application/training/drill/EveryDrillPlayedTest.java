@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -11,10 +12,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Particular drills on real clusters. {@link FourTraineesTest} plays all of them. */
 @Tag("slow")
@@ -28,23 +29,26 @@ class EveryDrillPlayedTest {
   Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"the-migration", "water-in-the-rack"})
+  @ValueSource(
+      strings = {
+        "\"add-node\", \"node\": \"n4\"",
+        "\"replace-node\", \"node\": \"faulty\", \"with\": \"n4\""
+      })
   @Timeout(600)
-  void runbookEarnsFullScore(String name) throws Exception {
-    PlayedDrill played = play(BuiltInDrills.load(name), 7);
-
-    assertThat(played.live().points())
-        .as(played.live() + String.join("\n", played.notes()))
-        .isEqualTo(played.live().of());
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"ADD_FIRST", "REPLACE_AT_ONCE"})
-  @Timeout(600)
-  void addingBeforeRemovingLosesTheQuorum(ModelTrainee.Order order) throws Exception {
+  void addingBeforeRemovingLosesTheQuorum(String step) throws Exception {
+    String cure =
+        """
+        [{"do": %s},
+         {"atMs": 30000, "do": "start", "target": "n4"},
+         {"atMs": 45000, "do": "remove-node", "target": "faulty"}]
+        """
+            .formatted(step);
+    ObjectNode file =
+        JsonMappers.ONE_LINE.readTree(BuiltInDrills.load("water-in-the-rack").text()).asObject();
+    file.set("cure", JsonMappers.ONE_LINE.readTree(cure));
     PlayedDrill played =
         PlayedDrill.play(
-            BuiltInDrills.load("water-in-the-rack"), 7, directory.resolve("run.jsonl"), order);
+            DrillParser.parse("hasty", file.toString()), 7, directory.resolve("run.jsonl"));
 
     String notes = played.live() + String.join("\n", played.notes());
     assertThat(played.live().end()).as(notes).isEqualTo(DrillEnd.DONE);

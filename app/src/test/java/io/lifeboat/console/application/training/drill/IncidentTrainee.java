@@ -1,10 +1,5 @@
 package io.lifeboat.console.application.training.drill;
 
-import io.lifeboat.cluster.Cluster;
-import io.lifeboat.cluster.command.Actor;
-import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -17,38 +12,28 @@ import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmSubject;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The rules that incidents need in addition to {@link ModelTrainee}. They see only what a trainee
- * sees.
+ * The diagnoses that incidents need in addition to {@link ModelTrainee}. They see only what a
+ * trainee sees.
  */
 final class IncidentTrainee implements FactListener {
-  private static final Logger log = LoggerFactory.getLogger(IncidentTrainee.class);
   private static final int SILENT_PERIODS = 4;
-  private static final String DIAGNOSED = "diagnosed";
-  private static final int FIRST_NEW_NODE = 6;
 
-  private final Cluster cluster;
   private final DrillSession session;
   private final Map<Set<NodeId>, Integer> silentPeriods = new HashMap<>();
-  private final Set<String> done = new HashSet<>();
+  private final Set<String> said = new HashSet<>();
   private TraineeView filter = TraineeView.START;
   private @Nullable NodeId receivesSnapshot;
-  private CompletableFuture<Outcome> adding = CompletableFuture.completedFuture(Outcome.Ok.PLAIN);
 
-  IncidentTrainee(Cluster cluster, DrillSession session) {
-    this.cluster = cluster;
+  IncidentTrainee(DrillSession session) {
     this.session = session;
   }
 
@@ -75,36 +60,17 @@ final class IncidentTrainee implements FactListener {
 
   /** Whether these rules have named the fault, so that the general ones must not guess too. */
   synchronized boolean isAwaitingVerdict() {
-    return done.contains(DIAGNOSED)
-        && session.view().tasks().stream()
-            .anyMatch(
-                task ->
-                    task.stage() == TaskState.Stage.OPEN
-                        && task.task().standard() instanceof Standard.Diagnose);
+    return !said.isEmpty() && isAsked();
   }
 
-  /**
-   * @param repairs whether to do more than diagnose
-   */
-  synchronized void act(boolean repairs) {
-    ConsoleState seen = session.reducer().traineeState();
-    for (TaskState task : session.view().tasks()) {
-      if (task.stage() == TaskState.Stage.OPEN
-          && (repairs || task.task().standard() instanceof Standard.Diagnose)) {
-        switch (task.task().standard()) {
-          case Standard.Diagnose _ -> diagnose(seen);
-          case Standard.ReplicasAgree _ when done.contains(MalfunctionKind.LINK_SLOW.word()) ->
-              submit(new OperatorCommand.SetWorkload(seen.workload().withEnabled(false)));
-          case Standard.Margin _ when done.contains("recover-quorum") -> grow(seen);
-          case Standard.Voters _ when session.drill().acceptsRecovery() ->
-              carryOut("recover-quorum", seen);
-          case Standard.Restore _ -> restoreService(seen);
-          case Standard.Leader _ -> carryOut("transfer-leadership", seen);
-          case Standard.Voters _ -> carryOut("remove-node", seen);
-          default -> {}
-        }
-      }
+  synchronized void act() {
+    if (isAsked()) {
+      diagnose(session.reducer().traineeState());
     }
+  }
+
+  private boolean isAsked() {
+    return ModelTrainee.isOpen(session.view(), Standard.Diagnose.class);
   }
 
   private List<Set<NodeId>> silentLinks() {
@@ -161,61 +127,9 @@ final class IncidentTrainee implements FactListener {
     }
   }
 
-  private void restoreService(ConsoleState seen) {
-    NodeId leader = seen.service().leader();
-    if (leader != null && silentLinks().contains(Set.of(leader, NodeId.CLIENT))) {
-      carryOut("transfer-leadership", seen);
-    } else {
-      nodes(seen, NodeStatus.KILLED).stream()
-          .findFirst()
-          .ifPresent(dead -> submit(new OperatorCommand.StartNode(dead)));
-    }
-  }
-
-  private void carryOut(String command, ConsoleState seen) {
-    switch (command) {
-      case "transfer-leadership" ->
-          nodes(seen, NodeStatus.RUNNING).stream()
-              .filter(node -> !node.equals(seen.service().leader()))
-              .findFirst()
-              .ifPresent(node -> submit(new OperatorCommand.TransferLeadership(node)));
-      case "recover-quorum" ->
-          seen.nodes().stream()
-              .filter(node -> node.status() == NodeStatus.RUNNING)
-              .max(Comparator.comparingLong(NodeView::lastLogIndex))
-              .ifPresent(survivor -> submit(new OperatorCommand.RecoverQuorum(survivor.node())));
-      case "remove-node" ->
-          nodes(seen, NodeStatus.KILLED)
-              .forEach(dead -> submit(new OperatorCommand.RemoveNode(dead)));
-      default -> {}
-    }
-  }
-
-  /** Adds one node at a time, each after the previous one has a vote. */
-  private void grow(ConsoleState seen) {
-    int voters = seen.members().voters().size();
-    NodeId next = NodeId.of(FIRST_NEW_NODE + voters - 1);
-    if (voters < 3 && seen.service().leaderReady() && adding.isDone()) {
-      adding =
-          cluster
-              .submit(new OperatorCommand.AddNode(next), Actor.OPERATOR)
-              .outcome()
-              .toCompletableFuture();
-      adding.thenAccept(outcome -> log.warn("Add {}: {}", next, outcome));
-    }
-  }
-
   private void say(MalfunctionKind kind, List<NodeId> nodes) {
-    done.addAll(List.of(DIAGNOSED, kind.word()));
-    if (done.add(kind.word() + nodes)) {
+    if (said.add(kind.word() + nodes)) {
       session.diagnose(kind, nodes);
-    }
-  }
-
-  /** Each kind of command once. */
-  private void submit(Command command) {
-    if (done.add(CommandNames.of(command))) {
-      cluster.submit(command, Actor.OPERATOR);
     }
   }
 }

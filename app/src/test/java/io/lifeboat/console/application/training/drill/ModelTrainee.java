@@ -17,6 +17,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.NodeView;
@@ -26,6 +27,9 @@ import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmSubject;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
+import io.lifeboat.console.application.training.rehearsal.CureParser;
+import io.lifeboat.console.application.training.rehearsal.CureRunner;
+import io.lifeboat.console.application.training.rehearsal.CureStep;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,7 +46,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plays a drill as a trainee who knows his trade: looks at nothing but what a trainee has, and goes
- * by rules. Whatever it finds, a person can find.
+ * by rules. Whatever it finds, a person can find. For a repair that is more than routine, it
+ * follows the drill's cure.
  */
 final class ModelTrainee implements FactListener {
   private static final long SECOND = 1_000_000;
@@ -54,6 +59,12 @@ final class ModelTrainee implements FactListener {
           MalfunctionKind.SOFTWARE_BUG, MalfunctionKind.SILENT_CHANGE,
           MalfunctionKind.CONNECTIONS_REFUSED, MalfunctionKind.CERTIFICATE_EXPIRY);
 
+  /** The steps of a cure that the rules find by themselves. */
+  private static final Set<String> ROUTINE =
+      Set.of(
+          "start", "kill", "restart", "rebuild", "compare", "renew-certificates", "choose-level");
+
+  private final @Nullable CureRunner runbook;
   private final Cluster cluster;
   private final DrillSession session;
   private final Map<NodeId, Long> spokeMicros = new HashMap<>();
@@ -68,9 +79,6 @@ final class ModelTrainee implements FactListener {
   private int busy;
   private @Nullable String firstPrice;
   private @Nullable String price;
-
-  /** The member whose machine is gone. */
-  private @Nullable NodeId lost;
 
   private Fact.@Nullable ConnectionRefused refusal;
   private @Nullable CompletableFuture<Outcome> underWay;
@@ -90,17 +98,27 @@ final class ModelTrainee implements FactListener {
     NEVER_DIAGNOSES,
     /** Diagnoses, and then makes the symptom go away at any cost. */
     HARMFUL,
-    IDLE,
-    /** Adds a new member before it removes the dead one, and needs some seconds to react. */
-    ADD_FIRST,
-    /** Like {@link #ADD_FIRST}, but with the command that does both. */
-    REPLACE_AT_ONCE
+    IDLE
   }
 
   ModelTrainee(Cluster cluster, DrillSession session, Order order) {
     this.order = order;
     this.cluster = cluster;
     this.session = session;
+    List<CureStep> cure = cureOf(session.drill());
+    runbook =
+        order == Order.NEVER_DIAGNOSES
+                || cure.stream().allMatch(each -> ROUTINE.contains(each.step().word()))
+            ? null
+            : new CureRunner(cluster, session.drill(), session.seed(), cure);
+  }
+
+  private static List<CureStep> cureOf(Drill drill) {
+    try {
+      return CureParser.parse(drill.id(), drill).orElse(List.of());
+    } catch (BadScenarioException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /** What was counted on a link of late. */
@@ -119,6 +137,9 @@ final class ModelTrainee implements FactListener {
 
   @Override
   public synchronized void onFact(FactRecord record) {
+    if (runbook != null) {
+      runbook.onFact(record);
+    }
     TraineeView.Step step = filter.next(record);
     filter = step.view();
     nowMicros = record.atMicros();
@@ -190,16 +211,16 @@ final class ModelTrainee implements FactListener {
     look(view, seen);
     if (order != Order.NEVER_DIAGNOSES) {
       diagnose(view, seen);
+      readPrice(view);
     }
     if (order == Order.HARMFUL) {
-      readPrice(view);
       return;
     }
-    if (order != Order.NEVER_DIAGNOSES && (underWay == null || underWay.isDone())) {
-      protectData(view, seen);
-      replaceMember(view, seen);
+    if (runbook == null) {
+      remedy(view, seen);
+    } else if (!postponed.isEmpty() || !isOpen(view, Standard.Diagnose.class)) {
+      runbook.act(session.reducer().course());
     }
-    remedy(view, seen);
   }
 
   private void acknowledge(ConsoleState seen) {
@@ -222,13 +243,7 @@ final class ModelTrainee implements FactListener {
   // Diagnosis
 
   private void diagnose(DrillView view, ConsoleState seen) {
-    boolean wanted =
-        view.tasks().stream()
-            .anyMatch(
-                task ->
-                    task.stage() == Stage.OPEN
-                        && task.task().standard() instanceof Standard.Diagnose);
-    if (!wanted) {
+    if (!isOpen(view, Standard.Diagnose.class)) {
       return;
     }
     if (refusal != null) {
@@ -359,67 +374,15 @@ final class ModelTrainee implements FactListener {
 
   // Looking and mending
 
-  private boolean isOpen(DrillView view, Class<? extends Standard> standard) {
+  static boolean isOpen(DrillView view, Class<? extends Standard> standard) {
     return view.tasks().stream()
         .anyMatch(
             task -> task.stage() == Stage.OPEN && standard.isInstance(task.task().standard()));
   }
 
-  private static boolean isAskedFor(DrillView view, String command) {
-    return view.tasks().stream()
-        .anyMatch(
-            task ->
-                task.stage() == Stage.OPEN
-                    && task.task().standard() instanceof Standard.Act act
-                    && act.commands().contains(command));
-  }
-
   private void readPrice(DrillView view) {
     if (view.story().english().contains("key price") && once("read", 2)) {
       cluster.submit(new OperatorCommand.ClientRead("price"), Actor.OPERATOR);
-    }
-  }
-
-  private void protectData(DrillView view, ConsoleState seen) {
-    readPrice(view);
-    if (isAskedFor(view, "back-up") && once("back up", 10)) {
-      give(new OperatorCommand.BackUp());
-    } else if (isAskedFor(view, "verify-backup") && once("verify", 10)) {
-      give(new OperatorCommand.VerifyBackup(seen.detection().backups().getLast().backup().name()));
-    } else if (said.contains("BAD_WRITE []") && once("restore", 600)) {
-      give(new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP));
-    }
-  }
-
-  private void replaceMember(DrillView view, ConsoleState seen) {
-    NodeId spare = NodeId.of(4);
-    if (lost == null
-        && view.id().equals("water-in-the-rack")
-        && isOpen(view, Standard.Voters.class)) {
-      lost =
-          seen.nodes().stream()
-              .filter(node -> node.status() == NodeStatus.KILLED)
-              .map(NodeView::node)
-              .findFirst()
-              .orElse(null);
-    }
-    if (lost == null) {
-      return;
-    }
-    boolean isMember = seen.members().isMember(lost);
-    boolean addsFirst = order == Order.ADD_FIRST || order == Order.REPLACE_AT_ONCE;
-    if ((addsFirst || !isMember) && once("add", 600)) {
-      give(
-          order == Order.REPLACE_AT_ONCE
-              ? new OperatorCommand.ReplaceNode(lost, spare)
-              : new OperatorCommand.AddNode(spare));
-    } else if (seen.service().margin() < 0) {
-      Long down = seen.service().downSinceMicros();
-      if (down != null && nowMicros - down > 4 * SECOND && once("start " + spare, 8)) {
-        give(new OperatorCommand.StartNode(spare));
-      }
-    } else if (isMember && seen.service().leaderReady() && once("remove", 3)) {
-      give(new OperatorCommand.RemoveNode(lost));
     }
   }
 
@@ -458,7 +421,7 @@ final class ModelTrainee implements FactListener {
     for (NodeView node : seen.nodes()) {
       NodeId id = node.node();
       if (node.status() == NodeStatus.KILLED || node.status() == NodeStatus.STOPPED) {
-        if (!id.equals(lost) && once("start " + id, 8)) {
+        if (once("start " + id, 8)) {
           give(new OperatorCommand.StartNode(id));
           return;
         }

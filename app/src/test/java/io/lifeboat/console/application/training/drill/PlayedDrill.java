@@ -35,7 +35,7 @@ record PlayedDrill(
       cluster.subscribe(writer);
       try (DrillSession session = DrillSession.of(cluster, drill, seed)) {
         ModelTrainee trainee = new ModelTrainee(cluster, session, order);
-        IncidentTrainee onCall = new IncidentTrainee(cluster, session);
+        IncidentTrainee onCall = new IncidentTrainee(session);
         HarmfulShortcuts harm = new HarmfulShortcuts(cluster, session);
         boolean isIncident = BuiltInIncidents.NAMES.contains(drill.id());
         cluster.subscribe(trainee);
@@ -49,7 +49,7 @@ record PlayedDrill(
                   if (isIncident
                       && order != ModelTrainee.Order.IDLE
                       && order != ModelTrainee.Order.NEVER_DIAGNOSES) {
-                    onCall.act(order != ModelTrainee.Order.HARMFUL);
+                    onCall.act();
                   }
                   if (order == ModelTrainee.Order.HARMFUL) {
                     harm.act();
