@@ -63,7 +63,7 @@ final class RehearseCommand extends BaseCommand {
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
     Logging.applyVerbosity(verbose);
-    Drill drill = DrillFinder.find(asked);
+    Drill drill = DrillFinder.find(asked, seed);
     Optional<List<CureStep>> cure = CureParser.parse(asked, drill);
     ClusterConfig config = DrillFinder.beginning(drill, seed, processes, language, null).cluster();
     Rehearsal rehearsal =

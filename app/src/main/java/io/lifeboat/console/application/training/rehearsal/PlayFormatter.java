@@ -67,7 +67,7 @@ public final class PlayFormatter {
         new Section(RehearsalMsg.CLIENTS, Debrief.of(play.fold(), course).account()),
         new Section(
             RehearsalMsg.CHECKLIST,
-            play.score().checklist().items().stream().map(PlayFormatter::describe).toList()),
+            play.score().checklist().items().stream().map(Checklist.Item::describe).toList()),
         new Section(RehearsalMsg.POINTS_LOST, pointsLost(play)));
   }
 
@@ -114,17 +114,6 @@ public final class PlayFormatter {
                     line.of() - line.points(),
                     line.why()))
         .toList();
-  }
-
-  private static Text describe(Checklist.Item item) {
-    String mark =
-        switch (item.state()) {
-          case MET -> "✓";
-          case OPEN, FAILED -> "✗";
-          case NOT_CHECKED -> "?";
-          case NOT_ASKED -> "-";
-        };
-    return Text.of(RehearsalMsg.ITEM, mark, item.title(), item.detail());
   }
 
   private static List<Text> result(Play.Scored play) {
