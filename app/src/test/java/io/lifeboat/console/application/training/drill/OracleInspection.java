@@ -1,0 +1,283 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.ReadAnswer;
+import io.lifeboat.cluster.command.Submission;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.ClientAction;
+import io.lifeboat.cluster.model.ClientOperation;
+import io.lifeboat.cluster.model.DueRequests;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeReport;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.OperationEnding;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.text.JsonMappers;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Asks a cluster after the end of its drill, and hands the answers to the {@link Oracle}. */
+final class OracleInspection {
+  /** Each read of a built-in engine is a command. */
+  private static final int KEYS_READ = 30;
+
+  private final Cluster cluster;
+  private final OracleWitness witness;
+  private final OracleSuspicions suspicions;
+  private final Etcdctl etcdctl;
+  private final JsonNode goals;
+  private final Map<String, String> stored = new HashMap<>();
+  private final List<ClientOperation> samples = new ArrayList<>();
+
+  OracleInspection(
+      Cluster cluster, OracleWitness witness, OracleSuspicions suspicions, String drillFile) {
+    this.cluster = cluster;
+    this.witness = witness;
+    this.suspicions = suspicions;
+    this.etcdctl = new Etcdctl(witness);
+    this.goals = JsonMappers.ONE_LINE.readTree(drillFile).path("checklist");
+  }
+
+  static Optional<NodeId> leader(Cluster cluster) {
+    return running(cluster)
+        .filter(node -> node.role() == Role.LEADER)
+        .max(Comparator.comparingLong(NodeReport::term))
+        .map(NodeReport::node);
+  }
+
+  static Stream<NodeReport> running(Cluster cluster) {
+    return cluster.report().nodes().stream().filter(node -> node.status() == NodeStatus.RUNNING);
+  }
+
+  /** Notes what other applications have stored in etcd, before the trainee touches it. */
+  void takeInventory() {
+    leader(cluster).flatMap(etcdctl::readAll).ifPresent(stored::putAll);
+    stored.keySet().removeIf(key -> key.startsWith("run-") || key.startsWith("drill/"));
+  }
+
+  /** Reads the load's keys from etcd now, because its next writes may cover up a loss. */
+  void takeSample() {
+    long at = witness.now();
+    List<String> keys = witness.operations().stream().map(ClientOperation::key).distinct().toList();
+    leader(cluster)
+        .flatMap(etcdctl::readAll)
+        .ifPresent(copy -> keys.forEach(key -> samples.add(asRead(key, copy.get(key), at))));
+  }
+
+  /** The verdicts on service, data and margin. */
+  List<Oracle.Verdict> judge() {
+    long end = timesOf(LogbookCommand.EndDrill.class).getFirst();
+    List<NodeId> voters = witness.voters();
+    List<NodeId> working = findWorking(voters);
+    witness.await(3, () -> witness.operations().getLast().calledMicros() > end);
+    int size = witness.all(Fact.ClusterStarting.class).getFirst().nodes().size();
+    int wanted = goals.path("tolerates").asInt((size - 1) / 2);
+    return List.of(
+        judgeService(end),
+        judgeData(voters, working, end),
+        Oracle.judgeMargin(working.size(), voters.size(), wanted));
+  }
+
+  private List<Long> timesOf(Class<? extends Command> type) {
+    return witness.timesOf(
+        fact -> fact instanceof Fact.CommandRequested f && type.isInstance(f.command()));
+  }
+
+  /** A member works if it applies what was committed at the end. */
+  private List<NodeId> findWorking(List<NodeId> voters) {
+    long committed =
+        running(cluster)
+            .filter(node -> voters.contains(node.node()))
+            .mapToLong(NodeReport::commitIndex)
+            .max()
+            .orElse(0);
+    List<NodeId> candidates =
+        running(cluster)
+            .map(NodeReport::node)
+            .filter(voters::contains)
+            .filter(suspicions::isConnected)
+            .toList();
+    Supplier<List<NodeId>> current =
+        () ->
+            running(cluster)
+                .filter(node -> node.appliedIndex() >= committed)
+                .map(NodeReport::node)
+                .filter(candidates::contains)
+                .toList();
+    witness.await(8, () -> current.get().equals(candidates));
+    return current.get();
+  }
+
+  private Oracle.Verdict judgeService(long end) {
+    Stream<Long> writes =
+        witness.operations().stream()
+            .filter(each -> each.action() == ClientAction.WRITE)
+            .map(Oracle::acknowledgedAt)
+            .filter(at -> at < end)
+            .sorted();
+    Oracle.Span last = new Oracle.Span(end - 3 * Oracle.SECOND, end - Oracle.SECOND / 2);
+    List<DueRequests> requests =
+        witness.all(Fact.GatewayFigures.class).stream()
+            .flatMap(figures -> Stream.ofNullable(figures.requests()).flatMap(List::stream))
+            .filter(slot -> last.contains(slot.slotMs() * 1_000))
+            .toList();
+    // Nobody can serve all of an overload.
+    boolean isOverloaded =
+        sum(requests.stream()).due() > 5L * cluster.config().workload().operationsPerSecond();
+    // A new etcd cluster needs the old one stopped, in any way and order.
+    long curedAt =
+        cluster.config().engine().isExternal() && goals.has("loss")
+            ? witness.timesOf(Fact.HistoryRestarted.class::isInstance).stream()
+                .findFirst()
+                .orElse(end)
+            : 0;
+    return Oracle.judgeService(
+        Stream.concat(writes, Stream.of(end)).toList(),
+        suspicions.until(end).stream().filter(each -> each.span().from() > curedAt).toList(),
+        sum(
+            requests.stream()
+                .filter(slot -> !isOverloaded || slot.priority() == RequestPriority.CRITICAL)));
+  }
+
+  private static RequestCounts sum(Stream<DueRequests> requests) {
+    return requests.map(DueRequests::counts).reduce(RequestCounts.NONE, RequestCounts::plus);
+  }
+
+  private Oracle.Verdict judgeData(List<NodeId> voters, List<NodeId> working, long end) {
+    for (NodeId node : voters) {
+      if (!working.contains(node) && witness.hasSpoiledFiles(node)) {
+        return Oracle.Verdict.of(false, node + " is down with damaged files");
+      }
+    }
+    for (Fact.CommandRequested each : witness.all(Fact.CommandRequested.class)) {
+      if (each.actor() == Actor.SCRIPT
+          && each.command() instanceof OperatorCommand.ClientWrite write
+          && wasAcknowledged(each.id())) {
+        stored.putIfAbsent(write.key(), write.value()); // A drill's second write is the bad one.
+      }
+    }
+    List<ClientOperation> operations = new ArrayList<>(witness.operations());
+    operations.addAll(samples);
+    List<String> written =
+        operations.stream()
+            .filter(each -> each.action() == ClientAction.WRITE)
+            .map(ClientOperation::key)
+            .distinct()
+            .toList();
+    int stride = cluster.config().engine().isExternal() ? 1 : 1 + written.size() / KEYS_READ;
+    List<String> keys =
+        IntStream.range(0, written.size())
+            .filter(i -> i % stride == 0)
+            .mapToObj(written::get)
+            .toList();
+    Map<NodeId, Map<String, String>> copies = new TreeMap<>();
+    long safe = lastSafeTime(end);
+    List<NodeId> readable =
+        working.isEmpty()
+            ? running(cluster)
+                .max(Comparator.comparingLong(NodeReport::appliedIndex))
+                .map(NodeReport::node)
+                .stream()
+                .toList()
+            : working;
+    for (NodeId node : readable) {
+      List<String> asked = copies.isEmpty() ? keys : List.of();
+      read(node, Stream.concat(stored.keySet().stream(), asked.stream()).toList())
+          .ifPresent(
+              copy -> {
+                copies.put(node, copy);
+                asked.forEach(key -> operations.add(asRead(key, copy.get(key), safe)));
+              });
+    }
+    return Oracle.judgeData(stored, copies, operations, declaredLoss());
+  }
+
+  /** If the quorum is lost, a follower does not learn that the last writes were committed. */
+  private long lastSafeTime(long end) {
+    return witness.operations().stream()
+            .filter(each -> each.action() == ClientAction.WRITE)
+            .mapToLong(Oracle::acknowledgedAt)
+            .filter(at -> at < end)
+            .max()
+            .orElse(end)
+        - Oracle.SECOND;
+  }
+
+  private boolean wasAcknowledged(CommandId id) {
+    return witness.all(Fact.CommandCompleted.class).stream()
+        .anyMatch(each -> each.id().equals(id) && each.outcome() instanceof Outcome.Ok);
+  }
+
+  static ClientOperation asRead(String key, @Nullable String value, long at) {
+    return new ClientOperation(
+        "oracle",
+        key,
+        ClientAction.READ,
+        null,
+        null,
+        value,
+        OperationEnding.OK,
+        at,
+        at,
+        null,
+        null);
+  }
+
+  private Optional<Map<String, String>> read(NodeId node, List<String> keys) {
+    if (cluster.config().engine().isExternal()) {
+      return etcdctl.readAll(node);
+    }
+    Map<String, String> copy = new HashMap<>();
+    List<Submission> reads =
+        keys.stream()
+            .map(key -> cluster.submit(new OperatorCommand.LocalRead(node, key), Actor.SCRIPT))
+            .toList();
+    for (int i = 0; i < keys.size(); i++) {
+      String key = keys.get(i);
+      ReadAnswer answer = ReadAnswer.of(reads.get(i).outcome().toCompletableFuture().join());
+      if (answer == null) {
+        return Optional.empty();
+      }
+      Optional.ofNullable(answer.value()).ifPresent(value -> copy.put(key, value));
+    }
+    return Optional.of(copy);
+  }
+
+  /** From the last backup before the malfunction, or else the start, to the recovery. */
+  private Oracle.Span declaredLoss() {
+    List<Long> recoveries =
+        witness.timesOf(
+            fact ->
+                fact instanceof Fact.BackupRestored
+                    || fact instanceof Fact.HistoryRestarted
+                    || fact instanceof Fact.QuorumRecovered);
+    if (!goals.has("loss") || recoveries.isEmpty()) {
+      return Oracle.Span.NEVER;
+    }
+    long struck = timesOf(LogbookCommand.BeginMalfunction.class).stream().findFirst().orElse(0L);
+    long from =
+        timesOf(OperatorCommand.BackUp.class).stream()
+            .filter(at -> at < struck)
+            .max(Long::compare)
+            .orElse(timesOf(LogbookCommand.BeginDrill.class).getFirst());
+    return new Oracle.Span(from - Oracle.SECOND, recoveries.getLast());
+  }
+}
