@@ -108,12 +108,23 @@ record CausedOutage(
       case OperatorCommand.ReplaceNode c -> isOneTooMany(c.with(), now, course.drill());
       case OperatorCommand.StopNode c -> isMissed(c.node(), action, now, course);
       case NemesisCommand.KillNode c -> isMissed(c.node(), action, now, course);
+      case OperatorCommand.RestartNode c ->
+          action.outcome() == null && isMissed(c.node(), action, now, course);
+      case OperatorCommand.RemoveNode c -> isOneTooFew(c.node(), action, now);
+      case OperatorCommand.RebuildNode c ->
+          action.outcome() == null && isOneTooFew(c.node(), action, now.withoutMember(c.node()));
       default -> false;
     };
   }
 
   private static boolean isOneTooMany(NodeId added, Topology now, Drill drill) {
     return now.voters().size() > drill.beginning().nodes() && now.withoutMember(added).hasQuorum();
+  }
+
+  private static boolean isOneTooFew(NodeId removed, TraineeAction removal, Topology now) {
+    return removal.worth() == Rating.UNNECESSARY
+        && !now.voters().contains(removed)
+        && now.withMember(removed).hasQuorum();
   }
 
   private static boolean isMissed(

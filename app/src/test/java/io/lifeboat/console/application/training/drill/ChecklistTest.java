@@ -8,8 +8,11 @@ import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Member;
+import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -64,6 +67,37 @@ class ChecklistTest {
   @Test
   void quorumThatOneMoreNodeWouldHaveKeptIsCaused() {
     DrillRun run = kill(DrillRun.begun(), 3).calm(5).leaderDies().outage(4);
+
+    assertThat(actual(run, Kind.SERVICE).state()).isEqualTo(State.FAILED);
+  }
+
+  @Test
+  void quorumThatRemovedMemberWouldHaveKeptIsCaused() {
+    List<Member> two =
+        ALL.stream().limit(2).map(node -> new Member(node, MemberType.VOTER)).toList();
+    DrillRun run =
+        DrillRun.begun()
+            .trainee(new OperatorCommand.RemoveNode(NodeId.of(3)))
+            .tell(new Fact.ConfigurationChanged(NodeId.of(1), 40, 1, two))
+            .tell(new Fact.ConfigurationChanged(NodeId.of(2), 40, 1, two))
+            .tell(new Fact.NodeRemoved(NodeId.of(3)));
+
+    assertThat(actual(run.calm(5).leaderDies().outage(4), Kind.SERVICE).state())
+        .isEqualTo(State.FAILED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void quorumLostDuringNeedlessRepairIsCaused(boolean rebuilds) {
+    NodeId node = NodeId.of(3);
+    DrillRun run = DrillRun.begun();
+    String id =
+        run.give(
+            rebuilds
+                ? new OperatorCommand.RebuildNode(node)
+                : new OperatorCommand.RestartNode(node, 9_000),
+            Actor.OPERATOR);
+    run.tell(new Fact.NodeStopped(node), id).calm(2).leaderDies().outage(4);
 
     assertThat(actual(run, Kind.SERVICE).state()).isEqualTo(State.FAILED);
   }
