@@ -200,12 +200,16 @@ final class OracleInspection {
             : working;
     for (NodeId node : readable) {
       List<String> asked = copies.isEmpty() ? keys : List.of();
-      read(node, Stream.concat(stored.keySet().stream(), asked.stream()).toList())
-          .ifPresent(
-              copy -> {
-                copies.put(node, copy);
-                asked.forEach(key -> operations.add(asRead(key, copy.get(key), safe)));
-              });
+      Optional<Map<String, String>> answer =
+          read(node, Stream.concat(stored.keySet().stream(), asked.stream()).toList());
+      if (answer.isEmpty() && witness.isSpoiled(node)) {
+        return Oracle.Verdict.of(false, node + " was damaged and cannot be read");
+      }
+      answer.ifPresent(
+          copy -> {
+            copies.put(node, copy);
+            asked.forEach(key -> operations.add(asRead(key, copy.get(key), safe)));
+          });
     }
     return Oracle.judgeData(stored, copies, operations, declaredLoss());
   }
