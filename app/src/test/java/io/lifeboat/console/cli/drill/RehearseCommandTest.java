@@ -54,11 +54,11 @@ class RehearseCommandTest extends ConsoleCommandTest {
             "Doing nothing",
             "(node-down)",
             "Clients",
-            "✗ One node may fail",
+            "One node may fail (not met)",
             "Stopped after",
             "Not passed",
             "succeeded",
-            "✓ One node may fail",
+            "One node may fail (met)",
             "The drill works");
   }
 

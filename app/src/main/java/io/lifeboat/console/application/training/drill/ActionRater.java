@@ -104,6 +104,7 @@ final class ActionRater {
     List<NodeId> broken =
         course.malfunctions().stream().flatMap(each -> each.nodes().stream()).toList();
     return !course.malfunctions().isEmpty()
+        && course.needsCure()
         && course.drill().actions().stream()
             .filter(each -> each.command().equals(CommandNames.of(command)))
             .anyMatch(each -> each.anywhere() || broken.containsAll(CommandNames.targets(command)));

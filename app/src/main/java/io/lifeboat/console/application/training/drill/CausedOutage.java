@@ -58,7 +58,7 @@ record CausedOutage(
   }
 
   private static Optional<CausedOutage> find(DrillProgress course, Transition moment) {
-    if (isCausedFromOutside(course.drill(), moment)) {
+    if (isCausedFromOutside(course, moment)) {
       return Optional.of(
           new CausedOutage(
               Text.of(ChecklistMsg.BY_TERMINAL),
@@ -88,15 +88,15 @@ record CausedOutage(
                     false));
   }
 
-  private static boolean isCausedFromOutside(Drill drill, Transition moment) {
+  private static boolean isCausedFromOutside(DrillProgress course, Transition moment) {
     return WriteRefusal.of(moment.after()).equals(Optional.of(WriteRefusal.NO_CREDENTIALS))
-        || (moment.changesMembersFromOutside() && moment.losesQuorum() && drill.protectsQuorum());
+        || (moment.changesMembersFromOutside() && moment.losesQuorum() && course.protectsQuorum());
   }
 
   /** Whether the action took the quorum, or whether there would be one without it. */
   private static boolean costsQuorum(
       TraineeAction action, DrillProgress course, Transition moment) {
-    if (moment.after().service().margin() >= 0 || !course.drill().protectsQuorum()) {
+    if (moment.after().service().margin() >= 0 || !course.protectsQuorum()) {
       return false;
     }
     if (moment.losesQuorum() && action.id().equals(moment.record().cause())) {

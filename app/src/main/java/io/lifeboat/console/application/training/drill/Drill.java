@@ -215,11 +215,6 @@ public record Drill(
     return goals != null && goals.loss() == loss;
   }
 
-  /** A drill whose cure stops all members sets no penalty for that. */
-  boolean protectsQuorum() {
-    return penalties.quorumEndangered() > 0;
-  }
-
   /** Whether it is solved with the tools of an external engine. */
   public boolean needsTerminal() {
     return beginning.engine().isExternal();

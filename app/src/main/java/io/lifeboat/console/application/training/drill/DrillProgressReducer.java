@@ -405,7 +405,7 @@ final class DrillProgressReducer {
   /** Only facts that name the command as their cause count as its consequences. */
   private void flagRiskyAction() {
     CommandId cause = moment.record().cause();
-    if (cause != null && moment.losesQuorum() && was.drill().protectsQuorum()) {
+    if (cause != null && moment.losesQuorum() && was.protectsQuorum()) {
       actions =
           actions.stream()
               .map(each -> each.id().equals(cause) ? each.withDataRisk() : each)

@@ -154,6 +154,19 @@ public final class DrillReducer {
                   .allMatch(each -> each.repairedAfterMs() == 0));
     }
 
+    /** A drill whose cure stops all members sets no penalty for that. */
+    boolean protectsQuorum() {
+      return drill.penalties().quorumEndangered() > 0 || !needsCure();
+    }
+
+    /** What a drill with goals allows for its cure, it does not allow before or after it. */
+    boolean needsCure() {
+      List<TaskState> recovery =
+          tasks.stream().filter(task -> task.task().standard().isRecovery()).toList();
+      boolean isCured = !recovery.isEmpty() && recovery.stream().allMatch(TaskState::isCompleted);
+      return drill.goals() == null || (!malfunctions.isEmpty() && !isCured);
+    }
+
     /** Whether a fault of the drill never appeared, so that there is no score. */
     public boolean isVoid() {
       return end == DrillEnd.NO_FAULT;

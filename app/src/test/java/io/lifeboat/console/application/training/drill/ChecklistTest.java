@@ -188,4 +188,17 @@ class ChecklistTest {
     assertThat(actual(run, Kind.SERVICE).state()).isEqualTo(State.FAILED);
     assertThat(run.score().times().restoreMicros()).isPositive();
   }
+
+  @ParameterizedTest
+  @CsvSource({"false, MET", "true, FAILED"})
+  void outageThatCureNeedsIsNotAllowedAfterIt(boolean isCured, State expected) {
+    String text = DrillRun.text().replaceFirst("\\{", "{\"penalties\": {\"quorumEndangered\": 0},");
+    DrillRun run = DrillRun.begun("the-leader-dies", text, 7).leaderDies().cue("restore");
+    if (isCured) {
+      kill(run.starts(1).calm(3), 1);
+    }
+    kill(run, 3).outage(4).starts(1).starts(3);
+
+    assertThat(actual(run, Kind.SERVICE).state()).isEqualTo(expected);
+  }
 }

@@ -46,12 +46,12 @@ final class RandomTrainee {
   /** Each run takes the next steps of a right solution. */
   private static Runnable modelSolution(Cluster hands, DrillSession session) {
     ModelTrainee model = new ModelTrainee(hands, session, ModelTrainee.Order.AS_ASKED);
-    IncidentTrainee onCall = new IncidentTrainee(hands, session);
+    IncidentTrainee onCall = new IncidentTrainee(session);
     hands.subscribe(model);
     hands.subscribe(onCall);
     return () -> {
       if (session.drill().isIncident()) {
-        onCall.act(true);
+        onCall.act();
       }
       if (!onCall.isAwaitingVerdict()) {
         model.act();
