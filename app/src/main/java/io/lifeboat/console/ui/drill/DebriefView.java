@@ -5,6 +5,7 @@ import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
@@ -102,11 +103,8 @@ public final class DebriefView extends BorderPane {
     clients = new DebriefCanvas(i18n, look, false);
     checklist = new ChecklistView("debrief-checklist", ChecklistMsg.HEADING, i18n);
     again = new ActionButton("debrief-again", () -> desk.repeat(true));
-    other = new ActionButton("debrief-other", () -> OnCall.startOther(desk));
-    next =
-        new ActionButton(
-            "debrief-next",
-            () -> desk.next().ifPresent(drill -> desk.start(drill, DrillController.randomSeed())));
+    other = new ActionButton("debrief-other", () -> desk.repeat(false));
+    next = new ActionButton("debrief-next", this::startNext);
     tools = new HBox(6, again, other, next);
     tools.setAlignment(Pos.CENTER_RIGHT);
     tools.setMinWidth(USE_PREF_SIZE);
@@ -210,7 +208,8 @@ public final class DebriefView extends BorderPane {
                 .map(each -> createLessonView(each, debrief.drill()))
                 .toList());
     again.show(i18n, DrillMsg.AGAIN, DrillMsg.AGAIN_MEANS, true);
-    boolean drawn = debrief.drill().isDrawn() || OnCall.hasDrawn(debrief.drill());
+    boolean drawn = debrief.drill().isDrawn();
+    Labels.setShown(other, !wasOnCall());
     other.show(
         i18n, DrillMsg.OTHER, drawn ? DrillMsg.OTHER_MEANS : DrillMsg.OTHER_NOT_DRAWN, drawn);
     showNext();
@@ -248,6 +247,10 @@ public final class DebriefView extends BorderPane {
   }
 
   private void showNext() {
+    if (wasOnCall()) {
+      next.show(i18n, OnCallMsg.NEXT, OnCallMsg.MEANS, true);
+      return;
+    }
     boolean more = desk.next().isPresent();
     next.show(
         i18n.text(DrillMsg.NEXT),
@@ -255,6 +258,19 @@ public final class DebriefView extends BorderPane {
             .map(drill -> drill.title().in(i18n.language()))
             .orElse(i18n.text(DrillMsg.NEXT_NONE)),
         more);
+  }
+
+  private boolean wasOnCall() {
+    Debrief last = desk.debrief();
+    return last != null && OnCall.hasDrawn(last.drill());
+  }
+
+  private void startNext() {
+    if (wasOnCall()) {
+      OnCall.start(desk);
+    } else {
+      desk.next().ifPresent(drill -> desk.start(drill, DrillController.randomSeed()));
+    }
   }
 
   private Node createLessonView(Lesson lesson, Drill drill) {

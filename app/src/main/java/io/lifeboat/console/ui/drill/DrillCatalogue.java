@@ -197,7 +197,7 @@ public final class DrillCatalogue extends BorderPane {
     if (isSeedTyped) {
       start(OnCall.draw(Long.parseLong(seed.getText().strip())));
     } else {
-      OnCall.start(desk);
+      OnCall.start(desk, Long.parseLong(seed.getText().strip()));
     }
   }
 

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.account.AccountSummary;
 import io.lifeboat.cluster.account.Requests;
+import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.engine.EngineAdapter;
@@ -134,7 +135,7 @@ public record Debrief(
   public static Debrief of(DrillReducer fold, DrillProgress course) {
     Long ended = course.endMicros();
     long to = ended == null ? course.nowMicros() : ended;
-    Requests due = fold.actualState().client().account().between(course.begunMicros(), to);
+    Requests due = requestsOnTheClock(fold.actualState().client().account(), course, to);
     return new Debrief(
         course.drill(),
         ScoreCalculator.of(course),
@@ -150,6 +151,15 @@ public record Debrief(
         course.store().changes().stream().map(change -> describe(change, course)).toList(),
         EngineAdapter.of(fold.actualState())
             .forInstalledVersion(course.drill().solution(), fold.actualState()));
+  }
+
+  /** Like the chart and the times, the figures leave out a hold. */
+  private static Requests requestsOnTheClock(
+      ServiceAccount account, DrillProgress course, long to) {
+    return account.slotsBetween(course.begunMicros(), to).stream()
+        .filter(slot -> course.holds().pausedMicros(slot.fromMicros(), slot.fromMicros() + 1) == 0)
+        .map(ServiceAccount.Slot::requests)
+        .reduce(Requests.NONE, Requests::plus);
   }
 
   /** Commands in a terminal are known only by the changes that they made. */

@@ -28,11 +28,21 @@ final class DiagnosisChoices {
 
   private DiagnosisChoices() {}
 
+  /** For a trainee on call, whose complaint would single out one of a few choices. */
+  static List<MalfunctionKind> all(Collection<MalfunctionKind> actual) {
+    return of(actual, 0, MalfunctionKind.values().length);
+  }
+
   /** The same for the same malfunctions and seed, and sorted by family. */
   static List<MalfunctionKind> of(Collection<MalfunctionKind> actual, long seed) {
+    return of(actual, seed, USUAL_SIZE);
+  }
+
+  private static List<MalfunctionKind> of(
+      Collection<MalfunctionKind> actual, long seed, int leastSize) {
     Set<MalfunctionKind> chosen = EnumSet.noneOf(MalfunctionKind.class);
     actual.forEach(kind -> chosen.add(kind.isDeath() ? MalfunctionKind.NODE_KILLED : kind));
-    int size = Math.max(USUAL_SIZE, chosen.size() + MIN_WRONG);
+    int size = Math.max(leastSize, chosen.size() + MIN_WRONG);
     List<MalfunctionKind> rest = new ArrayList<>(List.of(MalfunctionKind.values()));
     rest.removeIf(kind -> chosen.contains(kind) || NEVER_ADDED.contains(kind));
     Collections.shuffle(rest, new SplittableRandom(seed));

@@ -62,7 +62,9 @@ final class DiagnosisJudge {
     }
     return new Judgement(
         all.stream().anyMatch(this::isNear) ? Verdict.NEAR : Verdict.WRONG,
-        objection(fitting),
+        !all.isEmpty() && all.stream().allMatch(this::isMistakenForNetwork)
+            ? Text.of(DrillMsg.OBJECTION_REFUSED)
+            : objection(fitting),
         all.stream()
             .map(each -> isNear(each) ? each.withNearMissAt(atMicros, List.of()) : each)
             .toList());
@@ -149,6 +151,16 @@ final class DiagnosisJudge {
         && !isExplained(malfunction)
         && isAtRightPlace
         && isSimilarTo(malfunction.kind());
+  }
+
+  /** On Links, refused connections look like a cut. */
+  private boolean isMistakenForNetwork(StartedMalfunction malfunction) {
+    return malfunction.kind().family() == Family.IDENTITY
+        && (said == MalfunctionKind.PARTITION
+            || said == MalfunctionKind.LINK_CUT
+            || said == MalfunctionKind.NODE_ISOLATED)
+        && malfunction.diagnosedMicros() == null
+        && nodes.stream().anyMatch(node -> hits(malfunction, node));
   }
 
   /** Whether the kind that was said is of the same family, or a symptom of the actual one. */

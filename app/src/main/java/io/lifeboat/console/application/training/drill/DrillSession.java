@@ -459,7 +459,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     }
     if (!kinds.equals(choicesFor)) {
       choicesFor = kinds;
-      choices = DiagnosisChoices.of(kinds, seed);
+      choices = drill.isOnCall() ? DiagnosisChoices.all(kinds) : DiagnosisChoices.of(kinds, seed);
     }
     return new DrillView(
         drill.id(),

@@ -33,8 +33,14 @@ final class NeutralTasks {
     cause.set("standard", standard("diagnose").put("withinMs", WITHIN_MS));
     cause.set("hints", hints(source, Standard.Diagnose.class::isInstance));
 
+    boolean isRepairedByOthers =
+        source.selectMalfunctions(seed).stream().allMatch(each -> each.repairedAfterMs() > 0);
     ObjectNode recover =
-        task(RECOVERY, OTHER_POINTS, OnCallMsg.RECOVER_MET, OnCallMsg.RECOVER_NOT_MET);
+        task(
+            RECOVERY,
+            OTHER_POINTS,
+            isRepairedByOthers ? OnCallMsg.RECOVER_BY_OTHERS : OnCallMsg.RECOVER_MET,
+            OnCallMsg.RECOVER_NOT_MET);
     recover.set("cue", words(OnCallMsg.RECOVER).put("after", "diagnose"));
     recover.set(
         "standard", recovery(source, seed).put("heldMs", HELD_MS).put("withinMs", WITHIN_MS));

@@ -2,7 +2,6 @@ package io.lifeboat.console.application.training.oncall;
 
 import io.lifeboat.console.application.training.drill.BlindDrill;
 import io.lifeboat.console.application.training.drill.BuiltInDrills;
-import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillHistory;
@@ -33,18 +32,13 @@ public final class OnCall {
 
   /** Starts a case that suits the trainee's results. */
   public static void start(DrillController desk) {
-    long seed = preferredSeed(DrillController.randomSeed(), desk.results().done(), desk.name());
-    desk.choose(draw(seed), seed);
+    start(desk, DrillController.randomSeed());
   }
 
-  /** Follows a debrief with different faults: another case, or the same drill with a new seed. */
-  public static void startOther(DrillController desk) {
-    Debrief last = desk.debrief();
-    if (last != null && hasDrawn(last.drill())) {
-      start(desk);
-    } else {
-      desk.repeat(false);
-    }
+  /** Starts the case of this seed, or of the next one that suits the trainee's results. */
+  public static void start(DrillController desk, long firstSeed) {
+    long seed = preferredSeed(firstSeed, desk.results().done(), desk.name());
+    desk.choose(draw(seed), seed);
   }
 
   /**

@@ -9,6 +9,7 @@ import static io.lifeboat.console.application.state.MalfunctionKind.NODE_KILLED;
 import static io.lifeboat.console.application.state.MalfunctionKind.SLOW_CLIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.BeginMalfunction;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -331,5 +332,36 @@ class FairScoreTest {
           .as(drill.id())
           .isEqualTo(drill.id().equals(BuiltInDrills.NAMES.getFirst()));
     }
+  }
+
+  @Test
+  void refusedConnectionsAreNotDeniedByLinks() {
+    DrillRun run = broken(DrillRun.begun(), MalfunctionKind.CERTIFICATE_EXPIRY, 1, 2, 3);
+
+    assertThat(lastVerdict(run.diagnosis(MalfunctionKind.PARTITION, 3)))
+        .contains("connections are refused")
+        .doesNotContain("Links");
+  }
+
+  @Test
+  void choicesOnCallDoNotDependOnTheFault() {
+    assertThat(DiagnosisChoices.all(List.of(DISK_SLOW)))
+        .contains(DISK_SLOW, NODE_KILLED)
+        .isEqualTo(DiagnosisChoices.all(List.of(NODE_KILLED)));
+  }
+
+  @Test
+  void debriefCountsNoRequestsOfHold() {
+    DrillRun run =
+        DrillRun.begun()
+            .pause(1_000)
+            .tell(new Fact.ClientOperations(500, 5, 5, 0, 0, 0, 0, 1, 1, 1));
+    run.script(new LogbookCommand.Hold(true))
+        .pause(1_000)
+        .tell(new Fact.ClientOperations(500, 7, 7, 0, 0, 0, 0, 1, 1, 1));
+    run.script(new LogbookCommand.Hold(false)).calm(1).end(DrillEnd.FINISHED);
+
+    assertThat(ENGLISH.format(Debrief.of(run.fold(), run.course()).account().getFirst()))
+        .endsWith("10 of 10.");
   }
 }
