@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -36,7 +37,7 @@ record CausedOutage(
     if (known != null && known.isOver) {
       return known;
     }
-    boolean isServing = isServing(course.drill(), moment.after());
+    boolean isServing = isServing(course, moment.after());
     if (known == null) {
       return isServing ? null : find(course, moment).orElse(null);
     }
@@ -50,10 +51,10 @@ record CausedOutage(
     return next.isOver && !next.counts() ? null : next;
   }
 
-  private static boolean isServing(Drill drill, ConsoleState state) {
+  private static boolean isServing(DrillProgress course, ConsoleState state) {
     return state.service().leaderReady()
         && WriteRefusal.of(state).isEmpty()
-        && !ServiceCheck.isLoadOff(drill, state)
+        && !ServiceCheck.isLoadOff(course, state)
         && !ServiceCheck.isUnanswered(state);
   }
 
@@ -90,7 +91,24 @@ record CausedOutage(
 
   private static boolean isCausedFromOutside(DrillProgress course, Transition moment) {
     return WriteRefusal.of(moment.after()).equals(Optional.of(WriteRefusal.NO_CREDENTIALS))
+        || endsHealthyLeader(course, moment)
         || (moment.changesMembersFromOutside() && moment.losesQuorum() && course.protectsQuorum());
+  }
+
+  /** A leader that is removed in the terminal may exit before its removal is reported. */
+  private static boolean endsHealthyLeader(DrillProgress course, Transition moment) {
+    NodeId leader = moment.before().service().leader();
+    if (leader == null || !course.drill().needsTerminal() || course.drill().goals() == null) {
+      return false;
+    }
+    boolean exits =
+        moment.record().cause() == null
+            && moment.record().fact() instanceof Fact.NodeKilled f
+            && f.node().equals(leader);
+    return (exits
+            || (moment.changesMembersFromOutside() && !moment.after().members().isMember(leader)))
+        && isServing(course, moment.before())
+        && course.malfunctions().stream().noneMatch(each -> each.nodes().contains(leader));
   }
 
   /** Whether the action took the quorum, or whether there would be one without it. */
@@ -146,13 +164,13 @@ record CausedOutage(
         && leader != null
         && CommandNames.targets(action.command()).contains(leader)
         && !moment.after().service().leaderReady()
-        && isServing(course.drill(), moment.before());
+        && isServing(course, moment.before());
   }
 
   private static boolean turnsClientsAway(
       TraineeAction action, DrillProgress course, Transition moment) {
     return action.command() instanceof OperatorCommand.SetWorkload
-        ? ServiceCheck.isLoadOff(course.drill(), moment.after())
+        ? ServiceCheck.isLoadOff(course, moment.after())
         : ActionRater.stopsWrites(action.command())
             && WriteRefusal.of(moment.after()).equals(Optional.of(WriteRefusal.OPERATOR));
   }

@@ -33,7 +33,7 @@ record IntactReplicaTracker(
   enum Defect {
     /** Damage in memory only, which a restart repairs from the log. */
     MEMORY,
-    /** Damage to a database whose hash shows it. The log and the votes are intact. */
+    /** A database that is damaged or gone, which its hash shows. */
     STORE,
     FILES,
     TAKEN_AWAY
@@ -113,7 +113,7 @@ record IntactReplicaTracker(
     Damage damage =
         switch (command) {
           case NemesisCommand.DamageFiles c -> new Damage(c.node(), Defect.FILES);
-          case NemesisCommand.WipeDisk c -> new Damage(c.node(), Defect.FILES);
+          case NemesisCommand.WipeDisk c -> new Damage(c.node(), Defect.STORE);
           case NemesisCommand.CauseHazard c when c.hazard() == Hazard.CORRUPT_STORE ->
               new Damage(c.node(), Defect.STORE);
           case NemesisCommand.ChangeState c -> new Damage(c.node(), Defect.MEMORY);

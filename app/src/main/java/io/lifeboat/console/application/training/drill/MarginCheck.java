@@ -1,10 +1,14 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.training.drill.Checklist.Finding;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Checks how many more failures the cluster tolerates. */
 final class MarginCheck {
@@ -17,7 +21,10 @@ final class MarginCheck {
     }
     int wanted = course.left().wantedMargin();
     if (service.margin() >= wanted) {
-      return Finding.met(ChecklistMsg.MEMBERS_WORKING, service.available(), service.voters());
+      List<NodeId> behind = course.drill().goals() == null ? List.of() : findLagging(state);
+      return service.margin() - behind.size() >= wanted
+          ? Finding.met(ChecklistMsg.MEMBERS_WORKING, service.available(), service.voters())
+          : Finding.open(ChecklistMsg.MEMBERS_BEHIND, behind);
     }
     Finding open =
         service.available() == service.voters()
@@ -25,5 +32,16 @@ final class MarginCheck {
             : Finding.open(ChecklistMsg.MEMBERS_MISSING, service.available(), service.voters());
     return open.askedIf(
         course.asksForRecovery() || service.margin() < course.left().struckMargin());
+  }
+
+  /** A voter that does not catch up cannot help to commit a write. */
+  private static List<NodeId> findLagging(ConsoleState state) {
+    return Stream.concat(state.alarms().active().stream(), state.alarms().shelved().stream())
+        .filter(line -> line.key().kind() == AlarmKind.REPLICA_LAGGING)
+        .filter(line -> line.raises() > 0 && line.clearedMicros() == null && !line.clearing())
+        .flatMap(line -> line.key().subject().nodes().stream())
+        .filter(node -> state.topology().workingGroup(state.service().leader()).contains(node))
+        .sorted()
+        .toList();
   }
 }

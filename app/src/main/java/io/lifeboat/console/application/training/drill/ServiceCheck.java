@@ -37,7 +37,7 @@ final class ServiceCheck {
     if ((state.service().marginKnown() && state.service().margin() < 0) || isUnanswered(state)) {
       return Optional.of(Finding.open(ChecklistMsg.UNSERVED));
     }
-    if (isLoadOff(course.drill(), state)) {
+    if (isLoadOff(course, state)) {
       return Optional.of(Finding.open(ChecklistMsg.LOAD_OFF));
     }
     // A drill without goals ends so soon after a recovery that its last requests include the
@@ -62,7 +62,10 @@ final class ServiceCheck {
     return since != null && state.nowMicros() - since >= RecentService.OVERDUE_MICROS;
   }
 
-  static boolean isLoadOff(Drill drill, ConsoleState state) {
-    return drill.beginning().workload().enabled() && !state.workload().enabled();
+  /** The requests of an overload go on without the load. */
+  static boolean isLoadOff(DrillProgress course, ConsoleState state) {
+    return course.drill().beginning().workload().enabled()
+        && !state.workload().enabled()
+        && course.left().state().ledger().overload().isEmpty();
   }
 }

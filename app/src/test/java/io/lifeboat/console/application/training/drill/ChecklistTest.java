@@ -11,9 +11,12 @@ import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.Checklist.Kind;
@@ -200,5 +203,50 @@ class ChecklistTest {
     kill(run, 3).outage(4).starts(1).starts(3);
 
     assertThat(actual(run, Kind.SERVICE).state()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, FAILED", "true, MET"})
+  void stoppedLoadIsNoOutageWhileOverloadGoesOn(boolean isOverloaded, State expected) {
+    DrillRun run = DrillRun.begun();
+    if (isOverloaded) {
+      run.tell(
+          new Fact.FaultChanged(
+              "f1", FaultKind.OVERLOAD, List.of(), FaultPhase.INJECTING, null, null));
+    }
+    WorkloadSettings off = run.course().drill().beginning().workload().withEnabled(false);
+    run.trainee(new OperatorCommand.SetWorkload(off)).tell(new Fact.WorkloadChanged(off)).calm(3);
+
+    assertThat(actual(run, Kind.SERVICE).state()).isEqualTo(expected);
+  }
+
+  @Test
+  void voterThatDoesNotCatchUpIsNoReserve() {
+    DrillRun run = DrillRun.begun();
+    for (long index = 1_000; index < 20_000; index += 1_000) {
+      for (NodeId node : ALL) {
+        long own = node.equals(ALL.getLast()) ? 10 : index;
+        run.pause(300).tell(new Fact.NodeLevels(node, 1, ALL.getFirst(), own, own, own));
+      }
+    }
+
+    assertThat(actual(run, Kind.MARGIN).state()).isEqualTo(State.OPEN);
+  }
+
+  @Test
+  void leaderThatIsEndedInTerminalIsCausedOutage() {
+    DrillRun run = DrillRun.begun("etcd-nospace", BuiltInDrills.load("etcd-nospace").text(), 7);
+    run.tell(new Fact.NodeKilled(ALL.getFirst())).outage(2).elects(2, 2);
+
+    assertThat(actual(run, Kind.SERVICE).state()).isEqualTo(State.FAILED);
+  }
+
+  @Test
+  void wipedMemberHasItsDataWhenItAgreesAgain() {
+    DrillRun run = DrillRun.begun().script(new NemesisCommand.WipeDisk(ALL.getLast(), false));
+    assertThat(actual(run, Kind.DATA).state()).isEqualTo(State.OPEN);
+
+    assertThat(actual(run.tell(new Fact.ReplicasAgree(9, "aaaa", ALL)), Kind.DATA).state())
+        .isEqualTo(State.MET);
   }
 }

@@ -125,8 +125,9 @@ class EtcdDrillsPlayedTest {
                 etcdctl --endpoints=$N1_CLIENT,$N3_CLIENT move-leader $(id_of $n) || true
               done
               lifeboat member start n2 --initial-cluster-state=existing || true
+              retry on 2 endpoint health
               """,
-              "the data of n2 is wrong or damaged"),
+              "the pass mark is"),
           new Script(
               "etcd-lost-quorum",
               """

@@ -313,7 +313,7 @@ class FairScoreTest {
   }
 
   @Test
-  void onlyFirstDrillCanBePassedWithoutThinking() {
+  void onlyFirstDrillReachesPassMarkWithoutThinking() {
     for (Drill drill : shipped()) {
       int unthinking =
           drill.tasks().stream()

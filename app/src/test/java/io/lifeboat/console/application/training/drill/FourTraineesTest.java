@@ -61,15 +61,11 @@ class FourTraineesTest {
   }
 
   @Test
-  void pressingSuggestedButtonsPassesOnlyFirstDrill() throws Exception {
+  void pressingSuggestedButtonsNeverPasses() throws Exception {
     playAll(
         Order.NEVER_DIAGNOSES,
         FourTraineesTest::withShortLimits,
-        (played, notes) ->
-            softly
-                .assertThat(played.live().passed())
-                .as(notes)
-                .isEqualTo(played.live().drill().equals(BuiltInDrills.NAMES.getFirst())));
+        (played, notes) -> softly.assertThat(played.live().passed()).as(notes).isFalse());
   }
 
   @Test

@@ -29,6 +29,7 @@ final class OracleWitness implements FactListener {
 
   private List<NodeId> voters = List.of();
   private long configurationIndex;
+  private NodeId configuredBy = NodeId.CLIENT;
   private volatile long now;
 
   @Override
@@ -36,7 +37,10 @@ final class OracleWitness implements FactListener {
     now = Math.max(now, record.atMicros());
     switch (record.fact()) {
       case Fact.ClusterStarting f -> voters = f.nodes();
-      case Fact.ConfigurationChanged f when f.index() >= configurationIndex -> {
+      // A deposed leader takes back a change that was not committed.
+      case Fact.ConfigurationChanged f
+          when f.index() >= configurationIndex || f.node().equals(configuredBy) -> {
+        configuredBy = f.node();
         configurationIndex = f.index();
         voters =
             f.members().stream()
