@@ -157,6 +157,8 @@ final class DrillProgressReducer {
           copies =
               copies.withoutCleared(
                   moment.before().detection(), moment.after().detection(), moment.at());
+      case Fact.ReplicaDigest f ->
+          copies = copies.withoutEqualStores(store.runningWith(f, moment.after()), moment.at());
       case Fact.BackupWritten f -> values = values.withBackup(f.backup().name());
       case Fact.BackupRestored f ->
           values =

@@ -91,7 +91,7 @@ record IntactReplicaTracker(
   }
 
   /** A database is repaired, by whatever way, when it has the hash of an intact one. */
-  private IntactReplicaTracker withoutEqualStores(List<NodeId> equal, long atMicros) {
+  IntactReplicaTracker withoutEqualStores(List<NodeId> equal, long atMicros) {
     IntactReplicaTracker next = this;
     for (NodeId node : equal) {
       if (lacking.get(node) == Defect.STORE && !lacking.keySet().containsAll(equal)) {

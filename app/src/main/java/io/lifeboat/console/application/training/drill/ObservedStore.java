@@ -57,6 +57,7 @@ record ObservedStore(
     Long restarted = restartedMicros;
     switch (moment.record().fact()) {
       case Fact.ReplicaDigest f -> nextHashes.put(f.node(), f);
+      case Fact.NodeStarting f when !hasDifferentHashes -> nextHashes.remove(f.node());
       case Fact.StoreMeasured f -> nextSizes.put(f.node(), f);
       case Fact.NodeRemoved f -> {
         nextHashes.remove(f.node());
@@ -91,6 +92,15 @@ record ObservedStore(
   /** Whether all these members have reported, and the last whole round found no difference. */
   boolean haveEqualHashes(Set<NodeId> members) {
     return !hasDifferentHashes && hashes.keySet().containsAll(members);
+  }
+
+  /** The running members whose last hash is this one. */
+  List<NodeId> runningWith(Fact.ReplicaDigest hash, ConsoleState now) {
+    return hashes.values().stream()
+        .filter(each -> each.index() == hash.index() && each.digest().equals(hash.digest()))
+        .map(Fact.ReplicaDigest::node)
+        .filter(node -> now.topology().running().contains(node))
+        .toList();
   }
 
   boolean hasNewId(NodeId node, ConsoleState now) {
