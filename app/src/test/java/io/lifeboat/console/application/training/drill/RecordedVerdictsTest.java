@@ -2,14 +2,18 @@ package io.lifeboat.console.application.training.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Checklist.State;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.zip.GZIPInputStream;
@@ -70,12 +74,18 @@ class RecordedVerdictsTest {
 
   @Test
   void restartWithoutEqualHashIsNoCure() throws IOException {
-    String agreement = "\"digest\":\"5b7b47f5\",\"nodes\":[";
-
     assertThat(
-            score("purge", text -> text.replace(agreement + "\"n1\",", agreement))
-                .checklist()
-                .holds())
-        .isFalse();
+            score("purge", RecordedVerdictsTest::withOtherHashAfterRestart).checklist().objection())
+        .contains(Text.of(ChecklistMsg.DAMAGED, List.of(NodeId.of(1))));
+  }
+
+  private static String withOtherHashAfterRestart(String recording) {
+    String agreement = "\"digest\":\"5b7b47f5\",\"nodes\":[";
+    int restart = recording.indexOf("\"do\":\"start-with-flags\"");
+    return recording.substring(0, restart)
+        + recording
+            .substring(restart)
+            .replace(agreement + "\"n1\",", agreement)
+            .replaceAll("(\"node\":\"n1\",\"index\":\\d+,\"digest\":\")\\w+", "$1ffffffff");
   }
 }
