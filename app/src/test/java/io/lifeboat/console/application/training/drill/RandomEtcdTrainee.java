@@ -109,16 +109,17 @@ final class RandomEtcdTrainee {
         THREE.stream()
             .map(each -> each + "=" + etcdctl.member(each).peerUrl())
             .collect(Collectors.joining(","));
-    etcdctl
-        .runOffline(
-            "snapshot",
-            "restore",
-            snapshot,
-            "--name=" + node,
-            "--data-dir=" + Path.of(etcdctl.setUp().directory(), node + "-restored"),
-            "--initial-cluster=" + peers,
-            "--initial-advertise-peer-urls=" + etcdctl.member(node).peerUrl())
-        .orElseThrow();
+    var _ =
+        etcdctl
+            .runOffline(
+                "snapshot",
+                "restore",
+                snapshot,
+                "--name=" + node,
+                "--data-dir=" + Path.of(etcdctl.setUp().directory(), node + "-restored"),
+                "--initial-cluster=" + peers,
+                "--initial-advertise-peer-urls=" + etcdctl.member(node).peerUrl())
+            .orElseThrow();
     planStart(node, "--data-dir=" + node + "-restored");
   }
 
