@@ -139,7 +139,7 @@ final class OracleInspection {
             .flatMap(figures -> Stream.ofNullable(figures.requests()).flatMap(List::stream))
             .filter(slot -> last.contains(slot.slotMs() * 1_000))
             .toList();
-    // Nobody can serve all of an overload.
+    // No cluster serves all of an overload.
     boolean isOverloaded =
         sum(requests.stream()).due() > 5L * cluster.config().workload().operationsPerSecond();
     // A new etcd cluster needs the old one stopped, in any way and order.
