@@ -133,7 +133,9 @@ final class SideTabs {
   void show(ConsoleState shown) {
     if (pane.getScene() != null) {
       boolean isLow = pane.getHeight() < HEIGHT_FOR_DRILL_AND_LOGS * openLog.getFont().getSize();
-      Labels.setShown(logs, !(isLow && panels.isOnScreen(DrillUiCoordinator.TAB)));
+      boolean showsDrill =
+          panels.has(DrillUiCoordinator.TAB) && panels.isOnScreen(DrillUiCoordinator.TAB);
+      Labels.setShown(logs, !(isLow && showsDrill));
       logEnds.show(shown);
       openLog.setDisable(
           panels.isOnScreen(ConsolePanels.DATA)
