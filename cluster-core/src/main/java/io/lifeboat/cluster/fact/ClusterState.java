@@ -127,13 +127,18 @@ public record ClusterState(
     return elected == null || elected.over() ? null : elected.node();
   }
 
-  /** The {@link #claimant} if it reaches a majority, or null. */
+  /** The {@link #claimant} if it reaches a majority that is in no later term, or null. */
   public @Nullable NodeId leader() {
     NodeId node = claimant();
-    // A leader reports a later term before it reports that it has stepped down.
-    return node != null && node(node).term() <= highestWonTerm() && topology().canReachQuorum(node)
-        ? node
-        : null;
+    if (node == null) {
+      return null;
+    }
+    // A node in a later term refuses this leader, who may learn of it much later.
+    Topology followers = topology();
+    for (NodeId movedOn : select(each -> node(each).term() > highestWonTerm())) {
+      followers = followers.withoutRunning(movedOn);
+    }
+    return followers.canReachQuorum(node) ? node : null;
   }
 
   /** Whether this node is the {@link #claimant}, and has committed an entry of its term. */

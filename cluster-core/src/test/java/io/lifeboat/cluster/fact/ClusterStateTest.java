@@ -1,0 +1,44 @@
+package io.lifeboat.cluster.fact;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ClusterStateTest {
+  private static final NodeId N1 = NodeId.of(1);
+  private static final NodeId N2 = NodeId.of(2);
+  private static final NodeId N3 = NodeId.of(3);
+
+  @Test
+  void leaderIsGoneOnceMajorityIsInLaterTerm() {
+    ClusterState one = ledByN1().next(new Fact.TermAdvanced(N2, 2), 0);
+    ClusterState both = one.next(new Fact.TermAdvanced(N3, 2), 0);
+
+    assertThat(one.leader()).isEqualTo(N1);
+    assertThat(both.leader()).isNull();
+    assertThat(both.claimant()).isEqualTo(N1);
+  }
+
+  @Test
+  void leaderIsGoneOnceItReportsLaterTerm() {
+    assertThat(ledByN1().next(new Fact.TermAdvanced(N1, 2), 0).leader()).isNull();
+  }
+
+  private static ClusterState ledByN1() {
+    List<NodeId> nodes = List.of(N1, N2, N3);
+    ClusterState state = ClusterState.of(Algorithm.RAFT, nodes);
+    for (NodeId node : nodes) {
+      state =
+          state
+              .next(new Fact.NodeStarting(node), 0)
+              .next(new Fact.NodeStarted(node, 1, 0), 0)
+              .next(
+                  new Fact.RoleChanged(node, node.equals(N1) ? Role.LEADER : Role.FOLLOWER, 1), 0);
+    }
+    return state.next(new Fact.LeaderElected(N1, 1), 0);
+  }
+}
