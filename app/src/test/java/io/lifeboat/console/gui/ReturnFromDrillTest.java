@@ -124,12 +124,13 @@ class ReturnFromDrillTest extends GuiTest {
     startDrill();
     await("the briefing", () -> isThere("drill-begin"));
     click("drill-begin");
-    await("the drill has started", () -> isThere("drill-task-serve"));
+    await("the fault's alarm", () -> isThere("drill-task-acknowledge"));
 
     click("drill-leave");
     click("drill-leave-end");
     await("the debrief alone", () -> isThere("debrief-end") && !isThere("drill-leave-question"));
-    assertThat(onFx(() -> textOf("debrief-end"))).isEqualTo("The drill was ended early.");
+    assertThat(onFx(() -> textOf("debrief-end")))
+        .isEqualTo("The trainee ended the drill with Finish.");
   }
 
   @Test

@@ -165,7 +165,7 @@ public final class DrillController {
   private static ListEntry createEntry(Drill drill, boolean own, DrillHistory.LoadResult read) {
     List<DrillHistory.Attempt> attempts =
         read.done().stream()
-            .filter(each -> each.drill().equals(drill.id()) && each.wasCompleted())
+            .filter(each -> drill.wasPlayedAs(each.drill()) && each.wasCompleted())
             .toList();
     return new ListEntry(
         drill,

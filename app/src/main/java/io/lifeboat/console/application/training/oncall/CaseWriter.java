@@ -40,7 +40,7 @@ final class CaseWriter {
     String text = permuteNodes(source, random);
     ObjectNode file = (ObjectNode) JsonMappers.ONE_LINE.readTree(text);
     delay(file, random.nextInt(MAX_DELAY_MS));
-    String id = OnCall.idOf(source);
+    String id = source.idOnCall();
     try {
       Fields fields = Fields.open(id, Located.parse(id, text), FileError.A_DRILL.of());
       BilingualText complaint = BilingualText.read(id, fields, COMPLAINT, BilingualText.MAX_CHARS);

@@ -7,7 +7,6 @@ import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
-import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -63,11 +62,7 @@ public final class OnCall {
   }
 
   private static int countPasses(Drill source, List<String> passed) {
-    return Collections.frequency(passed, source.id()) + Collections.frequency(passed, idOf(source));
-  }
-
-  static String idOf(Drill source) {
-    return NAME + "-" + source.id();
+    return (int) passed.stream().filter(source::wasPlayedAs).count();
   }
 
   /** The generator is split, because the same seed also draws the case's malfunctions. */

@@ -67,6 +67,30 @@ class DrillControllerTest {
   }
 
   @Test
+  void passOnCallCountsForTheDrawnDrill() throws Exception {
+    new DrillHistory(directory.resolve("drills.jsonl"))
+        .add(
+            new DrillHistory.Attempt(
+                "2026-01-01T00:00:00Z",
+                "on-call-the-leader-dies",
+                1,
+                50,
+                50,
+                "done",
+                null,
+                null,
+                null,
+                "Ada",
+                true));
+    desk.refresh();
+    work();
+    assertThat(desk.entries())
+        .filteredOn(DrillController.ListEntry::isPassed)
+        .extracting(entry -> entry.drill().id())
+        .containsExactly("the-leader-dies");
+  }
+
+  @Test
   void rejectsDrillWithUnknownPolicy() throws Exception {
     String text =
         DrillRun.text()
