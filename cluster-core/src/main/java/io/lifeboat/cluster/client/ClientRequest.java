@@ -1,0 +1,16 @@
+package io.lifeboat.cluster.client;
+
+import io.lifeboat.cluster.model.RequestPriority;
+
+/** A request for one key. */
+public sealed interface ClientRequest {
+  String key();
+
+  RequestPriority priority();
+
+  record Get(String key, RequestPriority priority) implements ClientRequest {}
+
+  record Put(String key, String value, RequestPriority priority) implements ClientRequest {}
+
+  record Delete(String key, RequestPriority priority) implements ClientRequest {}
+}
