@@ -2,6 +2,8 @@ package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.client.ClientPort;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.engine.EngineAdapter;
@@ -131,6 +133,15 @@ final class Session implements AutoCloseable {
       return led.exercise().instructorCluster();
     }
     return drill == null ? cluster : new TraineeCluster(cluster);
+  }
+
+  /** The port for outside clients. It refuses them unless this process runs the cluster. */
+  ClientPort clients() {
+    ClientPort port =
+        cluster instanceof ClientPort local
+            ? local
+            : ClientPort.unavailable(Explanation.CLUSTER_NOT_RUNNING.of());
+    return led == null ? port : led.exercise().traineeClients(port);
   }
 
   /** Whether this is the user's own cluster, rather than a drill, exercise or demonstration. */

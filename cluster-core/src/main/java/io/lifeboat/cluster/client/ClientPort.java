@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.client;
 
+import io.lifeboat.cluster.text.Phrase;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -9,4 +11,11 @@ import java.util.concurrent.CompletionStage;
 public interface ClientPort {
   /** Returns at once. The stage completes within the client's time limit, never exceptionally. */
   CompletionStage<ClientAnswer> send(ClientRequest request);
+
+  /** A port that refuses every request for this reason. */
+  static ClientPort unavailable(Phrase why) {
+    return _ ->
+        CompletableFuture.completedStage(
+            new ClientAnswer.Refused(ClientAnswer.Cause.UNAVAILABLE, why));
+  }
 }

@@ -88,6 +88,11 @@ record ClientRequests(
         : operations.track("operator", operation, () -> gateway.submit(operation, priority));
   }
 
+  CompletableFuture<OperationResult> submitFromOutside(
+      Operation operation, RequestPriority priority) {
+    return operations.track("outside", operation, () -> gateway.submit(operation, priority));
+  }
+
   CompletableFuture<OperationResult> auditRead(Operation read, long timeoutMs) {
     return operations.track("audit", read, () -> sessions.submit(read, timeoutMs));
   }

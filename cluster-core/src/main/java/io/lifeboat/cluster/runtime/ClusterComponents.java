@@ -90,6 +90,7 @@ final class ClusterComponents {
   final ClusterContext context;
   final EngineClient sessions;
   final Gateway gateway;
+  final OutsideClients outside;
   final WriteLedger writes = new WriteLedger();
   final OperationChecker judge;
   final WorkloadGenerator workload;
@@ -162,6 +163,7 @@ final class ClusterComponents {
     context.facts.observe(values::onFact);
     ClientRequests clients =
         new ClientRequests(context, gateway, sessions, operations, writes, values);
+    this.outside = new OutsideClients(clients, config.access().role());
     this.workload =
         new WorkloadGenerator(
             gateway,

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.runtime;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.ClientSummary;
 import io.lifeboat.cluster.checker.WriteAudit;
+import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Outcome;
@@ -153,6 +154,10 @@ final class ClusterConductor implements AutoCloseable {
 
   CompletionStage<Outcome> submit(CommandId id, Command command) {
     return inbox.submit(id, command);
+  }
+
+  ClientPort clientPort() {
+    return parts.outside;
   }
 
   Path retainData() {

@@ -4,6 +4,9 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.AuditedCluster;
 import io.lifeboat.cluster.checker.ClientSummary;
 import io.lifeboat.cluster.checker.WriteAudit;
+import io.lifeboat.cluster.client.ClientAnswer;
+import io.lifeboat.cluster.client.ClientPort;
+import io.lifeboat.cluster.client.ClientRequest;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
@@ -45,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * A real cluster that this process runs. Every node has its own directory and TCP port. By default
  * nodes are threads, so they share one clock and heap; see {@link ClusterConfig#withHosting}.
  */
-public final class EmbeddedCluster implements AuditedCluster {
+public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedCluster.class);
   private static final long CLOSE_LIMIT_MS = 30_000;
 
@@ -173,6 +176,16 @@ public final class EmbeddedCluster implements AuditedCluster {
     return running == null || closed.get()
         ? Outcomes.fail(FailReason.CLOSED, Explanation.CLUSTER_NOT_RUNNING)
         : running.submit(id, command);
+  }
+
+  @Override
+  public CompletionStage<ClientAnswer> send(ClientRequest request) {
+    ClusterConductor running = conductor;
+    ClientPort port =
+        running == null || closed.get()
+            ? ClientPort.unavailable(Explanation.CLUSTER_NOT_RUNNING.of())
+            : running.clientPort();
+    return port.send(request);
   }
 
   /** Writes the facts of this run next to the nodes' files, if these outlast the program. */

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.instructor;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
@@ -88,6 +89,22 @@ public final class InstructorLedExercise {
   /** The cluster for the trainee, who neither starts nor closes it. Subscribe before it starts. */
   public Cluster traineeCluster() {
     return new TraineeCluster(new TraineeHandle());
+  }
+
+  /** Outside clients are the trainee's, so they are refused whenever the trainee's commands are. */
+  public ClientPort traineeClients(ClientPort port) {
+    return request -> {
+      Explanation why = whyTraineeWaits();
+      return (why == null ? port : ClientPort.unavailable(why.of())).send(request);
+    };
+  }
+
+  private @Nullable Explanation whyTraineeWaits() {
+    return switch (phase()) {
+      case SAVING_CHECKPOINT -> Explanation.SAVING_CHECKPOINT;
+      case HELD -> Explanation.EXERCISE_ON_HOLD;
+      default -> null;
+    };
   }
 
   /** The cluster for the drill, which needs all facts and submits the trainees' answers. */
@@ -202,8 +219,9 @@ public final class InstructorLedExercise {
         return new Submission(
             new CommandId("attend"), CompletableFuture.completedStage(Outcome.Ok.PLAIN));
       }
-      if (taking || held) {
-        return createRefusal(taking ? Explanation.SAVING_CHECKPOINT : Explanation.EXERCISE_ON_HOLD);
+      Explanation why = whyTraineeWaits();
+      if (why != null) {
+        return createRefusal(why);
       }
       String person = name == null ? team.joinLocally("") : name;
       return cluster.submit(signed(command, person), by, person);
