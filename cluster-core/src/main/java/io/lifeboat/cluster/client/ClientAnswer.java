@@ -10,7 +10,7 @@ public sealed interface ClientAnswer {
    * A node answered.
    *
    * @param value what was read, written or deleted; null if the key had no value
-   * @param index the log index of the write that set this value, or 0
+   * @param index the log index of the write that set or deleted this value, or 0
    * @param isStale whether a replica answered, which may be behind
    */
   record Served(@Nullable String value, long index, NodeId node, boolean isStale)

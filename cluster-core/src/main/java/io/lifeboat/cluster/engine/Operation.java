@@ -12,11 +12,17 @@ public sealed interface Operation {
     return !(this instanceof Get || this instanceof Scan);
   }
 
+  /** The value of a {@link Put}; null for all other operations. */
+  default @Nullable String putValue() {
+    return this instanceof Put put ? put.value() : null;
+  }
+
   record Put(String key, String value) implements Operation {}
 
   /** Sets the value if the current one is {@code expected}; null expects the key to be absent. */
   record CompareAndSet(String key, @Nullable String expected, String value) implements Operation {}
 
+  /** The answer has the removed entry, with the index of the delete as its version. */
   record Delete(String key) implements Operation {}
 
   /** A barrier that changes nothing. Replicas report their state when they have applied it. */

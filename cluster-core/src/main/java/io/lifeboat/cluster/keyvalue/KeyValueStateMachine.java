@@ -76,7 +76,10 @@ public final class KeyValueStateMachine {
                 index,
                 state.compareAndSet(
                     key, KeyValueCodec.string(in), KeyValueCodec.readRequiredString(in), index));
-        case "delete" -> completeWrite(index, state.delete(key));
+        case "delete" -> {
+          Versioned removed = state.delete(key);
+          yield completeWrite(index, removed == null ? null : removed.withVersion(index));
+        }
         case "restore" -> applyRestoreStep(index, KeyValueCodec.decodeRestoreStep(key, in));
         case "restore-chunk" -> {
           boolean first = in.readBoolean();

@@ -7,4 +7,8 @@ package io.lifeboat.cluster.keyvalue;
  * @param revision the number of writes to this key, 1 for the first; it proves that no acknowledged
  *     write was lost or applied twice
  */
-public record Versioned(String value, long version, long revision) {}
+public record Versioned(String value, long version, long revision) {
+  public Versioned withVersion(long other) {
+    return new Versioned(value, other, revision);
+  }
+}

@@ -13,17 +13,15 @@ record KeyAuditor(WrittenKeys written) {
 
   /** Every write must be sent this way, or it counts as another client's. */
   JsonNode send(EtcdApi api, KeyValueCall call, long timeoutMs) throws IOException {
-    if (!(call.operation() instanceof Operation.Put(String key, String value))) {
+    if (!call.operation().isWrite()) {
       return api.post(call.path(), call.request(), timeoutMs);
     }
+    String key = call.operation().key();
+    String value = call.operation().putValue();
     written.onSending(key, value);
     try {
       JsonNode answer = api.post(call.path(), call.request(), timeoutMs);
-      written.onWritten(
-          key,
-          value,
-          KeyValueCall.revision(answer),
-          answer.has("prev_kv") ? EtcdApi.toEntry(answer.path("prev_kv")) : null);
+      written.onWritten(key, value, KeyValueCall.revision(answer), KeyValueCall.previous(answer));
       return answer;
     } catch (IOException e) {
       // The write that exceeds the quota is applied, also just after a disarm.

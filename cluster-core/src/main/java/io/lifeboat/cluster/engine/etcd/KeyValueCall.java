@@ -29,6 +29,15 @@ record KeyValueCall(
                       put.value(),
                       revision(answer),
                       EtcdApi.number(answer.path("prev_kv").path("version")) + 1));
+      case Operation.Delete _ ->
+          new KeyValueCall(
+              operation,
+              "kv/deleterange",
+              Map.of("key", key, "prev_kv", true),
+              answer -> {
+                Versioned removed = previous(answer);
+                return removed == null ? null : removed.withVersion(revision(answer));
+              });
       case Operation.Get _ ->
           new KeyValueCall(
               operation,
@@ -52,7 +61,7 @@ record KeyValueCall(
                   "serializable",
                   serializable),
               KeyValueCall::toCount);
-      case Operation.CompareAndSet _, Operation.Delete _, Operation.Mark _, Operation.Restore _ ->
+      case Operation.CompareAndSet _, Operation.Mark _, Operation.Restore _ ->
           throw new IllegalArgumentException("No client of etcd sends " + operation);
     };
   }
@@ -60,6 +69,13 @@ record KeyValueCall(
   private static Versioned toCount(JsonNode answer) {
     long count = EtcdApi.number(answer.path("count"));
     return new Versioned(Long.toString(count), revision(answer), count);
+  }
+
+  /** The entry that a put or a delete has replaced. */
+  static @Nullable Versioned previous(JsonNode answer) {
+    JsonNode pair =
+        answer.has("prev_kv") ? answer.path("prev_kv") : answer.path("prev_kvs").path(0);
+    return pair.isMissingNode() ? null : EtcdApi.toEntry(pair);
   }
 
   static long revision(JsonNode answer) {

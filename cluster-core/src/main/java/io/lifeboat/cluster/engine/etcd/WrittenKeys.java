@@ -51,6 +51,9 @@ final class WrittenKeys {
     /** With too many such writes, any value may be Lifeboat's. */
     boolean isUncertain;
 
+    /** Whether a delete was among the writes that were too many. */
+    boolean mayBeDeleted;
+
     void remember(long revision, long hash) {
       states.put(revision, hash);
       if (states.size() > MAX_STATES) {
@@ -59,8 +62,8 @@ final class WrittenKeys {
     }
   }
 
-  /** Call this before a write is sent. */
-  synchronized void onSending(String name, String value) {
+  /** Call this before a write is sent. The value of a delete is null. */
+  synchronized void onSending(String name, @Nullable String value) {
     if (keys.size() < (Fact.KeysDeleted.isLoadKey(name) ? MAX_LOAD_KEYS : MAX_KEYS)) {
       keys.computeIfAbsent(name, _ -> new Key());
     }
@@ -72,11 +75,12 @@ final class WrittenKeys {
       key.unanswered.add(hash(value));
     } else {
       key.isUncertain = true;
+      key.mayBeDeleted |= value == null;
     }
   }
 
   /** Call this if the write has certainly had no effect. */
-  synchronized void onRefused(String name, String value) {
+  synchronized void onRefused(String name, @Nullable String value) {
     Key key = keys.get(name);
     if (key != null) {
       key.unanswered.remove(hash(value));
@@ -84,7 +88,11 @@ final class WrittenKeys {
   }
 
   synchronized void onWritten(
-      String name, String value, long revision, @Nullable Versioned previous) {
+      String name, @Nullable String value, long revision, @Nullable Versioned previous) {
+    if (value == null && previous == null) {
+      onRefused(name, null); // it has deleted nothing, so the revision is not its own
+      return;
+    }
     compare(name, revision - 1, previous);
     Key key = keys.get(name);
     if (key != null) {
@@ -106,7 +114,8 @@ final class WrittenKeys {
       return;
     }
     long hash = found == null ? ABSENT : hash(found.value());
-    boolean mayBeOwn = found != null && (key.isUncertain || key.unanswered.contains(hash));
+    boolean mayBeOwn =
+        (found == null ? key.mayBeDeleted : key.isUncertain) || key.unanswered.contains(hash);
     if (hash != known.getValue() && known.getValue() != ABSENT && !mayBeOwn) {
       (found == null ? deleted : overwritten)
           .add(Fact.KeysDeleted.isLoadKey(name) ? Fact.KeysDeleted.LOAD_KEYS : name);
@@ -184,8 +193,10 @@ final class WrittenKeys {
     return changes;
   }
 
-  /** Never {@link #ABSENT}. */
-  private static Long hash(String value) {
-    return Hashing.murmur3_128().hashString(value, StandardCharsets.UTF_8).asLong() | 1;
+  /** {@link #ABSENT} only for null. */
+  private static Long hash(@Nullable String value) {
+    return value == null
+        ? ABSENT
+        : Hashing.murmur3_128().hashString(value, StandardCharsets.UTF_8).asLong() | 1;
   }
 }

@@ -29,6 +29,20 @@ class WrittenKeysTest {
   }
 
   @Test
+  void onlyAnotherClientsDeleteIsReported() {
+    keys.onSending(KEY, null);
+    keys.onWritten(KEY, "b", 12, null);
+    keys.onWritten(KEY, null, 11, at(10, "a"));
+    assertThat(keys.drainChanges()).isEmpty();
+
+    keys.onSending(KEY, null);
+    keys.onWritten(KEY, null, 13, null);
+    assertThat(keys.isExplained(13)).isFalse();
+    keys.compare(KEY, 13, null);
+    assertThat(keys.drainChanges()).containsExactly(DELETED);
+  }
+
+  @Test
   void changeIsReportedOnce() {
     keys.compare(KEY, 11, at(11, "x"));
     assertThat(keys.drainChanges()).containsExactly(OVERWRITTEN);
