@@ -519,6 +519,9 @@ public enum Explanation implements Template {
   MEMORY_DAMAGED(
       "a value in the memory of this node is not as it was applied, so it answers nothing until it"
           + " is rebuilt or restarted"),
+  KEY_OF_LOAD("an outside client may only read the keys of the load"),
+  KEY_LENGTH("a key must have 1 to {0#} characters"),
+  WRITES_PAUSED("writes are paused while the data is restored or checked"),
   RESERVED_KEYS("keys that begin with {0} are the console's own"),
 
   // Degradation

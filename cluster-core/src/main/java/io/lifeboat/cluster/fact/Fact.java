@@ -516,6 +516,15 @@ public sealed interface Fact {
   }
 
   /**
+   * An outside client has written or deleted a key that a script wrote, or may have.
+   *
+   * @param value the start of its value; null if it has none
+   * @param acknowledged whether this is the client's write; otherwise it was read later
+   */
+  @JsonTypeName("key-changed")
+  record KeyChanged(String key, @Nullable String value, boolean acknowledged) implements Fact {}
+
+  /**
    * The size of the database file of an external engine's member.
    *
    * @param compacted the revision up to which its history is compacted; 0 if it is whole

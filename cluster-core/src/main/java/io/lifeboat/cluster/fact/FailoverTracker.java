@@ -226,6 +226,7 @@ public final class FailoverTracker {
           Fact.StoreAlarm _,
           Fact.KeysDeleted _,
           Fact.KeysOverwritten _,
+          Fact.KeyChanged _,
           Fact.OperationHistory _,
           Fact.OperationsJudged _,
           Fact.MessageAnswered _,

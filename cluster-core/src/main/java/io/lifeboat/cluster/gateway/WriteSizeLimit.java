@@ -12,10 +12,14 @@ import java.util.concurrent.CompletableFuture;
  * @param maxBytes for the key and the value together, in UTF-8
  */
 public record WriteSizeLimit(Gateway.Sessions sessions, int maxBytes) implements Gateway.Sessions {
+  public static boolean exceeds(Operation operation, int maxBytes) {
+    return operation instanceof Operation.Put(String key, String value)
+        && (key + value).getBytes(StandardCharsets.UTF_8).length > maxBytes;
+  }
+
   @Override
   public CompletableFuture<OperationResult> submit(Operation operation, long timeoutMs) {
-    return operation instanceof Operation.Put(String key, String value)
-            && (key + value).getBytes(StandardCharsets.UTF_8).length > maxBytes
+    return exceeds(operation, maxBytes)
         ? CompletableFuture.completedFuture(
             new OperationResult.Fail(OperationResult.Reason.TOO_LARGE))
         : sessions.submit(operation, timeoutMs);

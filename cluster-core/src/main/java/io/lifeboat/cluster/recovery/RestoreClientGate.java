@@ -4,6 +4,7 @@ import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.workload.OperationRecorder;
+import io.lifeboat.cluster.workload.OutsideWrites;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.List;
@@ -13,9 +14,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Pauses the load while a backup replaces the state, and records the restore for the checks. */
+/** Pauses the clients while a backup replaces the state, and records the restore for the checks. */
 public record RestoreClientGate(
-    WorkloadGenerator workload, OperationRecorder operations, WriteLedger writes)
+    WorkloadGenerator workload,
+    OutsideWrites outside,
+    OperationRecorder operations,
+    WriteLedger writes)
     implements RestoreCoordinator.Clients {
   private static final long LIMIT_MS = 10_000;
   private static final long GLANCE_MS = 10;
@@ -23,11 +27,16 @@ public record RestoreClientGate(
   @Override
   public int pause() throws InterruptedException {
     workload.pause();
+    outside.pause();
     CountDownLatch never = new CountDownLatch(1);
-    for (long waited = 0; workload.inFlight() > 0 && waited < LIMIT_MS; waited += GLANCE_MS) {
+    for (long waited = 0; inFlight() > 0 && waited < LIMIT_MS; waited += GLANCE_MS) {
       never.await(GLANCE_MS, TimeUnit.MILLISECONDS);
     }
-    return workload.inFlight();
+    return inFlight();
+  }
+
+  private int inFlight() {
+    return workload.inFlight() + outside.inFlight();
   }
 
   @Override
@@ -51,6 +60,7 @@ public record RestoreClientGate(
 
   @Override
   public void resume() {
+    outside.resume();
     workload.resume();
   }
 }

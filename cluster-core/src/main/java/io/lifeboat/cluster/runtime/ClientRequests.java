@@ -10,6 +10,7 @@ import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.network.ClusterNetwork;
@@ -19,16 +20,20 @@ import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Client requests outside the load: those of an operator or an audit. */
+/** Client requests outside the load: those of an operator, an outside client or an audit. */
 record ClientRequests(
     ClusterContext context,
     Gateway gateway,
     EngineClient sessions,
     OperationRecorder operations,
     WriteLedger writes,
-    ValueSampler values) {
+    ValueSampler values,
+    ScriptedKeys scripted,
+    String loadPrefix) {
+  private static final long CONFIRMATION_MS = 1_000;
 
   CompletableFuture<Outcome> read(CommandId id, String key, @Nullable RequestPriority priority) {
     return submitAsOperator(id, new Operation.Get(key), priority).thenApply(Outcomes::of);
@@ -51,25 +56,31 @@ record ClientRequests(
       return Outcomes.fail(
           FailReason.BAD_ARGUMENT, Explanation.RESERVED_KEYS, ReplicatedSettings.PREFIX);
     }
-    return submitAsOperator(id, new Operation.Put(key, value), priority)
+    Operation put = new Operation.Put(key, value);
+    Consumer<OperationResult> ledger =
+        key.startsWith(loadPrefix) && Fact.KeysDeleted.isLoadKey(key)
+            ? result -> writes.recordWrite(key, value, result)
+            : writes.recordCall(put, startsEmpty());
+    return submitAsOperator(id, put, priority)
         .thenApply(
             result -> {
-              // With a kept data directory the key may have been written in an earlier run, which
-              // the audit does not cover.
-              if (context.config.dataDirectory() == null) {
-                writes.recordWrite(key, value, result);
-              } else {
-                writes.recordUnauditedWrite(key, value, result);
-              }
+              ledger.accept(result);
+              scripted.onWrittenByCommand(key);
               return Outcomes.of(result);
             });
+  }
+
+  /** A kept data directory may have writes of an earlier run, which the audit does not cover. */
+  private boolean startsEmpty() {
+    return context.config.dataDirectory() == null;
   }
 
   private CompletableFuture<OperationResult> submitAsOperator(
       CommandId id, Operation operation, @Nullable RequestPriority priority) {
     values.onUsedByHand(operation.key());
     long began = context.facts.nowMicros();
-    return submitTracked(operation, Objects.requireNonNullElse(priority, RequestPriority.NORMAL))
+    return submitTracked(
+            "operator", operation, Objects.requireNonNullElse(priority, RequestPriority.NORMAL))
         .whenComplete(
             (result, error) -> {
               if (result instanceof OperationResult.Ok ok) {
@@ -81,16 +92,57 @@ record ClientRequests(
   }
 
   private CompletableFuture<OperationResult> submitTracked(
-      Operation operation, RequestPriority priority) {
+      String client, Operation operation, RequestPriority priority) {
     // Replicated settings are not written by clients.
     return operation.key().startsWith(ReplicatedSettings.PREFIX)
         ? gateway.submit(operation, priority)
-        : operations.track("operator", operation, () -> gateway.submit(operation, priority));
+        : operations.track(client, operation, () -> gateway.submit(operation, priority));
   }
 
   CompletableFuture<OperationResult> submitFromOutside(
       Operation operation, RequestPriority priority) {
-    return operations.track("outside", operation, () -> gateway.submit(operation, priority));
+    // An external store has clients of its own, whose writes to the same key would look like
+    // faults.
+    boolean hasOtherClients = context.config.engine().isExternal();
+    if (hasOtherClients) {
+      operations.leaveOut(operation.key());
+    }
+    if (!operation.isWrite()) {
+      return submitTracked("outside", operation, priority);
+    }
+    Consumer<OperationResult> ledger =
+        writes.recordCall(operation, startsEmpty() && !hasOtherClients);
+    return submitTracked("outside", operation, priority)
+        .thenCompose(result -> confirmRefusal(operation, result, sessions::submit))
+        .thenApply(
+            result -> {
+              ledger.accept(result);
+              scripted.onWrittenOutside(operation, result);
+              if (!(result instanceof OperationResult.Fail)) {
+                values.onWrittenOutside(operation.key());
+              }
+              return result;
+            });
+  }
+
+  /** Just after its alarm is disarmed, a full store applies a write that it claims to refuse. */
+  static CompletableFuture<OperationResult> confirmRefusal(
+      Operation write, OperationResult result, Gateway.Sessions store) {
+    if (!result.isRefusedByStore() || !(write instanceof Operation.Put(String key, String value))) {
+      return CompletableFuture.completedFuture(result);
+    }
+    return store
+        .submit(new Operation.Get(key), CONFIRMATION_MS)
+        .thenApply(
+            read -> {
+              boolean isConfirmed =
+                  read.isRefusedByStore()
+                      || (read instanceof OperationResult.Ok(Versioned entry, _, _)
+                          && (entry == null || !entry.value().equals(value)));
+              return isConfirmed
+                  ? result
+                  : new OperationResult.NotKnown(Outcomes.of(result).explanation());
+            });
   }
 
   CompletableFuture<OperationResult> auditRead(Operation read, long timeoutMs) {

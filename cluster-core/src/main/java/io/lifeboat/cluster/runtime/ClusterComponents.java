@@ -69,6 +69,7 @@ import io.lifeboat.cluster.recovery.ReplicaComparison;
 import io.lifeboat.cluster.recovery.RestoreClientGate;
 import io.lifeboat.cluster.recovery.StateCopyGuard;
 import io.lifeboat.cluster.workload.OperationRecorder;
+import io.lifeboat.cluster.workload.OutsideWrites;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.io.IOException;
@@ -91,6 +92,7 @@ final class ClusterComponents {
   final EngineClient sessions;
   final Gateway gateway;
   final OutsideClients outside;
+  final ScriptedKeys scripted;
   final WriteLedger writes = new WriteLedger();
   final OperationChecker judge;
   final WorkloadGenerator workload;
@@ -161,9 +163,15 @@ final class ClusterComponents {
     this.judge = new OperationChecker(facts, operations);
     this.values = new ValueSampler(context, loadPrefix);
     context.facts.observe(values::onFact);
+    this.scripted =
+        new ScriptedKeys(fact -> facts.offer(NodeId.CLIENT.value(), fact), sessions::submit);
+    OutsideWrites outsideWrites = new OutsideWrites();
     ClientRequests clients =
-        new ClientRequests(context, gateway, sessions, operations, writes, values);
-    this.outside = new OutsideClients(clients, config.access().role());
+        new ClientRequests(
+            context, gateway, sessions, operations, writes, values, scripted, loadPrefix);
+    this.outside =
+        new OutsideClients(
+            clients, outsideWrites, config.access().role(), context.engine.maxWriteBytes(config));
     this.workload =
         new WorkloadGenerator(
             gateway,
@@ -175,7 +183,8 @@ final class ClusterComponents {
             config.seed(),
             ownKeys);
     CompactionVerifier compactions = new CompactionVerifier(config, data, facts);
-    this.auditor = new WriteAuditor(clients::auditRead, workload, writes, threads.conductor);
+    this.auditor =
+        new WriteAuditor(clients::auditRead, workload, outsideWrites, writes, threads.conductor);
     this.faults = new FaultLifecycle(context);
     DigestSampler digests = new DigestSampler();
     DamagedReplicas copies = new DamagedReplicas();
@@ -250,7 +259,7 @@ final class ClusterComponents {
             sessions::submit,
             threads.backups,
             switchesOn::contains,
-            new RestoreClientGate(workload, operations, writes));
+            new RestoreClientGate(workload, outsideWrites, operations, writes));
     this.degradation =
         new DegradationController(
             context,

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.ClientSummary;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.client.ClientPort;
+import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Outcome;
@@ -125,6 +126,7 @@ final class ClusterConductor implements AutoCloseable {
           threads.scheduleEvery(CARE_MS, parts.states::tick);
           threads.scheduleEvery(CARE_MS, parts.autoRepair::tick);
           threads.scheduleEvery(CARE_MS, parts.compaction::tick);
+          threads.scheduleEvery(CARE_MS, parts.scripted::tick);
           threads.scheduleEvery(CARE_MS, parts.memory::tick);
           threads.scheduleEvery(DIGESTS_MS, parts.sampler::sampleSuspicions);
           threads.scheduleEvery(COMPARISON_MS, parts.comparison::tick);
@@ -152,7 +154,8 @@ final class ClusterConductor implements AutoCloseable {
     return all;
   }
 
-  CompletionStage<Outcome> submit(CommandId id, Command command) {
+  CompletionStage<Outcome> submit(CommandId id, Command command, Actor by) {
+    parts.scripted.onCommand(command, by);
     return inbox.submit(id, command);
   }
 

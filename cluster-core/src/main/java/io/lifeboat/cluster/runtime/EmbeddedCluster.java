@@ -175,7 +175,7 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
     ClusterConductor running = conductor;
     return running == null || closed.get()
         ? Outcomes.fail(FailReason.CLOSED, Explanation.CLUSTER_NOT_RUNNING)
-        : running.submit(id, command);
+        : running.submit(id, command, by);
   }
 
   @Override

@@ -9,16 +9,29 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.degradation.control.ReplicatedSettings;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.gateway.WriteSizeLimit;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.cluster.workload.OutsideWrites;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Admits the requests of outside clients, and words the answers. Thread-safe. */
-record OutsideClients(ClientRequests requests, AccessRole role) implements ClientPort {
+/**
+ * Admits the requests of outside clients, and words the answers. A request that no cluster would
+ * serve never reaches the gateway, so that it does not count against the service. Thread-safe.
+ */
+record OutsideClients(
+    ClientRequests requests, OutsideWrites writes, AccessRole role, int maxWriteBytes)
+    implements ClientPort {
+  /** The checks keep thousands of keys in memory. */
+  static final int MAX_KEY_CHARS = 1_024;
+
+  /** Applies also where the engine has no limit. */
+  private static final int MAX_WRITE_BYTES = 64 * 1_024;
+
   @Override
   public CompletionStage<ClientAnswer> send(ClientRequest request) {
     Operation operation =
@@ -27,21 +40,50 @@ record OutsideClients(ClientRequests requests, AccessRole role) implements Clien
           case ClientRequest.Put put -> new Operation.Put(put.key(), put.value());
           case ClientRequest.Delete delete -> new Operation.Delete(delete.key());
         };
-    Phrase forbidden = whyForbidden(operation);
-    return forbidden != null
-        ? CompletableFuture.completedStage(new ClientAnswer.Refused(Cause.FORBIDDEN, forbidden))
-        : requests
-            .submitFromOutside(operation, request.priority())
-            .thenApply(OutsideClients::toAnswer)
-            .exceptionally(error -> new ClientAnswer.NotKnown(Outcomes.reasonOf(error)));
+    ClientAnswer refusal = refusal(operation);
+    if (refusal != null) {
+      return CompletableFuture.completedStage(refusal);
+    }
+    if (operation.isWrite() && !writes.tryBegin()) {
+      requests.gateway().recordNotSent(request.priority(), 0);
+      return ClientPort.unavailable(Explanation.WRITES_PAUSED.of()).send(request);
+    }
+    return requests
+        .submitFromOutside(operation, request.priority())
+        .handle(
+            (result, error) -> {
+              if (operation.isWrite()) {
+                writes.end();
+              }
+              return error == null
+                  ? toAnswer(result)
+                  : new ClientAnswer.NotKnown(Outcomes.reasonOf(error));
+            })
+        .minimalCompletionStage();
   }
 
-  private @Nullable Phrase whyForbidden(Operation operation) {
-    if (operation.key().startsWith(ReplicatedSettings.PREFIX)) {
-      return Explanation.RESERVED_KEYS.of(ReplicatedSettings.PREFIX);
+  private @Nullable ClientAnswer refusal(Operation operation) {
+    String key = operation.key();
+    if (key.startsWith(ReplicatedSettings.PREFIX)) {
+      return new ClientAnswer.Refused(
+          Cause.FORBIDDEN, Explanation.RESERVED_KEYS.of(ReplicatedSettings.PREFIX));
     }
-    return operation.isWrite() && role == AccessRole.VIEWER
-        ? Explanation.NEEDS_OPERATOR.of()
+    if (key.isEmpty() || key.length() > MAX_KEY_CHARS) {
+      return new ClientAnswer.Refused(
+          key.isEmpty() ? Cause.FORBIDDEN : Cause.TOO_LARGE,
+          Explanation.KEY_LENGTH.of(MAX_KEY_CHARS));
+    }
+    if (!operation.isWrite()) {
+      return null;
+    }
+    if (role == AccessRole.VIEWER) {
+      return new ClientAnswer.Refused(Cause.FORBIDDEN, Explanation.NEEDS_OPERATOR.of());
+    }
+    if (Fact.KeysDeleted.isLoadKey(key)) {
+      return new ClientAnswer.Refused(Cause.FORBIDDEN, Explanation.KEY_OF_LOAD.of());
+    }
+    return WriteSizeLimit.exceeds(operation, Math.min(maxWriteBytes, MAX_WRITE_BYTES))
+        ? toAnswer(new OperationResult.Fail(OperationResult.Reason.TOO_LARGE))
         : null;
   }
 

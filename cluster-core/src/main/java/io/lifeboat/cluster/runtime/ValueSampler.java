@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports a bounded number of keys from every replica at one index: those that differed, those used
- * by hand, those searched for, and the first ones. Runs on the conductor's thread.
+ * by hand or written from outside, those searched for, and the first ones. Runs on the conductor's
+ * thread.
  */
 final class ValueSampler {
   private static final int MAX_PINNED = 6;
@@ -47,6 +48,9 @@ final class ValueSampler {
   private final Frontier frontier = new Frontier();
   private final SequencedSet<String> differing = new LinkedHashSet<>();
   private final SequencedSet<String> usedByHand = new LinkedHashSet<>();
+
+  /** Guarded by itself. Apart from the others, so that a busy client cannot displace them. */
+  private final SequencedSet<String> writtenOutside = new LinkedHashSet<>();
 
   /** A replica that does not answer is asked only once. */
   private final Map<Replica, CompletableFuture<Excerpt>> asked = new HashMap<>();
@@ -78,6 +82,19 @@ final class ValueSampler {
 
   void onUsedByHand(String key) {
     pin(usedByHand, key);
+  }
+
+  /** Callable from any thread. */
+  void onWrittenOutside(String key) {
+    synchronized (writtenOutside) {
+      pin(writtenOutside, key);
+    }
+  }
+
+  private List<String> outsideKeys() {
+    synchronized (writtenOutside) {
+      return List.copyOf(writtenOutside);
+    }
   }
 
   private static void pin(SequencedSet<String> keys, String key) {
@@ -115,7 +132,10 @@ final class ValueSampler {
     List<String> prefixes =
         searched.isEmpty() ? List.of("") : List.of("", searched, loadPrefix + searched);
     List<String> keys =
-        Stream.of(differing, usedByHand, listed).flatMap(Collection::stream).distinct().toList();
+        Stream.of(differing, usedByHand, outsideKeys(), listed)
+            .flatMap(Collection::stream)
+            .distinct()
+            .toList();
     Map<NodeId, CompletableFuture<Excerpt>> answers = new TreeMap<>();
     for (Replica replica : replicas) {
       if (!asked.containsKey(replica)) {

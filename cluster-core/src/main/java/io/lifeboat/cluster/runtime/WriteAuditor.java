@@ -6,6 +6,7 @@ import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.workload.OutsideWrites;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 record WriteAuditor(
     Gateway.Sessions sessions,
     WorkloadGenerator workload,
+    OutsideWrites outside,
     WriteLedger writes,
     ScheduledExecutorService timer,
     long quietLimitMs) {
@@ -34,9 +36,10 @@ record WriteAuditor(
   WriteAuditor(
       Gateway.Sessions sessions,
       WorkloadGenerator workload,
+      OutsideWrites outside,
       WriteLedger writes,
       ScheduledExecutorService timer) {
-    this(sessions, workload, writes, timer, QUIET_TIMEOUT_MS);
+    this(sessions, workload, outside, writes, timer, QUIET_TIMEOUT_MS);
   }
 
   /**
@@ -45,12 +48,14 @@ record WriteAuditor(
    */
   CompletableFuture<WriteAudit> audit() {
     CompletableFuture<WriteAudit> result = new CompletableFuture<>();
+    outside.pause();
     awaitQuiescence(System.nanoTime() / 1_000 + quietLimitMs * 1_000, result);
-    return result;
+    // A copy, so that the pause also ends if the caller gives up.
+    return result.whenComplete((_, _) -> outside.resume()).copy();
   }
 
   private void awaitQuiescence(long deadlineMicros, CompletableFuture<WriteAudit> result) {
-    int inFlight = workload.inFlight();
+    int inFlight = workload.inFlight() + outside.inFlight();
     OptionalLong restores = writes.settledRestores();
     if (inFlight == 0 && restores.isPresent()) {
       Map<String, WriteLedger.ReadBack> read = new ConcurrentHashMap<>();

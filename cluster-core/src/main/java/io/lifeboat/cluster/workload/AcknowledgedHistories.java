@@ -4,11 +4,15 @@ import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The acknowledged writes of each history that the store has had. A snapshot may come from any of
@@ -29,9 +33,31 @@ final class AcknowledgedHistories {
     final AcknowledgedIndices indices = new AcknowledgedIndices();
     final NavigableMap<Long, Integer> valueHashes = new TreeMap<>();
 
+    final Map<String, LastWrite> lastWrites = new HashMap<>();
+
+    /** The writes to keys that are not read, whose loss only an earlier loss can prove. */
+    final AcknowledgedIndices unseen = new AcknowledgedIndices();
+
     Branch(long inherited, int mostValues) {
       this.inherited = inherited;
       this.mostValues = mostValues;
+    }
+
+    /** An absent key may have been deleted, so it proves no loss of the writes before a delete. */
+    boolean isLossProved(long newest, Set<String> present) {
+      return lastWrites.entrySet().stream()
+          .anyMatch(
+              each ->
+                  each.getValue().version > newest
+                      && (!each.getValue().isDelete || present.contains(each.getKey())));
+    }
+
+    long countKept(long newest, Set<String> present) {
+      long last = newest;
+      while (unseen.contains(last + 1)) {
+        last++;
+      }
+      return isLossProved(newest, present) ? indices.countUpTo(last) : indices.count();
     }
 
     boolean wrote(Versioned entry) {
@@ -39,6 +65,8 @@ final class AcknowledgedHistories {
       return hash == null ? indices.contains(entry.version()) : hash == entry.value().hashCode();
     }
   }
+
+  private record LastWrite(long version, boolean isDelete) {}
 
   AcknowledgedIndices current() {
     return branches.getLast().indices;
@@ -48,24 +76,40 @@ final class AcknowledgedHistories {
     return Set.copyOf(keys);
   }
 
-  void add(String key, String value, OperationResult result) {
+  /**
+   * @param value null for a delete
+   * @param isFollowed whether the key becomes one of the {@link #keys}
+   */
+  void add(String key, @Nullable String value, OperationResult result, boolean isFollowed) {
     Branch branch = branches.getLast();
-    keys.add(key);
+    if (isFollowed) {
+      keys.add(key);
+    }
     branch.indices.add(key, value, result);
-    if (result instanceof OperationResult.Ok(Versioned entry, _, _)
-        && entry != null
-        && branch.valueHashes.size() < branch.mostValues) {
-      branch.valueHashes.put(entry.version(), value.hashCode());
+    if (!(result instanceof OperationResult.Ok(Versioned entry, _, _)) || entry == null) {
+      return;
+    }
+    if (isFollowed) {
+      branch.lastWrites.merge(
+          key,
+          new LastWrite(entry.version(), value == null),
+          (one, other) -> one.version > other.version ? one : other);
+    } else {
+      branch.unseen.set(entry.version());
+    }
+    if (branch.valueHashes.size() < branch.mostValues) {
+      branch.valueHashes.put(entry.version(), Objects.hashCode(value));
     }
   }
 
   /**
    * Starts another history.
    *
-   * @param found what it starts with, for the {@link #keys}
+   * @param entries what it starts with, for the {@link #keys}
    * @return how many acknowledged writes of all histories it lacks
    */
-  long restart(Collection<Versioned> found) {
+  long restart(Map<String, Versioned> entries) {
+    Collection<Versioned> found = entries.values();
     Branch source =
         branches.reversed().stream()
             .filter(branch -> found.stream().anyMatch(branch::wrote))
@@ -77,7 +121,7 @@ final class AcknowledgedHistories {
             .mapToLong(Versioned::version)
             .max()
             .orElse(0);
-    long kept = source.inherited + source.indices.countUpTo(newest);
+    long kept = source.inherited + source.countKept(newest, entries.keySet());
     branches.add(new Branch(kept, MAX_VALUES));
     return branches.stream().mapToLong(branch -> branch.indices.count()).sum() - kept;
   }

@@ -28,7 +28,7 @@ final class AcknowledgedIndices {
   private long term;
   private long writesInTerm;
 
-  void add(String key, String value, OperationResult result) {
+  void add(String key, @Nullable String value, OperationResult result) {
     if (!(result instanceof OperationResult.Ok(Versioned entry, _, long answeredTerm))
         || entry == null) {
       return;
@@ -36,7 +36,7 @@ final class AcknowledgedIndices {
     set(entry.version());
     writesInTerm = answeredTerm == term ? writesInTerm + 1 : 1;
     term = answeredTerm;
-    if (writesInTerm <= RETRIES_PER_TERM) {
+    if (value != null && writesInTerm <= RETRIES_PER_TERM) {
       maybeRetried.put(entry.version(), new Operation.Put(key, ShortValue.of(value)));
     }
     if (maybeRetried.size() > MAX_RETRIES) {
@@ -44,7 +44,7 @@ final class AcknowledgedIndices {
     }
   }
 
-  private void set(long index) {
+  void set(long index) {
     pages.computeIfAbsent(index / PAGE, _ -> new BitSet()).set(Math.floorMod(index, PAGE));
   }
 

@@ -47,6 +47,9 @@ public final class OperationRecorder {
   static final int IN_A_BURST = 10_000;
   static final int KEYS = 10_000;
 
+  /** Of those, how many may lack the own prefix, so that they cannot crowd out the load's. */
+  static final int OTHER_KEYS = 2_000;
+
   private static final String RESTORE = "restore";
   private static final double MICROS_PER_SECOND = 1e6;
 
@@ -60,6 +63,7 @@ public final class OperationRecorder {
   private boolean othersStartAbsent;
   private boolean takesNewKeys = true;
   private final OperationBudget allowance = new OperationBudget(PER_SECOND);
+  private int otherKeys;
   private long notFollowed;
   private long number;
 
@@ -184,6 +188,9 @@ public final class OperationRecorder {
       return false;
     }
     followed.put(key, new TrackedKey());
+    if (!key.startsWith(ownPrefix) && ++otherKeys == OTHER_KEYS) {
+      othersStartAbsent = false;
+    }
     return true;
   }
 
@@ -314,6 +321,17 @@ public final class OperationRecorder {
       if (call.operation.isWrite()) {
         ended.add(indeterminateOperation(call));
       }
+    }
+  }
+
+  /**
+   * Unseen clients may write this key. Neither it nor a new key without the own prefix is followed
+   * from now on.
+   */
+  public synchronized void leaveOut(String key) {
+    othersStartAbsent = false;
+    if (!key.startsWith(ownPrefix) && followed.containsKey(key)) {
+      untrack(Set.of(key));
     }
   }
 

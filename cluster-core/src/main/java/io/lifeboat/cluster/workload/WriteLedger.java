@@ -21,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +32,17 @@ import org.jspecify.annotations.Nullable;
  * could hide a lost one in this sum, so revisions and versions are compared too: two acknowledged
  * writes with the same revision prove a loss. Finally the value must be the one that was written,
  * because a replica that applies a wrong value still has the correct revision.
+ *
+ * <p>A delete starts the revisions again, so a key is audited only until one is sent.
  */
 public final class WriteLedger {
   private static final int UNANSWERED_KEPT = 64;
+
+  /** How many keys are followed besides the load's. */
+  static final int MAX_CLIENT_KEYS = 2_000;
+
+  /** Whether each of those keys is audited. */
+  private final Map<String, Boolean> clientKeys = new HashMap<>();
 
   private Generation book = new Generation(Map.of(), 0, null);
 
@@ -74,6 +83,7 @@ public final class WriteLedger {
     final @Nullable Generation replaced;
 
     long restoredOver;
+    boolean hasReplacedUnaudited;
     long acknowledged;
     long acknowledgedTwice;
 
@@ -200,17 +210,42 @@ public final class WriteLedger {
    */
   public synchronized void recordWrite(String key, String value, OperationResult result) {
     generations().forEach(each -> each.note(key, value, result));
-    addToHistory(key, value, result);
+    addToHistory(key, value, result, true);
   }
 
-  /** Records a write whose key is not read back. It counts only if a recovery loses it. */
-  public synchronized void recordUnauditedWrite(String key, String value, OperationResult result) {
-    unaudited += result instanceof OperationResult.Ok ? 1 : 0;
-    addToHistory(key, value, result);
+  /**
+   * Call this before a put or a delete on a key other than the load's is sent. If its key is not
+   * audited, it counts only when a recovery or a restore undoes it.
+   *
+   * @param seesAllWrites whether the key has no writes but those that are recorded here
+   * @return takes the result, once
+   */
+  public synchronized Consumer<OperationResult> recordCall(Operation write, boolean seesAllWrites) {
+    if (clientKeys.size() < MAX_CLIENT_KEYS || clientKeys.containsKey(write.key())) {
+      clientKeys.merge(
+          write.key(), seesAllWrites && write instanceof Operation.Put, Boolean::logicalAnd);
+    }
+    return result -> recordResult(write.key(), write.putValue(), result);
   }
 
-  private void addToHistory(String key, String value, OperationResult result) {
-    histories.add(key, value, result);
+  private synchronized void recordResult(
+      String key, @Nullable String value, OperationResult result) {
+    if (value != null && clientKeys.getOrDefault(key, false)) {
+      recordWrite(key, value, result);
+    } else {
+      // Deleting an absent key changes nothing.
+      unaudited += result instanceof OperationResult.Ok ok && ok.entry() != null ? 1 : 0;
+      addToHistory(key, value, result, clientKeys.containsKey(key));
+    }
+  }
+
+  private boolean isAudited(String key) {
+    return clientKeys.getOrDefault(key, true);
+  }
+
+  private void addToHistory(
+      String key, @Nullable String value, OperationResult result, boolean isFollowed) {
+    histories.add(key, value, result, isFollowed);
     lineageChanged |=
         result instanceof OperationResult.Ok(Versioned entry, _, _)
             && entry != null
@@ -300,7 +335,7 @@ public final class WriteLedger {
     beforeRestarts += book.acknowledged;
     book = next;
     restores++;
-    lostInRestarts = histories.restart(found.values());
+    lostInRestarts = histories.restart(found);
     return lostInRestarts;
   }
 
@@ -315,6 +350,7 @@ public final class WriteLedger {
   public synchronized void onRestoreStarted(Map<String, Long> revisions, long unchangedSince) {
     Generation after = new Generation(Map.copyOf(revisions), unchangedSince, book);
     after.restoredOver = book.restoredOver;
+    after.hasReplacedUnaudited = unaudited > 0;
     book.accounts.forEach(
         (key, account) -> {
           Account next = after.accountOf(key);
@@ -377,7 +413,10 @@ public final class WriteLedger {
   /** What is known without reading the keys back: a revision that is given twice proves a loss. */
   public synchronized Fact.WritesCounted writeCounts() {
     long lost = lostInRestarts + Math.max(book.acknowledgedTwice, lostInRecoveries);
-    boolean isRolledBack = lostInRecoveries == 0 ? book.restoredOver > 0 : restoredSinceRecovery;
+    boolean isRolledBack =
+        lostInRecoveries == 0
+            ? book.restoredOver > 0 || book.hasReplacedUnaudited
+            : restoredSinceRecovery;
     boolean doubtful = isRolledBack || (wrong > 0 && lost == 0);
     return new Fact.WritesCounted(
         beforeRestarts + book.restoredOver + book.acknowledged + unaudited,
@@ -420,6 +459,15 @@ public final class WriteLedger {
     List<String> details = new ArrayList<>();
     for (Map.Entry<String, Account> each : book.accounts.entrySet()) {
       Account account = each.getValue();
+      if (!isAudited(each.getKey())) {
+        // Its writes count only next to a loss, which may have been proved before the delete.
+        lost += account.acknowledgedTwice;
+        acknowledged +=
+            lostInRecoveries + lostInRestarts + account.acknowledgedTwice > 0
+                ? account.acknowledged
+                : 0;
+        continue;
+      }
       acknowledged += account.acknowledged;
       notKnown += account.notKnown;
       if (!(readBack.get(each.getKey()) instanceof ReadBack.Found(Versioned entry))) {

@@ -208,6 +208,7 @@ public final class SampleFacts {
             List.of("b"),
             Map.of("b", 4L)));
     facts.add(new Fact.KeysOverwritten(List.of("drill/price")));
+    facts.add(new Fact.KeyChanged("price", null, true));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

@@ -23,6 +23,7 @@ import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.workload.OperationRecorder;
+import io.lifeboat.cluster.workload.OutsideWrites;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.io.IOException;
@@ -76,7 +77,7 @@ class RestoreCoordinatorTest {
           (operation, limitMs) ->
               CompletableFuture.completedFuture(
                   network.apply(((Operation.Restore) operation).step())),
-          new RestoreClientGate(idleLoad(), recorder, ledger));
+          new RestoreClientGate(idleLoad(), new OutsideWrites(), recorder, ledger));
 
   private final class Safety implements RestoreCoordinator.SafetyBackup {
     @Nullable Map<String, String> saved;

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.workload.OperationRecorder;
+import io.lifeboat.cluster.workload.OutsideWrites;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.List;
@@ -35,6 +36,7 @@ class WriteAuditorTest {
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final List<CompletableFuture<OperationResult>> underWay = new CopyOnWriteArrayList<>();
+  private final OutsideWrites outside = new OutsideWrites();
   private final WriteLedger writes = new WriteLedger();
   private final WorkloadGenerator workload =
       new WorkloadGenerator(
@@ -76,7 +78,7 @@ class WriteAuditorTest {
     // The acknowledged one is not there, which would be called a loss.
     underWay.getFirst().complete(new OperationResult.Ok(new Versioned("v", 1, 1), NodeId.of(1), 1));
     WriteAuditor auditor =
-        new WriteAuditor(WriteAuditorTest::readNothing, workload, writes, timer, 100);
+        new WriteAuditor(WriteAuditorTest::readNothing, workload, outside, writes, timer, 100);
 
     CompletableFuture<WriteAudit> audit = auditor.audit();
     await().until(audit::isDone);
@@ -86,7 +88,8 @@ class WriteAuditorTest {
   @Test
   void readsBackWritesOnceQuiescent() throws Exception {
     someWritesAreOnTheirWay();
-    WriteAuditor auditor = new WriteAuditor(WriteAuditorTest::readNothing, workload, writes, timer);
+    WriteAuditor auditor =
+        new WriteAuditor(WriteAuditorTest::readNothing, workload, outside, writes, timer);
     CompletableFuture<WriteAudit> audit = auditor.audit();
     underWay.forEach(
         write -> write.complete(new OperationResult.Ok(new Versioned("v", 1, 1), NodeId.of(1), 1)));
@@ -99,7 +102,7 @@ class WriteAuditorTest {
     Versioned restored = new Versioned("v", 1, 1);
     writes.recordWrite("a", "w", new OperationResult.Ok(new Versioned("w", 2, 2), NodeId.of(1), 1));
     CompletableFuture<WriteAudit> audit =
-        new WriteAuditor((read, timeoutMs) -> begun(), workload, writes, timer).audit();
+        new WriteAuditor((read, timeoutMs) -> begun(), workload, outside, writes, timer).audit();
     writes.onRestoreStarted(Map.of("a", 1L), 2);
     writes.onRestoreFinished(true);
     underWay.getFirst().complete(new OperationResult.Ok(new Versioned("w", 2, 2), NodeId.of(1), 1));

@@ -23,7 +23,7 @@ class UndoneWritesTest {
     write(5);
     ledger.recordWrite("k", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     index++;
-    ledger.recordUnauditedWrite("other", "v", answer(++index));
+    ledger.recordCall(new Operation.Put("other", "v"), false).accept(answer(++index));
 
     assertThat(announced()).containsEntry("a", 6L);
     assertThat(restore(backup)).isEqualTo(6);

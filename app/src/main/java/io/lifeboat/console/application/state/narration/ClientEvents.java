@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
@@ -28,6 +29,16 @@ final class ClientEvents {
                 Text.of(FactsMsg.WORKLOAD_OFF),
                 Text.of(FactsMsg.WORKLOAD_OFF_WHY));
     return event.withCauses(context.commandAsCause());
+  }
+
+  static EventText keyChanged(Fact.KeyChanged f) {
+    String value = f.value();
+    return clientEvent(
+        Severity.NOTICE,
+        value == null
+            ? Text.of(FactsMsg.KEY_ABSENT, f.key())
+            : Text.of(FactsMsg.KEY_HOLDS, f.key(), KeySample.shorten(value)),
+        Text.of(f.acknowledged() ? FactsMsg.KEY_CHANGED_WHY : FactsMsg.KEY_READ_WHY));
   }
 
   static EventText outcomeUnknown(NarrationContext context, Fact.OperationsNotKnown f) {

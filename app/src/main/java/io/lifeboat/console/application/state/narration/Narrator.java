@@ -157,6 +157,7 @@ public final class Narrator {
       case Fact.PolicyRecovered f -> DegradationEvents.policyRecovered(context, f.policy());
       case Fact.ToleranceChanged f -> DegradationEvents.toleranceChanged(context, f.level());
       case Fact.WorkloadChanged f -> ClientEvents.workload(context, f.settings());
+      case Fact.KeyChanged f -> ClientEvents.keyChanged(f);
       case Fact.OperationsNotKnown f -> ClientEvents.outcomeUnknown(context, f);
       case Fact.FirstWriteAcknowledged f -> ElectionEvents.firstWrite(context, f);
       case Fact.ServiceUnavailable f -> ClientEvents.unavailable(context, f);

@@ -38,6 +38,7 @@ record FactRouter(StateBuilder draft) {
           Fact.RequestAnswered _,
           Fact.KeysDeleted _,
           Fact.KeysOverwritten _,
+          Fact.KeyChanged _,
           Fact.StoreMeasured _ -> {}
       case Fact.WritesCounted f -> draft.client = draft.client.with(f);
       case Fact.Traffic f -> draft.links = LinksReducer.onTraffic(draft.links, f);

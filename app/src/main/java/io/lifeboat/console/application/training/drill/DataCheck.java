@@ -37,7 +37,10 @@ final class DataCheck {
         trainee.members().all().stream().filter(trainee.detection()::isDamaged).sorted().toList();
     List<String> wrong =
         course.values().wrongKeys().stream()
-            .filter(key -> wasRead(key, course.values().changedMicros(), course))
+            .filter(
+                key ->
+                    wasSpoiledByTrainee(key, course)
+                        || wasRead(key, course.values().changedMicros(), course))
             .toList();
     return findLoss(course)
         .or(() -> findDamage(course, damaged, wrong))
@@ -98,12 +101,13 @@ final class DataCheck {
 
   private static boolean wasSpoiledByTrainee(String key, DrillProgress course) {
     return !DrillKeys.mayBeWritten(key, course.drill())
-        && course.actions().stream()
-            .anyMatch(
-                each ->
-                    each.outcome() instanceof Outcome.Ok
-                        && each.command() instanceof OperatorCommand.ClientWrite write
-                        && write.key().equals(key));
+        && (course.values().outsideKeys().contains(key)
+            || course.actions().stream()
+                .anyMatch(
+                    each ->
+                        each.outcome() instanceof Outcome.Ok
+                            && each.command() instanceof OperatorCommand.ClientWrite write
+                            && write.key().equals(key)));
   }
 
   /** Replicas that agree may all hold a wrong value, so the drill's keys must be read too. */

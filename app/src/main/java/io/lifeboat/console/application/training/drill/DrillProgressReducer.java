@@ -171,6 +171,7 @@ final class DrillProgressReducer {
       case Fact.HistoryResumed f -> values = values.withRollback(isNeedlessLoss(f));
       case Fact.KeysDeleted f -> values = values.withDeleted(f.keys(), was.drill());
       case Fact.KeysOverwritten f -> values = values.withOverwritten(f.keys(), was.drill());
+      case Fact.KeyChanged f -> onKeyChanged(f);
       // A drill that calls for the last resort accepts what it costs.
       case Fact.QuorumRecovered f when f.lostWrites() > 0 && !was.drill().acceptsRecovery() ->
           values = values.withLoss(Text.of(ChecklistMsg.WRITES_LOST, f.lostWrites()));
@@ -386,6 +387,23 @@ final class DrillProgressReducer {
       values = values.withLoss(Text.of(ChecklistMsg.KEYS_OVERWRITTEN, write.key()));
     }
     onValue(write.key(), write.value());
+  }
+
+  /** Only an acknowledged write is a loss. A value that was read later can still be corrected. */
+  private void onKeyChanged(Fact.KeyChanged change) {
+    String key = change.key();
+    String value = change.value();
+    values = values.withOutsideKey(key);
+    if (value == null) {
+      if (change.acknowledged()) {
+        values = values.withDeleted(List.of(key), was.drill());
+      }
+      values = values.withWrite(key, was.drill().rightValue(key).isEmpty(), moment.at());
+    } else if (change.acknowledged()) {
+      onWrite(new OperatorCommand.ClientWrite(key, value));
+    } else {
+      onValue(key, value);
+    }
   }
 
   private void onValue(String key, String value) {

@@ -22,16 +22,20 @@ import org.jspecify.annotations.Nullable;
  * @param wrongKeysByBackup the same for each backup that was written during the drill
  * @param isRolledBackNeedlessly whether the last restore lost writes that could have been kept
  * @param loss the first acknowledged data that the trainee destroyed, or null
+ * @param outsideKeys the drill's keys that the trainee has written as an outside client
  */
 record StoredValues(
     Set<String> wrongKeys,
     long changedMicros,
     Map<String, Set<String>> wrongKeysByBackup,
     boolean isRolledBackNeedlessly,
-    @Nullable Text loss) {
-  private static final StoredValues RIGHT = new StoredValues(Set.of(), 0, Map.of(), false, null);
+    @Nullable Text loss,
+    Set<String> outsideKeys) {
+  private static final StoredValues RIGHT =
+      new StoredValues(Set.of(), 0, Map.of(), false, null, Set.of());
 
   StoredValues {
+    outsideKeys = Set.copyOf(outsideKeys);
     wrongKeys = Set.copyOf(wrongKeys);
     wrongKeysByBackup = Map.copyOf(wrongKeysByBackup);
   }
@@ -69,7 +73,15 @@ record StoredValues(
         next.equals(wrongKeys) ? changedMicros : atMicros,
         wrongKeysByBackup,
         isRolledBackNeedlessly,
-        loss);
+        loss,
+        outsideKeys);
+  }
+
+  StoredValues withOutsideKey(String key) {
+    Set<String> next = new HashSet<>(outsideKeys);
+    next.add(key);
+    return new StoredValues(
+        wrongKeys, changedMicros, wrongKeysByBackup, isRolledBackNeedlessly, loss, next);
   }
 
   /** A value that a bad write has already destroyed may be deleted. */
@@ -100,17 +112,19 @@ record StoredValues(
     return loss != null
         ? this
         : new StoredValues(
-            wrongKeys, changedMicros, wrongKeysByBackup, isRolledBackNeedlessly, what);
+            wrongKeys, changedMicros, wrongKeysByBackup, isRolledBackNeedlessly, what, outsideKeys);
   }
 
   StoredValues withRollback(boolean isNeedless) {
-    return new StoredValues(wrongKeys, changedMicros, wrongKeysByBackup, isNeedless, loss);
+    return new StoredValues(
+        wrongKeys, changedMicros, wrongKeysByBackup, isNeedless, loss, outsideKeys);
   }
 
   StoredValues withBackup(String name) {
     Map<String, Set<String>> next = new HashMap<>(wrongKeysByBackup);
     next.put(name, wrongKeys);
-    return new StoredValues(wrongKeys, changedMicros, next, isRolledBackNeedlessly, loss);
+    return new StoredValues(
+        wrongKeys, changedMicros, next, isRolledBackNeedlessly, loss, outsideKeys);
   }
 
   /**
@@ -125,7 +139,12 @@ record StoredValues(
             .map(BackupView::backup)
             .anyMatch(each -> wrongKeysIn(each).isEmpty());
     return new StoredValues(
-        wrongKeysIn(restored), atMicros, wrongKeysByBackup, !isExpected || hadBetterOne, loss);
+        wrongKeysIn(restored),
+        atMicros,
+        wrongKeysByBackup,
+        !isExpected || hadBetterOne,
+        loss,
+        outsideKeys);
   }
 
   private Set<String> wrongKeysIn(BackupInfo backup) {

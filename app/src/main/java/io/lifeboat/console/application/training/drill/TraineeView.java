@@ -127,6 +127,7 @@ public record TraineeView(
     return switch (fact) {
       // Commands of others, and their names
       case Fact.NodeFrozen _, Fact.NodeUnfrozen _ -> null;
+      case Fact.KeyChanged f -> f.acknowledged() ? f : null;
       case Fact.NodeAnswering f -> f;
       case Fact.LinkCut _, Fact.LinkHealed _, Fact.LinkDisturbed _ -> null;
       case Fact.MessagesInFlight _, Fact.MessageActedOn _ -> null;

@@ -134,6 +134,8 @@ class NarrativeTest {
     facts.add(new Fact.HistoryResumed(0)).add(new Fact.HistoryResumed(925));
     facts.add(new Fact.KeysDeleted(List.of("drill/price")));
     facts.add(new Fact.KeysOverwritten(List.of("drill/price")));
+    facts.add(new Fact.KeyChanged("drill/price", "7", true));
+    facts.add(new Fact.KeyChanged("drill/price", null, false));
     return facts;
   }
 

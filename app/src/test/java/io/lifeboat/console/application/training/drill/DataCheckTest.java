@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
@@ -11,6 +12,7 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.Checklist.State;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +51,40 @@ class DataCheckTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "the-migration, price, 100, true, MET, MET",
+    "the-migration, price, 7, true, OPEN, MET",
+    "the-migration, price, , true, FAILED, FAILED",
+    "the-migration, price, , false, OPEN, MET",
+    "the-migration, reports/latest, , true, MET, MET",
+    "etcd-nospace, reports/latest, 7, true, FAILED, FAILED",
+    "etcd-nospace, drill/orders, 7, true, FAILED, FAILED"
+  })
+  void outsideClientsChangeCounts(
+      String drill,
+      String key,
+      @Nullable String value,
+      boolean acknowledged,
+      State changed,
+      State corrected) {
+    DrillRun run = begun(drill).tell(new Fact.KeyChanged(key, value, acknowledged));
+
+    assertThat(state(run)).isEqualTo(changed);
+    assertThat(state(run.tell(new Fact.KeyChanged(key, "100", true)))).isEqualTo(corrected);
+  }
+
+  @Test
+  void badWriteMayBeDeletedAndCorrectedFromOutside() {
+    DrillRun run =
+        begun("the-migration")
+            .script(new LogbookCommand.BeginMalfunction("bad-write", List.of()))
+            .script(new ClientWrite("price", "0"));
+
+    assertThat(state(run.tell(new Fact.KeyChanged("price", null, true)))).isEqualTo(State.OPEN);
+    assertThat(state(run.tell(new Fact.KeyChanged("price", "100", true)))).isEqualTo(State.MET);
+  }
+
   @Test
   void ownDamageCountsWhereNoRepairIsAsked() {
     String text =
@@ -68,6 +104,8 @@ class DataCheckTest {
 
     assertThat(state(run)).isEqualTo(State.NOT_ASKED);
     assertThat(state(run.trainee(new ClientWrite("price", "2")))).isEqualTo(State.OPEN);
+    assertThat(state(DrillRun.begun("mine", text, 7).tell(new Fact.KeyChanged("price", "2", true))))
+        .isEqualTo(State.OPEN);
   }
 
   @Test

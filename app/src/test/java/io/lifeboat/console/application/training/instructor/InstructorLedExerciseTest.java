@@ -3,16 +3,23 @@ package io.lifeboat.console.application.training.instructor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.client.ClientAnswer;
+import io.lifeboat.cluster.client.ClientPort;
+import io.lifeboat.cluster.client.ClientRequest;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.FakeCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +32,22 @@ class InstructorLedExerciseTest {
 
   private Team.Member join(String name) {
     return team.join(UUID.randomUUID(), name);
+  }
+
+  @Test
+  void holdAndCheckpointRefuseOutsideClients() {
+    ClientAnswer served = new ClientAnswer.Served(null, 0, NodeId.of(1), false);
+    ClientPort port = exercise.traineeClients(_ -> CompletableFuture.completedStage(served));
+    ClientRequest delete = new ClientRequest.Delete("a", RequestPriority.NORMAL);
+
+    for (Consumer<Boolean> pause :
+        List.<Consumer<Boolean>>of(exercise::setTraineePaused, exercise::setSavingCheckpoint)) {
+      pause.accept(true);
+      assertThat(port.send(delete))
+          .isCompletedWithValueMatching(ClientAnswer.Refused.class::isInstance);
+      pause.accept(false);
+      assertThat(port.send(delete)).isCompletedWithValue(served);
+    }
   }
 
   @Test

@@ -1,0 +1,267 @@
+package io.lifeboat.cluster.runtime;
+
+import static io.lifeboat.cluster.model.RequestPriority.NORMAL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.checker.WriteAudit;
+import io.lifeboat.cluster.client.ClientAnswer;
+import io.lifeboat.cluster.client.ClientAnswer.Cause;
+import io.lifeboat.cluster.client.ClientAnswer.Refused;
+import io.lifeboat.cluster.client.ClientAnswer.Served;
+import io.lifeboat.cluster.client.ClientRequest;
+import io.lifeboat.cluster.client.ClientRequest.Delete;
+import io.lifeboat.cluster.client.ClientRequest.Get;
+import io.lifeboat.cluster.client.ClientRequest.Put;
+import io.lifeboat.cluster.command.Access;
+import io.lifeboat.cluster.command.AccessRole;
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.degradation.control.ReplicatedSettings;
+import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.ExternalEngine;
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.text.Phrase;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Outside clients on real clusters. */
+@Timeout(300)
+@Tag("integration")
+class OutsideClientsTest {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final ClusterConfig CONFIG =
+      ClusterConfig.defaults(9).withSize(3).withTimeouts(1_000, 100);
+
+  private final Map<String, ClientAnswer> written = new ConcurrentHashMap<>();
+  private final AtomicInteger served = new AtomicInteger();
+  private EmbeddedCluster cluster;
+  private FactWatch facts;
+
+  private void start(ClusterConfig config) {
+    Optional<Phrase> missing =
+        Engine.of(config.engine()) instanceof ExternalEngine external
+            ? external.unavailableReason()
+            : Optional.empty();
+    assumeTrue(missing.isEmpty(), missing::toString);
+    cluster = new EmbeddedCluster(config);
+    facts = new FactWatch(cluster);
+    cluster.start().toCompletableFuture().join();
+    facts.await(Fact.FirstWriteAcknowledged.class, _ -> true);
+  }
+
+  @AfterEach
+  void close() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  private ClientAnswer send(ClientRequest request) {
+    return cluster.send(request).toCompletableFuture().join();
+  }
+
+  private Served serve(ClientRequest request) {
+    return (Served)
+        await()
+            .atMost(PATIENCE)
+            .pollDelay(Duration.ZERO)
+            .until(() -> send(request), answer -> answer instanceof Served one && !one.isStale());
+  }
+
+  private void assertRefused(ClientRequest request, Cause cause) {
+    assertThat(send(request))
+        .isInstanceOfSatisfying(Refused.class, each -> assertThat(each.cause()).isEqualTo(cause));
+  }
+
+  private void give(Command command) {
+    CommandRetries.untilDone(cluster, PATIENCE, () -> command);
+  }
+
+  private void setReadOnly(SwitchPosition position) {
+    give(new SwitchCommand.ForceSwitch(DegradeSwitch.READ_ONLY, position, "ada", "", null, false));
+  }
+
+  private void awaitWrites() {
+    int before = served.get();
+    await().atMost(PATIENCE).until(() -> served.get() > before + 10);
+  }
+
+  private void whileWriting(Runnable events) {
+    Random random = new Random(1);
+    try (ScheduledExecutorService client = Executors.newSingleThreadScheduledExecutor()) {
+      client.scheduleWithFixedDelay(
+          () -> {
+            String key = "k" + written.size();
+            ClientAnswer answer = send(new Put(key, key, NORMAL));
+            written.put(key, answer);
+            served.addAndGet(answer instanceof Served ? 1 : 0);
+            send(
+                switch (random.nextInt(3)) {
+                  case 0 -> new Put("shared", "same", NORMAL);
+                  case 1 -> new Delete("shared", NORMAL);
+                  default -> new Get("shared", NORMAL);
+                });
+          },
+          0,
+          5,
+          TimeUnit.MILLISECONDS);
+      awaitWrites();
+      events.run();
+      awaitWrites();
+    }
+  }
+
+  private WriteAudit audit() {
+    give(new OperatorCommand.SetWorkload(CONFIG.workload().withEnabled(false)));
+    return cluster.auditWrites().toCompletableFuture().join();
+  }
+
+  private void assertNoFinding() {
+    WriteAudit audit = audit();
+    assertThat(audit.details()).isEmpty();
+    assertThat(audit.lost()).isZero();
+    assertThat(cluster.judgeOperations().toCompletableFuture().join().linearizable()).isTrue();
+    assertThat(facts.all(Fact.KeysDeleted.class)).isEmpty();
+    assertThat(facts.all(Fact.KeysOverwritten.class)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(EngineKind.class)
+  void answersAreTrueThroughReadOnlyAndFailover(EngineKind engine) {
+    start(CONFIG.withEngine(engine));
+    whileWriting(
+        () -> {
+          setReadOnly(SwitchPosition.FORCED_ON);
+          await()
+              .atMost(PATIENCE)
+              .until(() -> written.values().stream().anyMatch(Refused.class::isInstance));
+          setReadOnly(SwitchPosition.FORCED_OFF);
+          awaitWrites();
+          give(new NemesisCommand.KillNode(serve(new Get("a", NORMAL)).node(), 0));
+          awaitWrites();
+          assertNoFinding();
+        });
+    written.forEach(
+        (key, answer) -> {
+          if (!(answer instanceof ClientAnswer.NotKnown)) {
+            assertThat(serve(new Get(key, NORMAL)).value())
+                .isEqualTo(answer instanceof Served ? key : null);
+          }
+        });
+
+    cluster
+        .submit(new OperatorCommand.ClientWrite("price", "1"), Actor.SCRIPT)
+        .outcome()
+        .toCompletableFuture()
+        .join();
+    serve(new Put("zebra", "1", NORMAL));
+    facts.await(
+        Fact.ValuesSampled.class,
+        sample -> sample.keys().stream().anyMatch(each -> each.key().equals("zebra")));
+    long index = serve(new Put("price", "2", NORMAL)).index();
+    assertThat(serve(new Delete("price", NORMAL)).index()).isGreaterThan(index);
+    facts.await(Fact.KeyChanged.class, change -> change.value() == null);
+
+    assertRefused(new Get(ReplicatedSettings.PREFIX + "level", NORMAL), Cause.FORBIDDEN);
+    assertRefused(new Delete(ReplicatedSettings.PREFIX + "level", NORMAL), Cause.FORBIDDEN);
+    assertRefused(new Delete("run-1a/k7", NORMAL), Cause.FORBIDDEN);
+    assertRefused(new Get("", NORMAL), Cause.FORBIDDEN);
+    assertRefused(
+        new Delete("k".repeat(OutsideClients.MAX_KEY_CHARS + 1), NORMAL), Cause.TOO_LARGE);
+    assertRefused(new Put("k", "v".repeat(65_536), NORMAL), Cause.TOO_LARGE);
+    serve(new Put("k", "v".repeat(64_000), NORMAL));
+  }
+
+  @ParameterizedTest
+  @EnumSource(Algorithm.class)
+  void restoreSucceedsWhileClientWrites(Algorithm algorithm) {
+    start(CONFIG.withAlgorithm(algorithm));
+    whileWriting(
+        () -> {
+          give(new OperatorCommand.BackUp());
+          awaitWrites();
+          give(new OperatorCommand.RestoreBackup("latest", true));
+        });
+    assertNoFinding();
+  }
+
+  @Test
+  @Tag("slow")
+  void quorumIsRecoveredWhileClientWrites() {
+    start(CONFIG);
+    whileWriting(
+        () -> {
+          NodeId leader = serve(new Get("a", NORMAL)).node();
+          CONFIG.nodes().stream()
+              .filter(node -> !node.equals(leader))
+              .forEach(node -> give(new NemesisCommand.KillNode(node, 0)));
+          give(new OperatorCommand.RecoverQuorum(leader));
+        });
+    assertNoFinding();
+  }
+
+  @Test
+  void keysOfEarlierRunCauseNoFinding(@TempDir Path data) {
+    start(CONFIG.withDataDirectory(data));
+    serve(new Put("k0", "old", NORMAL));
+    cluster.close();
+    start(CONFIG.withDataDirectory(data));
+
+    assertThat(serve(new Get("k0", NORMAL)).value()).isEqualTo("old");
+    whileWriting(this::assertNoFinding);
+  }
+
+  @Test
+  void viewerOnlyReads() {
+    start(CONFIG.withAccess(Access.FULL.withRole(AccessRole.VIEWER)));
+
+    assertRefused(new Put("a", "1", NORMAL), Cause.FORBIDDEN);
+    assertRefused(new Delete("a", NORMAL), Cause.FORBIDDEN);
+    assertThat(serve(new Get("a", NORMAL)).value()).isNull();
+  }
+
+  @Test
+  void refusalOfStoreIsNotKnownIfValueIsThere() {
+    OperationResult refused = new OperationResult.Fail(OperationResult.Reason.REFUSED_BY_STORE);
+    Gateway.Sessions store =
+        (_, _) ->
+            CompletableFuture.completedFuture(
+                new OperationResult.Ok(new Versioned("1", 1, 1), NodeId.of(1), 1));
+
+    assertThat(ClientRequests.confirmRefusal(new Operation.Put("a", "1"), refused, store).join())
+        .isInstanceOf(OperationResult.NotKnown.class);
+    assertThat(ClientRequests.confirmRefusal(new Operation.Put("a", "2"), refused, store).join())
+        .isEqualTo(refused);
+  }
+}
