@@ -1,9 +1,8 @@
 package io.lifeboat.cluster.text;
 
 import java.text.Normalizer;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -58,21 +57,23 @@ public final class KeywordMatcher {
     return nearest;
   }
 
-  /** The Levenshtein distance: how many letters must be changed, inserted or removed. */
+  /** How many letters must be changed, inserted, removed, or swapped with their neighbour. */
   private static int editDistance(String a, String b) {
-    List<Integer> row = new ArrayList<>();
-    for (int j = 0; j <= b.length(); j++) {
-      row.add(j);
-    }
+    int[][] edits = new int[a.length() + 1][b.length() + 1];
+    Arrays.setAll(edits[0], j -> j);
     for (int i = 1; i <= a.length(); i++) {
-      int diagonal = row.getFirst();
-      row.set(0, i);
+      edits[i][0] = i;
       for (int j = 1; j <= b.length(); j++) {
-        int change = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-        diagonal = row.get(j);
-        row.set(j, Math.min(change, Math.min(row.get(j), row.get(j - 1)) + 1));
+        int change = edits[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+        int least = Math.min(change, Math.min(edits[i - 1][j], edits[i][j - 1]) + 1);
+        boolean isSwap =
+            i > 1
+                && j > 1
+                && a.charAt(i - 1) == b.charAt(j - 2)
+                && a.charAt(i - 2) == b.charAt(j - 1);
+        edits[i][j] = isSwap ? Math.min(least, edits[i - 2][j - 2] + 1) : least;
       }
     }
-    return row.getLast();
+    return edits[a.length()][b.length()];
   }
 }
