@@ -49,7 +49,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
   private static final String TEMPORARY_PREFIX = "lifeboat-cluster-";
   private static final String LOCK = "lifeboat.lock";
-  private static final String HISTORY = "history";
+  public static final String HISTORY = "history";
   private static final int HISTORIES_KEPT = 9;
   private static final Pattern HISTORY_NAME = Pattern.compile("run-[0-9-]+\\.jsonl");
   private static final int MAX_NOTE_BYTES = 64 * 1024;

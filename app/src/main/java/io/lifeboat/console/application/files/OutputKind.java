@@ -68,9 +68,11 @@ public enum OutputKind {
    * pipe or a file of the same kind.
    */
   public boolean canOverwrite(Path file) throws IOException {
-    if (!Files.isRegularFile(file) || Files.size(file) == 0) {
-      return true;
-    }
+    return !Files.isRegularFile(file) || Files.size(file) == 0 || matches(file);
+  }
+
+  /** Whether a regular file starts like one of this kind. */
+  public boolean matches(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       String head = decodeHead(in.readNBytes(HEAD_BYTES));
       return start.matcher(head).lookingAt() && (this != JSON_REPORT || mayBeReport(head));

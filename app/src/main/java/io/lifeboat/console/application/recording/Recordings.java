@@ -222,8 +222,13 @@ public final class Recordings {
 
   /** All recordings, latest first. Unreadable ones are included with their problem. */
   public List<RecordingSummary> list() throws IOException {
+    return summaries(files());
+  }
+
+  /** The same for these files, which may be anywhere. */
+  public List<RecordingSummary> summaries(List<Path> files) {
     List<RecordingSummary> found = new ArrayList<>();
-    for (Path file : files()) {
+    for (Path file : files) {
       try {
         found.add(summary(file));
       } catch (NoSuchFileException e) {

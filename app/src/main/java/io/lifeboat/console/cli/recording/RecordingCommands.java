@@ -43,7 +43,11 @@ public final class RecordingCommands extends BaseCommand {
     Path folder =
         asked == null ? UserDirectories.ofCurrentUser().recordings() : PathArgument.of(asked);
     try {
-      print(new Recordings(folder));
+      if (asked == null) {
+        print(new Recordings(folder));
+      } else {
+        printOtherFolder(folder);
+      }
       return ExitCode.HOLDS;
     } catch (IOException e) {
       throw UserErrorException.ofFile(RecordingMsg.MISTAKE_UNREADABLE, folder, e);
@@ -56,14 +60,8 @@ public final class RecordingCommands extends BaseCommand {
     if (all.isEmpty()) {
       out.println(messages.get(RecordingMsg.NONE, recordings.folder().toString()));
     } else {
-      List<List<String>> rows = new ArrayList<>();
-      boolean hasDrills = all.stream().anyMatch(one -> one.drill() != null);
-      rows.add(heading(hasDrills));
-      all.forEach(one -> rows.add(row(one, hasDrills)));
-      int firstFigure = hasDrills ? 3 : 1;
-      Columns.formatTable(rows, column -> column >= firstFigure).forEach(out::println);
+      printTable(all);
       long bytes = all.stream().mapToLong(RecordingSummary::bytes).sum();
-      out.println();
       out.println(
           messages.get(
               RecordingMsg.ROOM,
@@ -77,6 +75,33 @@ public final class RecordingCommands extends BaseCommand {
     }
     recordings.limitWarning().map(messages::format).ifPresent(out::println);
     out.flush();
+  }
+
+  /** The console neither records nor deletes there. */
+  private void printOtherFolder(Path folder) throws IOException {
+    List<Path> files = RecordingFile.allIn(folder);
+    if (files.isEmpty()) {
+      terminal.out().println(messages.get(RecordingMsg.NONE_IN_FOLDER, folder.toString()));
+    } else {
+      printTable(new Recordings(folder).summaries(files));
+      terminal
+          .out()
+          .println(
+              messages.get(
+                  RecordingMsg.IN_FOLDER,
+                  String.valueOf(files.getFirst().toAbsolutePath().getParent())));
+    }
+  }
+
+  private void printTable(List<RecordingSummary> all) {
+    PrintWriter out = terminal.out();
+    List<List<String>> rows = new ArrayList<>();
+    boolean hasDrills = all.stream().anyMatch(one -> one.drill() != null);
+    rows.add(heading(hasDrills));
+    all.forEach(one -> rows.add(row(one, hasDrills)));
+    int firstFigure = hasDrills ? 3 : 1;
+    Columns.formatTable(rows, column -> column >= firstFigure).forEach(out::println);
+    out.println();
   }
 
   private List<String> heading(boolean hasDrills) {

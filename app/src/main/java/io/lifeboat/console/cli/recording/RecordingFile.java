@@ -1,10 +1,12 @@
 package io.lifeboat.console.cli.recording;
 
+import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ScenarioParser;
+import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.Phrases;
@@ -18,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +34,7 @@ public final class RecordingFile {
   static Path require(String name) throws UserErrorException {
     Path file = find(name).orElse(null);
     if (file != null && Files.isDirectory(file)) {
-      throw new UserErrorException(CliMsg.MISTAKE_IS_DIRECTORY, name);
+      throw directoryError(name, file);
     }
     if (file == null) {
       Optional<String> near = PathArgument.suggestSimilar(name, List.of());
@@ -48,6 +51,42 @@ public final class RecordingFile {
           .causedBy(e);
     } catch (IOException e) {
       throw UserErrorException.ofFile(RecordingMsg.MISTAKE_NO_RECORDING, name, e);
+    }
+  }
+
+  /** The error for a directory in place of a recording. */
+  private static UserErrorException directoryError(String name, Path directory) {
+    try {
+      return allIn(directory).isEmpty()
+          ? new UserErrorException(CliMsg.MISTAKE_IS_DIRECTORY, name)
+          : new UserErrorException(
+              RecordingMsg.MISTAKE_RECORDINGS_INSIDE,
+              name,
+              ShellQuoter.quote(directory.toString()));
+    } catch (IOException e) {
+      return UserErrorException.cannotRead(name, e);
+    }
+  }
+
+  /**
+   * The recordings in a folder, or else in its history if it is a data directory. They are also
+   * recognised by their content, because {@code --history} takes any name.
+   */
+  static List<Path> allIn(Path folder) throws IOException {
+    try (Stream<Path> files = Files.notExists(folder) ? Stream.empty() : Files.list(folder)) {
+      List<Path> found = files.filter(RecordingFile::isRecording).toList();
+      Path history = folder.resolve(DataDirectory.HISTORY);
+      return found.isEmpty() && Files.isDirectory(history) ? allIn(history) : found;
+    }
+  }
+
+  private static boolean isRecording(Path file) {
+    try {
+      return file.toString().endsWith(Recordings.SUFFIX)
+          || (Files.isRegularFile(file) && OutputKind.RECORDING.matches(file));
+    } catch (IOException e) {
+      log.debug("{} cannot be read", file, e);
+      return false;
     }
   }
 

@@ -51,7 +51,7 @@ class RecordingCommandsTest {
     assertThat(lines.get(0)).contains("Recording", "Leader changes", "State");
     assertThat(lines.get(1)).contains("broken.lifeboat", "damaged at line 1, column 1");
     assertThat(lines.get(2)).contains("2026-04-01_12-00-00_42.lifeboat", "0:00:00", "complete");
-    assertThat(lines.getLast()).contains("The newest 4,096 MB are kept");
+    assertThat(lines.getLast()).isEqualTo("These recordings are in " + folder + ".");
   }
 
   @Test
@@ -76,7 +76,7 @@ class RecordingCommandsTest {
   @Test
   void reportsEmptyFolder() {
     execute("recordings", "--lang", "zh", "--folder", folder.toString());
-    assertThat(out.toString()).contains("还没有录像");
+    assertThat(out.toString()).contains("中没有录像");
   }
 
   @Test
