@@ -98,6 +98,8 @@ final class Subcommands {
           new Group(
               CliMsg.GROUP_INSTALL,
               List.of(
+                  new Entry("help", CliMsg.SUMMARY_HELP, HelpCommand::new),
+                  new Entry("completion", CliMsg.SUMMARY_COMPLETION, CompletionCommand::new),
                   new Entry("doctor", CliMsg.SUMMARY_DOCTOR, DoctorCommand::new),
                   new Entry("smoke", CliMsg.SUMMARY_SMOKE, SmokeCommand::new),
                   new Entry("bench", CliMsg.SUMMARY_BENCH, BenchCommands::new))));
@@ -119,13 +121,18 @@ final class Subcommands {
     ALL.putAll(new TreeMap<>(INTERNAL));
   }
 
-  /** The manual and the help know all commands, and an argument file may name any. */
-  private static final Pattern NEEDS_ALL = Pattern.compile("manual|--help|-V?h.*|@.*");
+  /** Manual, completion and help know all commands, and an argument file may name any. */
+  private static final Pattern NEEDS_ALL =
+      Pattern.compile("manual|completion|help|--help|-V?h.*|@.*");
 
   private Subcommands() {}
 
   static Set<String> names() {
     return Collections.unmodifiableSet(ALL.keySet());
+  }
+
+  static boolean isInternal(String name) {
+    return INTERNAL.containsKey(name);
   }
 
   /** Adds only those that the arguments need, because reading all annotations slows the start. */

@@ -46,6 +46,13 @@ public final class BackupFolder {
     return BackupNames.FORM.matcher(name).matches();
   }
 
+  /** Whether a folder is a backup, even a renamed or a damaged one. */
+  public static boolean isBackup(Path folder) {
+    return isBackupName(String.valueOf(folder.getFileName()))
+        || Files.exists(folder.resolve(BackupManifest.FILE))
+        || Files.exists(folder.resolve(BackupManifest.CHECKSUM_FILE));
+  }
+
   /** The names of all backups in a folder, the oldest first. */
   public static List<String> list(Path backups) throws IOException {
     if (!Files.isDirectory(backups)) {

@@ -2,9 +2,7 @@ package io.lifeboat.console.cli.common;
 
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.text.Columns;
-import java.io.Console;
 import java.io.PrintWriter;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A progress line that is updated in place, only on a terminal and at most ten times a second. */
@@ -19,7 +17,7 @@ public final class ProgressLine {
 
   public ProgressLine(PrintWriter out) {
     this.out = TerminalWriter.unfiltered(out);
-    this.shown = Optional.ofNullable(System.console()).map(Console::isTerminal).orElse(false);
+    this.shown = Terminal.isAttached();
   }
 
   /** Whether the output is a terminal. */

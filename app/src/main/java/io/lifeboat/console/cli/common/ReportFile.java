@@ -66,6 +66,7 @@ public final class ReportFile {
       if (!kind.canOverwrite(path)) {
         throw new UserErrorException(CliMsg.MISTAKE_OTHER_KIND, file);
       }
+      WriteProbe.tryFile(path);
       return path;
     } catch (IOException e) {
       throw writeError(file, e);

@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.common;
 
 import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.Messages;
+import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
@@ -12,20 +13,34 @@ import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The output streams of the command line. Both are {@link TerminalWriter}s. */
-public record Terminal(PrintWriter out, PrintWriter err) {
+/**
+ * The output streams of the command line. Both are {@link TerminalWriter}s.
+ *
+ * @param isInteractive whether a person reads along, and not a file or a pipe
+ */
+public record Terminal(PrintWriter out, PrintWriter err, boolean isInteractive) {
   public Terminal {
     out = new TerminalWriter(out);
     err = new TerminalWriter(err);
+  }
+
+  public Terminal(PrintWriter out, PrintWriter err) {
+    this(out, err, false);
+  }
+
+  static boolean isAttached() {
+    return Optional.ofNullable(System.console()).map(Console::isTerminal).orElse(false);
   }
 
   /** The process's standard streams. */
   public static Terminal system() {
     return new Terminal(
         writer(FileDescriptor.out, "stdout.encoding"),
-        writer(FileDescriptor.err, "stderr.encoding"));
+        writer(FileDescriptor.err, "stderr.encoding"),
+        isAttached());
   }
 
   /**

@@ -21,10 +21,10 @@ import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.CsvOptions;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.InterruptHandler;
-import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.common.UserErrorPrinter;
+import io.lifeboat.console.cli.common.WriteProbe;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -93,7 +93,7 @@ public final class ClassCommand extends BaseCommand {
       throw new UserErrorException(SurroundingsMsg.PLAIN, refusal);
     }
     CsvSeparator separator = csv.separator(save != null);
-    Path target = save == null ? null : PathArgument.of(save);
+    Path target = save == null ? null : WriteProbe.requireFolder(save);
     try (ClassServer server = listen()) {
       if (drill != null) {
         server.roster().start(drill, seed);

@@ -13,6 +13,7 @@ import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.common.UserErrorPrinter;
+import io.lifeboat.console.cli.common.WriteProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,6 +63,9 @@ public final class ClassesCommand extends BaseCommand {
             .toList();
     if (classes.isEmpty() && (asked != null || end || save != null)) {
       throw new UserErrorException(ClassMsg.NO_SUCH_CLASS, parent);
+    }
+    if (save != null) {
+      WriteProbe.requireFolder(save);
     }
     if (end || save != null) {
       return change(classes.getFirst(), separator);

@@ -21,6 +21,7 @@ import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.ReportFile;
 import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.WriteProbe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,11 +202,10 @@ public final class HuntCommand extends BaseCommand {
     }
     try {
       Files.createDirectories(folder);
-      Files.delete(Files.createTempFile(folder, "hunt-", ".part"));
     } catch (IOException e) {
       throw ReportFile.writeError(out, e);
     }
-    return folder;
+    return WriteProbe.requireFolder(out);
   }
 
   private String headline(HuntSettings settings) {

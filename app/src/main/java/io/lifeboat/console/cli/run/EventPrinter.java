@@ -15,7 +15,9 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.Narrator;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.run.RecordedRun.Verbosity;
 import java.io.PrintWriter;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -31,6 +33,7 @@ final class EventPrinter implements RunListener, AutoCloseable {
   private static final long POLL_MS = 50;
   private static final long CLOSE_LIMIT_MS = 5_000;
   private static final double MICROS_PER_SECOND = 1_000_000;
+  private static final long NOT_STARTED = Long.MAX_VALUE;
   private static final int TIME_WIDTH = 10;
 
   private final PrintWriter out;
@@ -38,17 +41,16 @@ final class EventPrinter implements RunListener, AutoCloseable {
   private final boolean everything;
   private final BlockingQueue<FactRecord> queue = new ArrayBlockingQueue<>(CAPACITY);
   private final AtomicLong notTold = new AtomicLong();
+  private final StartupSummary startup;
   private final Thread thread;
   private volatile boolean closing;
-  private volatile long startMicros = Long.MAX_VALUE;
+  private volatile long startMicros = NOT_STARTED;
 
-  /**
-   * @param everything also reports single messages, links and the steps of commands and faults
-   */
-  EventPrinter(PrintWriter out, Messages messages, boolean everything) {
+  EventPrinter(PrintWriter out, Messages messages, Verbosity verbosity) {
     this.out = out;
     this.messages = messages;
-    this.everything = everything;
+    this.everything = verbosity == Verbosity.EVERYTHING;
+    this.startup = new StartupSummary(verbosity == Verbosity.SHORT_STARTUP);
     this.thread = new Thread(this::run, "narrative");
     this.thread.setDaemon(true);
     this.thread.start();
@@ -85,11 +87,16 @@ final class EventPrinter implements RunListener, AutoCloseable {
       while (true) {
         boolean last = closing;
         FactRecord record = queue.poll(POLL_MS, TimeUnit.MILLISECONDS);
+        long start = startMicros;
+        if (record == null ? start != NOT_STARTED && queue.isEmpty() : record.atMicros() >= start) {
+          startup.summarize(fold.state()).forEach(this::printStartup);
+        }
         if (record != null) {
           ConsoleReducer next = fold.next(record);
           print(record, fold, next);
           fold = next;
         } else if (last) {
+          startup.release().forEach(this::printStartup);
           return;
         }
       }
@@ -122,10 +129,17 @@ final class EventPrinter implements RunListener, AutoCloseable {
   }
 
   private void print(ClusterEvent occurrence) {
-    out.println(
-        formatTime(occurrence.atMicros())
-            + "  "
-            + PlainLine.of(messages.format(occurrence.title())));
+    if (!startup.hold(occurrence)) {
+      printLine(occurrence.atMicros(), occurrence.title());
+    }
+  }
+
+  private void printStartup(Text line) {
+    printLine(Long.MIN_VALUE, line);
+  }
+
+  private void printLine(long atMicros, Text line) {
+    out.println(formatTime(atMicros) + "  " + PlainLine.of(messages.format(line)));
   }
 
   /** Only the result of such a restore says where that data is. */

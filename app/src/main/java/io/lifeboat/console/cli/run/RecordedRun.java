@@ -23,6 +23,7 @@ final class RecordedRun {
   /** How much of a run is reported while it happens. */
   enum Verbosity {
     NOTHING,
+    SHORT_STARTUP,
     OCCURRENCES,
     EVERYTHING
   }
@@ -62,9 +63,8 @@ final class RecordedRun {
     if (telling == Verbosity.NOTHING) {
       return runner.run(scenario, config, also);
     }
-    boolean everything = telling == Verbosity.EVERYTHING;
     try (EventPrinter narrative =
-        new EventPrinter(console, messages.forEngine(config.engine()), everything)) {
+        new EventPrinter(console, messages.forEngine(config.engine()), telling)) {
       return runner.run(
           scenario,
           config,

@@ -47,12 +47,12 @@ final class RepeatedRun {
 
   /** Reports each run in one line, then compares them. Returns the exit code of the worst run. */
   int run(
-      Scenario scenario, long firstSeed, int times, boolean everything, @Nullable String history)
+      Scenario scenario, long firstSeed, int times, Verbosity verbosity, @Nullable String history)
       throws UserErrorException {
     report.writePartial(currentReport().toJson());
     try {
       for (int i = 0; i < times; i++) {
-        runOne(scenario, firstSeed + i, times, everything, history);
+        runOne(scenario, firstSeed + i, times, verbosity, history);
       }
     } catch (InterruptedException e) {
       finish(times);
@@ -68,15 +68,17 @@ final class RepeatedRun {
   }
 
   private void runOne(
-      Scenario scenario, long seed, int times, boolean everything, @Nullable String history)
+      Scenario scenario, long seed, int times, Verbosity verbosity, @Nullable String history)
       throws InterruptedException, UserErrorException {
-    Verbosity telling = everything ? Verbosity.EVERYTHING : Verbosity.NOTHING;
+    Verbosity telling = verbosity == Verbosity.EVERYTHING ? verbosity : Verbosity.NOTHING;
     String file = history == null ? null : withSeedSuffix(history, seed);
     RecordedRun run = new RecordedRun(telling, console, messages, file);
     ScenarioReport result =
         run.run(runner, scenario, ToleranceOptions.config(scenario, seed).withDataDirectory(data));
     runs.add(result);
-    console.println(line(result, times));
+    if (verbosity != Verbosity.NOTHING || result.verdict() != Verdict.HOLDS) {
+      console.println(line(result, times));
+    }
     result.checks().stream()
         .filter(check -> check.verdict() != Verdict.HOLDS)
         .forEach(check -> console.println("    " + evidence(check)));

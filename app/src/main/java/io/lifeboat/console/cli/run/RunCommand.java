@@ -21,6 +21,7 @@ import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.ReportFile;
 import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.WriteProbe;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
 import io.lifeboat.console.cli.run.RecordedRun.Verbosity;
 import java.io.PrintWriter;
@@ -78,6 +79,12 @@ public final class RunCommand extends BaseCommand {
   @Option(names = "--verbose", arity = "0", description = "${cli.option-run-verbose}")
   private boolean verbose;
 
+  @Option(
+      names = {"-q", "--quiet"},
+      arity = "0",
+      description = "${cli.option-run-quiet}")
+  private boolean quiet;
+
   public RunCommand(CommandContext context) {
     super(context);
     this.runner = ScenarioRunners.create(context.clusters(), context.limits());
@@ -95,17 +102,22 @@ public final class RunCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
+    if (quiet && verbose) {
+      throw new UserErrorException(CliMsg.MISTAKE_ONE_INPUT, "--quiet, --verbose");
+    }
     Logging.applyVerbosity(verbose);
     Scenario scenario = ScenarioFinder.find(asked, hosting, data, engine.asked(), tolerance);
     if (check) {
       return new ScenarioCheck(terminal, messages).run(asked, scenario);
     }
-    Path directory = data == null ? null : PathArgument.of(data);
+    Path directory = data == null ? null : WriteProbe.requireFolder(data);
     List<Path> used = new ArrayList<>(ScenarioFinder.files(asked));
     String history = resolveHistoryFile(used);
     ReportFile report = ReportFile.of(reportName, OutputKind.JSON_REPORT, used, terminal);
     PrintWriter console = report.console();
-    printHeadline(console, scenario);
+    if (!quiet) {
+      printHeadline(console, scenario);
+    }
     try {
       return InterruptHandler.runInterruptibly(
           () ->
@@ -116,7 +128,7 @@ public final class RunCommand extends BaseCommand {
                       history,
                       report)
                   : new RepeatedRun(runner, directory, report, messages)
-                      .run(scenario, seed, times, verbose, history));
+                      .run(scenario, seed, times, verbosity(), history));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       console.println(messages.get(CliMsg.RUN_INTERRUPTED));
@@ -146,13 +158,22 @@ public final class RunCommand extends BaseCommand {
       Scenario scenario, ClusterConfig config, @Nullable String history, ReportFile report)
       throws InterruptedException, UserErrorException {
     PrintWriter console = report.console();
-    Verbosity telling = verbose ? Verbosity.EVERYTHING : Verbosity.OCCURRENCES;
-    RecordedRun run = new RecordedRun(telling, console, messages, history);
+    RecordedRun run = new RecordedRun(verbosity(), console, messages, history);
     ScenarioReport result = run.run(runner, scenario, config);
     new RunTable(console, messages.forEngine(scenario.engine())).print(result);
     run.printHistoryLocation();
     report.finish(result.toJson(), messages);
     return ExitCode.of(result.verdict());
+  }
+
+  private Verbosity verbosity() {
+    if (quiet) {
+      return Verbosity.NOTHING;
+    }
+    if (verbose) {
+      return Verbosity.EVERYTHING;
+    }
+    return terminal.isInteractive() ? Verbosity.SHORT_STARTUP : Verbosity.OCCURRENCES;
   }
 
   private void printHeadline(PrintWriter console, Scenario scenario) {

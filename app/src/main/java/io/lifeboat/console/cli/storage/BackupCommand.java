@@ -83,13 +83,13 @@ abstract class BackupCommand extends BaseCommand {
   /**
    * The folder itself if it is a backup. Otherwise the backups in it, or those of a data directory.
    */
-  private static List<Path> backups(String asked) throws IOException, UserErrorException {
+  static List<Path> backups(String asked) throws IOException, UserErrorException {
     Path directory = PathArgument.of(asked);
     if (!Files.isDirectory(directory)) {
       throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
     }
     directory = directory.toRealPath();
-    if (BackupFolder.isBackupName(String.valueOf(directory.getFileName()))) {
+    if (BackupFolder.isBackup(directory)) {
       return List.of(directory);
     }
     Path folder =

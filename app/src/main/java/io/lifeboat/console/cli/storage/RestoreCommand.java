@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.recovery.BackupDamagedException;
 import io.lifeboat.cluster.recovery.BackupFolder;
 import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -20,6 +21,7 @@ import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.ShellQuoter;
 import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.WriteProbe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,17 +78,13 @@ public final class RestoreCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException {
+    Path backup = requireBackup();
     if (data == null) {
       throw new UserErrorException(CliMsg.MISTAKE_MISSING, DATA + " DIR");
     }
-    Path backup = PathArgument.of(asked);
-    if (!Files.isDirectory(backup)) {
-      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
-    }
-    Path directory = PathArgument.of(data).toAbsolutePath().normalize();
+    Path directory = WriteProbe.requireFolder(data).toAbsolutePath().normalize();
     try {
       requireEmpty(directory, data);
-      backup = backup.toRealPath();
       BackupInfo info = BackupFolder.verify(backup);
       ClusterConfig config =
           ClusterConfig.defaults(anySeed())
@@ -108,13 +106,34 @@ public final class RestoreCommand extends BaseCommand {
     }
   }
 
+  /** For a folder with backups in it, the error names them: the choice is the user's. */
+  private Path requireBackup() throws UserErrorException {
+    try {
+      List<Path> found = BackupCommand.backups(asked);
+      Path newest = found.getLast();
+      if (Files.isSameFile(newest, PathArgument.of(asked))) {
+        return newest;
+      }
+      String command =
+          "lifeboat restore %s --data %s"
+              .formatted(
+                  ShellQuoter.quote(newest.toString()),
+                  data == null ? "DIR" : ShellQuoter.quote(data));
+      // A text is never abbreviated, so the command can be pasted.
+      throw new UserErrorException(
+          CliMsg.MISTAKE_BACKUPS_INSIDE,
+          asked,
+          found.stream().map(each -> String.valueOf(each.getFileName())).toList(),
+          Text.of(SurroundingsMsg.PLAIN, command));
+    } catch (IOException e) {
+      throw UserErrorException.cannotRead(asked, e);
+    }
+  }
+
   private static void requireEmpty(Path directory, String data)
       throws IOException, UserErrorException {
     if (Files.notExists(directory)) {
       return;
-    }
-    if (!Files.isDirectory(directory)) {
-      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, data);
     }
     try (Stream<Path> held = Files.list(directory)) {
       if (held.findAny().isPresent()) {

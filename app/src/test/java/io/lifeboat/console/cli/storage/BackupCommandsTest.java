@@ -161,15 +161,25 @@ class BackupCommandsTest {
     Files.write(backups.resolve(name).resolve("manifest.json"), new byte[] {'{'});
     assertThat(execute("backup", "list", backups.toString(), "--lang", "en")).isEqualTo(1);
     assertThat(out.toString()).contains("manifest.json");
+
+    for (Path above : List.of(backups, backups.resolve(".."))) {
+      assertThat(execute("restore", above.toString(), "--lang", "en")).isEqualTo(2);
+      assertThat(err.toString())
+          .contains(
+              "is not a backup, but contains " + name,
+              backups.resolve(name).toRealPath().toString())
+          .doesNotContain("damaged");
+    }
   }
 
   @Test
-  void reportsUsageErrorsInOneLine() {
+  void reportsUsageErrorsInOneLine(@TempDir Path renamed) throws Exception {
     assertThat(execute("backup", "list", directory.toString(), "--lang", "en")).isEqualTo(2);
     assertThat(err.toString()).contains("contains no backup");
     assertThat(execute("backup", "verify", directory.resolve("no").toString(), "--lang", "en"))
         .isEqualTo(2);
-    assertThat(execute("restore", directory.toString(), "--lang", "en")).isEqualTo(2);
+    Files.createFile(renamed.resolve("manifest.json"));
+    assertThat(execute("restore", renamed.toString(), "--lang", "en")).isEqualTo(2);
     assertThat(err.toString()).contains("--data DIR");
     assertThat(execute("backup", "--lang", "en")).isEqualTo(2);
     assertThat(out.toString()).contains("list", "verify");
@@ -182,6 +192,10 @@ class BackupCommandsTest {
                 "--lang",
                 "en"))
         .as("no backup at all")
+        .isEqualTo(2);
+    assertThat(err.toString()).contains("contains no backup");
+    assertThat(execute("restore", renamed.toString(), "--data", directory.toString()))
+        .as("a damaged backup under another name")
         .isEqualTo(1);
   }
 }

@@ -1,0 +1,37 @@
+package io.lifeboat.console.cli;
+
+import io.lifeboat.console.cli.common.BaseCommand;
+import io.lifeboat.console.cli.common.CommandContext;
+import io.lifeboat.console.cli.common.ExitCode;
+import io.lifeboat.console.cli.common.TerminalWriter;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** {@code help run} prints the same as {@code run --help}. */
+@Command(description = "${cli.summary-help}")
+final class HelpCommand extends BaseCommand {
+  @Parameters(paramLabel = "COMMAND", description = "${cli.parameter-help}")
+  private List<String> words = new ArrayList<>();
+
+  HelpCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() {
+    CommandLine command = spec.root().commandLine();
+    for (String word : words) {
+      CommandLine below = command.getSubcommands().get(word);
+      if (below == null) {
+        throw new UnmatchedArgumentException(command, List.of(word));
+      }
+      command = below;
+    }
+    command.usage(TerminalWriter.unfiltered(terminal.out()));
+    return ExitCode.HOLDS;
+  }
+}
