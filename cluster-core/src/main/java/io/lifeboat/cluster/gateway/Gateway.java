@@ -188,6 +188,12 @@ public final class Gateway {
     recent.clear();
   }
 
+  /** Discards the results from the time when the clients were cut off from the majority. */
+  public void onReconnected() {
+    onLeaderReady();
+    breaker.reset();
+  }
+
   /** Changes how each class of requests is handled. Requests that were already sent continue. */
   public void setRules(GatewayRules next) {
     rules = next;

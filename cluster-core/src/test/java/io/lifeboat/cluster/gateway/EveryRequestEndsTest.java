@@ -145,6 +145,27 @@ class EveryRequestEndsTest {
     }
   }
 
+  @Test
+  void openBreakerClosesWhenClientsReconnect() {
+    Run run = new Run();
+    try {
+      RequestClass write = new RequestClass(RequestKind.WRITE, RequestPriority.NORMAL);
+      run.gateway.configureLimits(true, false);
+      run.sessions.answerAtOnce(_ -> AskedSessions.NOT_KNOWN);
+      for (int i = 0; i <= 20; i++) {
+        run.submit(write);
+      }
+      assertThat(run.asked.getLast()).isCompletedWithValue(AskedSessions.fail(Reason.BREAKER_OPEN));
+
+      run.sessions.answerAtOnce(_ -> AskedSessions.OK);
+      run.gateway.onReconnected();
+      run.submit(write);
+      assertThat(run.asked.getLast()).isCompletedWithValue(AskedSessions.OK);
+    } finally {
+      run.close();
+    }
+  }
+
   private static void step(Run run, Random random) throws Exception {
     switch (random.nextInt(12)) {
       case 0 -> {

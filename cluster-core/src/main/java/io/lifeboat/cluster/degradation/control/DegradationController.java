@@ -81,6 +81,8 @@ public final class DegradationController implements AutoCloseable {
   private @Nullable String loading;
   private long reportedMicros = -HEALTH_MICROS;
   private int ticksWithLeader;
+  private boolean isCutOff;
+  private int ticksSinceCutOff = SETTLING;
   private Health health;
 
   public DegradationController(
@@ -130,6 +132,7 @@ public final class DegradationController implements AutoCloseable {
     }
     settings.refresh();
     health = gauge.measure(news.level(), news.levelAgeMillis());
+    forgetCutOff();
     if (context.leader().isPresent()) {
       settings.reconcile();
     }
@@ -175,6 +178,19 @@ public final class DegradationController implements AutoCloseable {
     if (isStartupComplete()) {
       DecisionBasis basis = news.findChangedClass(steady, rules.table()).map(bases).orElse(null);
       news.publish(byPolicy, rules.table(), health, basis, now);
+    }
+  }
+
+  /** Clients that return to a working majority need not wait: it has nothing to recover from. */
+  private void forgetCutOff() {
+    if (isCutOff && health.hasQuorum()) {
+      gateway.onReconnected();
+      ticksSinceCutOff = 0;
+    }
+    isCutOff = !health.hasQuorum() && context.topology().hasQuorum();
+    if (ticksSinceCutOff < SETTLING) {
+      ticksSinceCutOff++;
+      steadying = new Hysteresis(CALM_MS);
     }
   }
 
