@@ -510,6 +510,8 @@ public enum Explanation implements Template {
       "the key and the value do not fit into one log entry, which holds 64 KiB or half a segment,"
           + " whichever is less"),
   QUEUED_TOO_LONG("it waited until its patience was over; nothing was sent"),
+  CLIENT_WITHOUT_QUORUM(
+      "there is no quorum on the client’s side ({0#} of {1#} voters, {2#} needed)"),
   BREAKER_OPEN("the circuit breaker is open; nothing was sent"),
   /** Only in recordings of versions whose gateway had a rate limit. */
   RATE_LIMITED("too many requests in this second; nothing was sent"),

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.RequestOutcomes;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.KeysByName;
@@ -59,7 +60,7 @@ final class FaultEvents {
     }
     Text what = asked == null ? Text.of(CommandMsg.DO_UNKNOWN) : CommandText.of(asked).request();
     EventText event =
-        switch (outcome) {
+        switch (RequestOutcomes.explain(asked, outcome, context.after())) {
           case Outcome.Ok ok ->
               commandEvent(
                   Severity.NORMAL,

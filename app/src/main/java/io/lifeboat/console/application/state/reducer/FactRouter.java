@@ -1,7 +1,9 @@
 package io.lifeboat.console.application.state.reducer;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Link;
@@ -12,6 +14,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.FaultsView;
 import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.RequestOutcomes;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import io.lifeboat.console.application.state.timeline.TimelineReducer;
 import java.util.HashSet;
@@ -145,7 +148,7 @@ record FactRouter(StateBuilder draft) {
       case Fact.CommandRequested f -> onCommandRequested(f);
       case Fact.CommandCompleted f ->
           draft.commands =
-              FaultLedgerReducer.onCommandCompleted(draft.commands, f.id(), f.outcome());
+              FaultLedgerReducer.onCommandCompleted(draft.commands, f.id(), explained(f).outcome());
       case Fact.FaultChanged f -> {
         draft.detection = DetectionReducer.onFaultChanged(draft.detection, f);
         draft.ledger = FaultLedgerReducer.onFaultChanged(draft.ledger, f, draft.at, draft.cause);
@@ -210,6 +213,22 @@ record FactRouter(StateBuilder draft) {
   private void onExternalFact(Fact fact) {
     draft.setSurroundings(
         draft.run.surroundings().with(draft.run.surroundings().external().next(fact)));
+  }
+
+  /** The reason is settled now, because a later state says nothing about this request. */
+  Fact.CommandCompleted explained(Fact.CommandCompleted f) {
+    if (f.outcome() instanceof Outcome.Ok) {
+      return f;
+    }
+    Command asked =
+        draft.commands.stream()
+            .filter(each -> each.id().equals(f.id()))
+            .map(CommandView::command)
+            .findFirst()
+            .orElse(null);
+    return new Fact.CommandCompleted(
+        f.id(),
+        RequestOutcomes.explain(asked, f.outcome(), draft.cluster.topology(), draft.ledger));
   }
 
   private void onCommandRequested(Fact.CommandRequested f) {

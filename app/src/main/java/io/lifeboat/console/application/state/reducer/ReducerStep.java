@@ -45,7 +45,9 @@ final class ReducerStep {
     updateCluster(record);
     router.route(record);
     draft.logs = draft.logs.with(draft.logs.committed().next(record.fact()));
-    draft.detection = DetectionReducer.updateReplicas(draft.detection, record.fact(), draft.at);
+    Fact shown =
+        record.fact() instanceof Fact.CommandCompleted f ? router.explained(f) : record.fact();
+    draft.detection = DetectionReducer.updateReplicas(draft.detection, shown, draft.at);
     draft.detection = ObsoleteDamageReducer.next(draft.detection, record, draft.cluster);
     if (draft.digests.isOverdue(draft.at)) {
       draft.digests = draft.digests.withoutWaiting();

@@ -1,0 +1,66 @@
+package io.lifeboat.console.application.state;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.cluster.text.Phrase;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names the missing quorum as the reason why a read or write was not served, in place of a symptom
+ * such as an open circuit breaker. Failed stays failed, and not known stays not known.
+ */
+public final class RequestOutcomes {
+  private RequestOutcomes() {}
+
+  /**
+   * Returns the outcome to show. That of any other command is unchanged.
+   *
+   * @param state the state when the request ended
+   */
+  public static Outcome explain(@Nullable Command command, Outcome outcome, ConsoleState state) {
+    return explain(command, outcome, state.topology(), state.ledger());
+  }
+
+  public static Outcome explain(
+      @Nullable Command command, Outcome outcome, Topology topology, FaultsView ledger) {
+    boolean usesGateway =
+        command instanceof OperatorCommand.ClientWrite
+            || command instanceof OperatorCommand.ClientRead;
+    // A trainee does not know the links, and gets the gateway's own words.
+    if (!usesGateway || ledger.hidden() || topology.voters().isEmpty()) {
+      return outcome;
+    }
+    int margin = topology.marginForClient(null, node -> topology.isLinked(NodeId.CLIENT, node));
+    if (margin >= 0 || !isSymptom(outcome.explanation(), topology)) {
+      return outcome;
+    }
+    Phrase why =
+        Explanation.CLIENT_WITHOUT_QUORUM.of(
+            topology.quorum() + margin, topology.voters().size(), topology.quorum());
+    return switch (outcome) {
+      case Outcome.Ok _ -> outcome;
+      case Outcome.Fail fail -> new Outcome.Fail(fail.reason(), why);
+      case Outcome.Info _ -> new Outcome.Info(why);
+    };
+  }
+
+  private static boolean isSymptom(Phrase why, Topology topology) {
+    if (why.arguments().contains(Explanation.BECAUSE_OF_QUORUM.of())) {
+      // Without the side, this would seem to contradict a majority that has a leader.
+      return topology.hasQuorum();
+    }
+    return Stream.of(
+            Explanation.BREAKER_OPEN,
+            Explanation.NO_LEADER_REACHED,
+            Explanation.QUEUED_TOO_LONG,
+            Explanation.TOO_MANY_OPERATIONS,
+            Explanation.NO_ANSWER,
+            Explanation.SESSION_ENDED)
+        .anyMatch(why::is);
+  }
+}
