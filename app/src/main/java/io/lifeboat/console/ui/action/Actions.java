@@ -43,6 +43,7 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.console.application.command.ClientPlacement;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.engine.EngineAdapter;
@@ -315,6 +316,11 @@ public final class Actions {
     } else {
       onRefused.accept(new Refusal(command, reason));
     }
+  }
+
+  /** Puts the client on this side of the partition, if that still exists. */
+  public void moveClient(ClientPlacement.Side side) {
+    ClientPlacement.of(latest.get()).ifPresent(placement -> placement.moveTo(side, service));
   }
 
   /** Refuses a command for a reason supplied by the caller. */

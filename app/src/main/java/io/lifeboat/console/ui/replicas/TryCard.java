@@ -4,6 +4,8 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.console.application.command.ClientPlacement;
+import io.lifeboat.console.application.command.ClientPlacement.Side;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ReplicasView;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
@@ -41,6 +43,8 @@ final class TryCard extends Card {
   private final TextField value = new TextField(EXAMPLE_VALUE);
   private final NodeChooser source = new NodeChooser("read-from");
   private final Choice<RequestPriority> priority;
+  private final Choice<Side> side;
+  private final HBox sideField;
   private final Label sentence = Labels.wrapping("kit-sentence");
   private final Label details = Labels.wrapping("muted");
 
@@ -50,7 +54,6 @@ final class TryCard extends Card {
   private ReplicasView.@Nullable HandRequest request;
 
   TryCard(Actions actions, I18n i18n, Runnable redraw) {
-    super(i18n.bind(ReplicasMsg.TRY_IT));
     this.actions = actions;
     this.i18n = i18n;
     this.redraw = redraw;
@@ -77,6 +80,18 @@ final class TryCard extends Card {
             _ -> {});
     priority.show(List.of(RequestPriority.values()), RequestPriority.NORMAL);
     priority.getStyleClass().add("priority-chooser");
+    side =
+        new Choice<>(
+            "client-side", ReplicasMsg.CLIENT_REACHES, i18n, Side::name, actions::moveClient);
+    Label sideName = Labels.bound(i18n.bind(ReplicasMsg.CLIENT_REACHES), "caption");
+    sideName.setLabelFor(side);
+    sideField = Boxes.row("card-head", Boxes.uncut(sideName), side);
+    Labels.setShown(sideField, false);
+    HBox head =
+        Boxes.row(
+            "card-head",
+            Boxes.uncut(Boxes.stretched(Labels.bound(i18n.bind(ReplicasMsg.TRY_IT), "kit-title"))),
+            sideField);
     HBox form =
         Boxes.row(
             "card-form",
@@ -92,7 +107,7 @@ final class TryCard extends Card {
             "card-form", answer, new LabelledField(i18n.bind(ReplicasMsg.PRIORITY), priority));
     VBox.setVgrow(above, Priority.ALWAYS);
     // The card grows upwards with a long answer, so the form stays in place only at its bottom.
-    getChildren().addAll(above, form);
+    getChildren().addAll(head, above, form);
   }
 
   private Node field(ReplicasMsg name, TextField input) {
@@ -142,6 +157,7 @@ final class TryCard extends Card {
 
   void show(ConsoleState state, List<NodeId> members) {
     source.show(i18n.text(ReplicasMsg.THE_LEADER), members);
+    showSide(state);
     if (!Objects.equals(request, state.detection().replicas().request())) {
       request = state.detection().replicas().request();
       refusal = null;
@@ -150,6 +166,15 @@ final class TryCard extends Card {
     sentence.setText(i18n.text(answer.sentence()));
     sentence.pseudoClassStateChanged(ReplicaColumn.TROUBLE, answer.isTrouble());
     details.setText(answer.details().stream().map(i18n::text).collect(Collectors.joining(" ")));
+  }
+
+  private void showSide(ConsoleState state) {
+    ClientPlacement placement = ClientPlacement.of(state).orElse(null);
+    Labels.setShown(sideField, placement != null);
+    if (placement != null) {
+      side.show(placement.sides(), placement.current());
+      side.setDisable(!actions.isPossible(placement.commandFor(placement.current()), state));
+    }
   }
 
   private Button button(String id, ReplicasMsg name, Runnable action) {
