@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
@@ -137,7 +138,8 @@ class EtcdRefusalsTest {
     assertThat(run(WRITE)).isInstanceOf(Outcome.Ok.class);
     run(new OperatorCommand.SetWorkload(cluster.config().workload().withEnabled(false)));
     assertThat(cluster.auditWrites().toCompletableFuture().join().lost()).isZero();
-    assertThat(cluster.judgeOperations().toCompletableFuture().join().linearizable()).isTrue();
+    Fact.OperationsJudged judged = cluster.judgeOperations().toCompletableFuture().join();
+    assertThat(judged.linearizable()).as("%s", judged).isTrue();
   }
 
   @Test
