@@ -79,6 +79,7 @@ public final class ConsoleApplication {
   private volatile Runnable exit = ToolkitLifecycle::exit;
   private volatile @Nullable String classLine;
   private volatile boolean opensChooser;
+  private volatile boolean servesTerminal = true;
   private volatile @Nullable Classroom classroom;
   private volatile @Nullable Preferences trainees;
   private volatile Preferences chosen = Preferences.defaults(Locale.getDefault());
@@ -159,6 +160,8 @@ public final class ConsoleApplication {
 
   /** Like {@link #run()}, with an observer. */
   int run(ConsoleObserver visitor) {
+    // A smoke test or a benchmark must not take the commands meant for the user's console.
+    servesTerminal = visitor.equals(ConsoleObserver.NOBODY);
     // Handles a signal to the process. Closing twice is safe.
     Runtime.getRuntime().addShutdownHook(new Thread(this::closeOnSignal, "console-last-resort"));
     return run(visitor, ToolkitLifecycle::startup, ToolkitLifecycle::exit);
@@ -333,6 +336,9 @@ public final class ConsoleApplication {
       DrillController desk,
       Stage stage,
       Preferences preferences) {
+    if (servesTerminal) {
+      next.serveTerminal(data);
+    }
     if (next.visibleCluster() instanceof JoinedExercise joined) {
       JoinedWindow.connect(joined, console, desk, this::returnToOwnCluster);
       return null;
@@ -351,6 +357,7 @@ public final class ConsoleApplication {
       trainee =
           new TraineeWindow(
               led.exercise(),
+              next.operatorStore(),
               desk,
               saved == null ? preferences.withWindow(null) : saved,
               settings.siblingFile(TRAINEE_POLICIES),
@@ -360,7 +367,6 @@ public final class ConsoleApplication {
       InstructorController instructor = instructorDesk(next, led, console, trainee, stage);
       console.window().setInstructor(instructor, desk);
     }
-    next.serveTerminal(data);
     DrillSession drill = next.drill();
     if (drill == null && led != null) {
       desk.clear();

@@ -6,13 +6,15 @@ import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
+import io.lifeboat.console.application.terminal.TerminalService;
+import io.lifeboat.console.application.terminal.TerminalSocket;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillSession;
 import io.lifeboat.console.application.training.drill.TraineeCluster;
+import io.lifeboat.console.application.training.drill.Workplace;
 import io.lifeboat.console.application.training.instructor.ClusterCheckpoint;
 import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
 import io.lifeboat.console.application.training.join.ExerciseSocket;
@@ -39,10 +41,12 @@ final class Session implements AutoCloseable {
   private final @Nullable DrillSession drill;
   private final @Nullable ExerciseState led;
   private final ConsoleStore store;
+  private final ConsoleStore operatorStore;
+  private final @Nullable TerminalService terminalService;
   private @Nullable Demo demo;
   private @Nullable WindowSelection selection;
   private @Nullable ExerciseSocket socket;
-  private EngineAdapter.@Nullable Terminal terminal;
+  private volatile @Nullable TerminalSocket terminal;
 
   /**
    * The additional state of an instructor-led exercise.
@@ -77,6 +81,12 @@ final class Session implements AutoCloseable {
     this.drill = drill;
     this.led = led;
     this.store = CompositionRoot.storeOf(visibleCluster());
+    Cluster operated = led == null ? visibleCluster() : led.exercise().traineeCluster();
+    this.operatorStore = led == null ? store : CompositionRoot.storeOf(operated);
+    this.terminalService =
+        cluster instanceof JoinedExercise
+            ? null
+            : new TerminalService(operated, operatorStore, this::terminalRestriction);
   }
 
   /** Creates an unstarted cluster for free use. */
@@ -154,6 +164,11 @@ final class Session implements AutoCloseable {
     return store;
   }
 
+  /** The same, except in an exercise, where it is the trainee's state. */
+  ConsoleStore operatorStore() {
+    return operatorStore;
+  }
+
   /** What the user had selected when the session left the window; null before that. */
   @Nullable WindowSelection selection() {
     return selection;
@@ -198,19 +213,35 @@ final class Session implements AutoCloseable {
 
   /** Lets the user's terminal reach the cluster. If that fails, only the window controls it. */
   void serveTerminal(Path data) {
-    if (terminal != null || cluster instanceof JoinedExercise) {
+    if (terminal != null) {
       return;
     }
     try {
       terminal =
-          EngineAdapter.of(cluster.config().engine())
-              .serveTerminal(
-                  data,
-                  led == null ? visibleCluster() : led.exercise().traineeCluster(),
-                  store::latest);
+          terminalService == null
+              ? TerminalSocket.ofJoinedExercise(data)
+              : terminalService.listen(data);
     } catch (IOException e) {
-      log.warn("lifeboat env and lifeboat member cannot reach this cluster: {}", e.toString());
+      log.warn("No terminal can reach this cluster: {}", e.toString());
     }
+  }
+
+  /** A terminal reaches only the cluster that is in the window. */
+  void closeTerminal() {
+    TerminalSocket open = terminal;
+    terminal = null;
+    if (open != null) {
+      open.close();
+    }
+  }
+
+  private TerminalService.Restriction terminalRestriction() {
+    if (drill != null && drill.view().workplace() == Workplace.TERMINAL_ONLY) {
+      return TerminalService.Restriction.CLUSTER_HIDDEN;
+    }
+    return demo == null
+        ? TerminalService.Restriction.NONE
+        : TerminalService.Restriction.DEMONSTRATION;
   }
 
   @Nullable Demo demo() {
@@ -235,9 +266,7 @@ final class Session implements AutoCloseable {
     if (socket != null) {
       socket.announceClosing(false);
     }
-    if (terminal != null) {
-      terminal.close();
-    }
+    closeTerminal();
     if (drill != null) {
       drill.close();
     }
@@ -252,6 +281,7 @@ final class Session implements AutoCloseable {
     store.close();
     recording.close();
     if (led != null) {
+      operatorStore.close();
       deleteDirectory(Objects.requireNonNull(led).data());
     }
   }

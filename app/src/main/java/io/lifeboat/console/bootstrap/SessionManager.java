@@ -110,6 +110,7 @@ final class SessionManager {
   synchronized Session replace(Session current, Supplier<Session> next) {
     closing.join();
     if (current.isUserCluster()) {
+      current.closeTerminal();
       BackgroundLoad load =
           BackgroundLoad.limit(current.visibleCluster(), current.store().latest().faults());
       setAside = new BackgroundSession(current, load);

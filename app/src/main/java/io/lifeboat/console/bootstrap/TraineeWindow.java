@@ -1,8 +1,8 @@
 package io.lifeboat.console.bootstrap;
 
-import io.lifeboat.cluster.Cluster;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
+import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
 import io.lifeboat.console.ui.frame.Screens;
@@ -38,6 +38,7 @@ final class TraineeWindow {
    */
   TraineeWindow(
       InstructorLedExercise exercise,
+      ConsoleStore store,
       DrillController drills,
       Preferences preferences,
       Path policies,
@@ -46,11 +47,11 @@ final class TraineeWindow {
     this.preferences = preferences.withTourSeen(true);
     this.keeps = keeps;
     StageDialogs dialogs = new StageDialogs();
-    Cluster seen = exercise.traineeCluster();
+
     console =
         new CompositionRoot(
-            seen,
-            CompositionRoot.storeOf(seen),
+            exercise.traineeCluster(),
+            store,
             dialogs,
             this.preferences,
             policies,
@@ -117,10 +118,7 @@ final class TraineeWindow {
     console.close(
         stage,
         preferences,
-        after -> {
-          console.store().close();
-          keeps.accept(after);
-        },
+        keeps,
         () -> {
           stage.hide();
           whenDone.run();

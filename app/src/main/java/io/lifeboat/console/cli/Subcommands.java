@@ -18,6 +18,7 @@ import io.lifeboat.console.cli.installation.DoctorCommand;
 import io.lifeboat.console.cli.installation.ManualCommand;
 import io.lifeboat.console.cli.installation.SmokeCommand;
 import io.lifeboat.console.cli.lab.LabCommands;
+import io.lifeboat.console.cli.live.LiveCommands;
 import io.lifeboat.console.cli.policy.PolicyCommands;
 import io.lifeboat.console.cli.recording.CheckHistoryCommand;
 import io.lifeboat.console.cli.recording.RecordingCommands;
@@ -60,6 +61,13 @@ final class Subcommands {
                   new Entry("drill", CliMsg.SUMMARY_DRILL, DrillCommands.Play::new),
                   new Entry("drills", CliMsg.SUMMARY_DRILLS, DrillsCommand::new),
                   new Entry("incidents", CliMsg.SUMMARY_INCIDENTS, IncidentsCommand::new))),
+          new Group(
+              CliMsg.GROUP_LIVE,
+              List.of(
+                  new Entry("status", CliMsg.SUMMARY_STATUS, LiveCommands.Status::new),
+                  new Entry("put", CliMsg.SUMMARY_PUT, LiveCommands.Put::new),
+                  new Entry("get", CliMsg.SUMMARY_GET, LiveCommands.Get::new),
+                  new Entry("do", CliMsg.SUMMARY_DO, LiveCommands.Do::new))),
           new Group(
               CliMsg.GROUP_TEACH,
               List.of(
@@ -144,6 +152,12 @@ final class Subcommands {
             root.addSubcommand(name, command.apply(context).commandLine());
           }
         });
+    // A key or a value that starts with @ is no argument file.
+    root.setExpandAtFiles(
+        arguments.stream()
+            .filter(ALL::containsKey)
+            .limit(1)
+            .noneMatch(Set.of("put", "get", "do")::contains));
     Map<String, IHelpSectionRenderer> sections = new HashMap<>(root.getHelpSectionMap());
     sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
     sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> overview(context.messages()));

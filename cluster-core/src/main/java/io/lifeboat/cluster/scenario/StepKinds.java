@@ -110,6 +110,13 @@ public final class StepKinds {
     return List.copyOf(KINDS.keySet());
   }
 
+  /**
+   * The fields of the kind of step with one of the {@link #names}, without those that all share.
+   */
+  public static List<String> fields(String name) {
+    return List.copyOf(ScenarioParser.lookUp(KINDS, name).fields);
+  }
+
   /** Reads one step. Changes that matter for later steps are kept in the context. */
   public static Step read(String file, Located value, Context context) throws BadScenarioException {
     Fields open = Fields.open(file, value, FileError.A_STEP.of());

@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.engine;
 
-import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.etcd.EtcdAdapter;
@@ -11,10 +11,8 @@ import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PaxosMsg;
 import io.lifeboat.console.application.text.Text;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What an engine adds to the console. The defaults suit the engines that Lifeboat contains. */
@@ -60,19 +58,12 @@ public interface EngineAdapter {
   }
 
   /**
-   * Lets the user's terminal reach the cluster until the result is closed; null if the engine has
-   * no commands for a terminal.
+   * Answers one of the engine's own commands for a terminal; empty if the request is none.
    *
-   * @param data the user's data folder
+   * @param submit carries out a command
    */
-  default @Nullable Terminal serveTerminal(
-      Path data, Cluster cluster, Supplier<ConsoleState> latest) throws IOException {
-    return null;
-  }
-
-  /** The user's terminal, as long as it can reach a cluster. */
-  interface Terminal extends AutoCloseable {
-    @Override
-    void close();
+  default String answerTerminal(
+      String request, ConsoleState state, Function<Command, Outcome> submit) {
+    return "";
   }
 }

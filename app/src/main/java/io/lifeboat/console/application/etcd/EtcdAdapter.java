@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.etcd;
 
-import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -10,11 +10,8 @@ import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.cli.common.Terminal;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The rest of the console reaches this package only through this class. */
@@ -61,8 +58,8 @@ public final class EtcdAdapter implements EngineAdapter {
   }
 
   @Override
-  public Terminal serveTerminal(Path data, Cluster cluster, Supplier<ConsoleState> latest)
-      throws IOException {
-    return new TerminalSocket(data, cluster, latest);
+  public String answerTerminal(
+      String request, ConsoleState state, Function<Command, Outcome> submit) {
+    return EtcdRequests.answer(request, state, submit);
   }
 }

@@ -5,6 +5,7 @@ import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -18,6 +19,9 @@ import org.slf4j.LoggerFactory;
 public final class SocketFile implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SocketFile.class);
 
+  /** Systems limit the address of a socket to slightly more. */
+  private static final int MAX_ADDRESS_BYTES = 100;
+
   private final Path file;
   private final ServerSocketChannel server;
 
@@ -29,14 +33,35 @@ public final class SocketFile implements AutoCloseable {
       throw new IOException("another console uses " + file);
     }
     server =
-        ServerSocketChannel.open(StandardProtocolFamily.UNIX)
-            .bind(UnixDomainSocketAddress.of(file));
+        open(file, address -> ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address));
+  }
+
+  private interface Opener<T> {
+    T open(UnixDomainSocketAddress address) throws IOException;
+  }
+
+  /** Reaches a file with a long path through a short, private link to its folder. */
+  private static <T> T open(Path file, Opener<T> opener) throws IOException {
+    Path temporary = Path.of("/tmp");
+    if (file.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_ADDRESS_BYTES
+        || !Files.isWritable(temporary)) {
+      return opener.open(UnixDomainSocketAddress.of(file));
+    }
+    Path folder = Files.createTempDirectory(temporary, "socket");
+    Path link = folder.resolve("link");
+    try {
+      Files.createSymbolicLink(link, Objects.requireNonNull(file.toAbsolutePath().getParent()));
+      return opener.open(UnixDomainSocketAddress.of(link.resolve(file.getFileName())));
+    } finally {
+      Files.deleteIfExists(link);
+      Files.delete(folder);
+    }
   }
 
   /** Null if no program listens at this file. */
   public static @Nullable SocketChannel connect(Path file) {
     try {
-      return SocketChannel.open(UnixDomainSocketAddress.of(file));
+      return open(file, SocketChannel::open);
     } catch (IOException e) {
       log.trace("No console listens at {}", file, e);
       return null;

@@ -10,6 +10,7 @@ public final class ExitCode {
   public static final int NOT_KNOWN = 3;
   public static final int NOT_STARTED = 3;
   public static final int UNEXPECTED = 4;
+  public static final int NO_SUCH_KEY = 5;
 
   /** The code that a shell reports after Ctrl+C. */
   public static final int INTERRUPTED = 130;

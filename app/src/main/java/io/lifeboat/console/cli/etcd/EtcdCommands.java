@@ -4,11 +4,14 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.etcd.EtcdEnvironment;
-import io.lifeboat.console.application.etcd.TerminalSocket;
-import io.lifeboat.console.application.settings.UserDirectories;
+import io.lifeboat.console.application.etcd.EtcdRequests;
+import io.lifeboat.console.application.terminal.TerminalReply;
+import io.lifeboat.console.application.terminal.TerminalRequest;
 import io.lifeboat.console.application.text.EtcdMsg;
+import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.cli.common.BaseCommand;
@@ -17,13 +20,11 @@ import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.UserErrorException;
-import java.io.IOException;
+import io.lifeboat.console.cli.live.LiveCommands;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
@@ -35,19 +36,23 @@ import picocli.CommandLine.Parameters;
 public final class EtcdCommands {
   private EtcdCommands() {}
 
-  private static TerminalSocket.Answer ask(io.lifeboat.cluster.command.@Nullable Command command)
+  private static TerminalReply ask(
+      Messages messages, io.lifeboat.cluster.command.@Nullable Command command)
       throws UserErrorException {
-    Path data = UserDirectories.ofCurrentUser().data();
-    try {
-      return TerminalSocket.ask(data, command)
-          .orElseThrow(() -> new UserErrorException(EtcdMsg.NO_CLUSTER));
-    } catch (IOException e) {
-      throw UserErrorException.unreadable(data.toString(), e);
-    }
+    return LiveCommands.ask(
+            messages,
+            EngineKind.ETCD,
+            TerminalRequest.Kind.ENGINE,
+            List.of(EtcdRequests.request(command)))
+        .orElseThrow(() -> new UserErrorException(EtcdMsg.NO_CLUSTER));
   }
 
-  private static EtcdEnvironment environment() throws UserErrorException {
-    return Optional.ofNullable(ask(null).environment())
+  private static EtcdEnvironment environmentIn(TerminalReply reply) throws UserErrorException {
+    if (reply.result() != TerminalReply.Result.DONE) {
+      throw new UserErrorException(SurroundingsMsg.PLAIN, reply.notes().getFirst());
+    }
+    return EtcdRequests.parseAnswer(reply.output())
+        .map(EtcdRequests.Answer::environment)
         .orElseThrow(() -> new UserErrorException(EtcdMsg.NO_CLUSTER));
   }
 
@@ -77,7 +82,9 @@ public final class EtcdCommands {
 
     @Override
     protected int run() throws UserErrorException {
-      EtcdEnvironment environment = environment();
+      TerminalReply reply = ask(messages, null);
+      EtcdEnvironment environment = environmentIn(reply);
+      reply.notes().forEach(terminal.err()::println);
       List<String> lines =
           prometheus
               ? environment.scrapeConfiguration().lines().toList()
@@ -144,20 +151,26 @@ public final class EtcdCommands {
         throw new UserErrorException(EtcdMsg.FLAGS_ONLY_AT_START);
       }
       NodeId node = NodeId.named(word);
-      Outcome outcome =
-          Objects.requireNonNull(
-              ask(switch (asked) {
-                    case START ->
-                        new OperatorCommand.StartWithFlags(
+      TerminalReply reply =
+          ask(
+              messages,
+              switch (asked) {
+                case START ->
+                    new OperatorCommand.StartWithFlags(
+                        node,
+                        start.flagsFor(
                             node,
-                            start.flagsFor(
-                                node,
-                                Path.of("").toAbsolutePath(),
-                                Path.of(environment().setUp().directory())));
-                    case STOP -> new OperatorCommand.StopNode(node);
-                    case KILL -> new NemesisCommand.KillNode(node, 0);
-                  })
-                  .outcome());
+                            Path.of("").toAbsolutePath(),
+                            Path.of(environmentIn(ask(messages, null)).setUp().directory())));
+                case STOP -> new OperatorCommand.StopNode(node);
+                case KILL -> new NemesisCommand.KillNode(node, 0);
+              });
+      reply.notes().forEach(terminal.err()::println);
+      Outcome outcome =
+          EtcdRequests.parseAnswer(reply.output()).map(EtcdRequests.Answer::outcome).orElse(null);
+      if (outcome == null) {
+        return ExitCode.NOT_KNOWN;
+      }
       if (outcome instanceof Outcome.Ok) {
         terminal.out().println(messages.get(asked.done, node));
         return ExitCode.HOLDS;
@@ -165,7 +178,9 @@ public final class EtcdCommands {
       terminal
           .err()
           .println(messages.get(SurroundingsMsg.PLAIN, Phrases.toText(outcome.explanation())));
-      if (asked == Action.STOP && outcome.explanation().is(Explanation.IS_FROZEN)) {
+      if (asked == Action.STOP
+          && (outcome.explanation().is(Explanation.IS_FROZEN)
+              || outcome.explanation().is(Explanation.DOES_NOT_ANSWER))) {
         terminal.err().println(messages.get(EtcdMsg.KILL_INSTEAD, node));
       }
       return outcome instanceof Outcome.Fail ? ExitCode.BROKEN : ExitCode.NOT_KNOWN;

@@ -45,6 +45,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.command.ClientPlacement;
 import io.lifeboat.console.application.command.CommandService;
+import io.lifeboat.console.application.command.DataLoss;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.healing.HealingProcedure;
@@ -289,14 +290,12 @@ public final class Actions {
 
   /** Submits a command and returns immediately. Facts report the result. */
   public void submit(Command command) {
-    if (command instanceof RecoverQuorum recovery && isPossible(command, latest.get())) {
-      onDataLoss.accept(recoverQuorum(recovery.node()));
-    } else if (command instanceof OperatorCommand.RestoreBackup restore
-        && restore.replacesData()
-        && isPossible(command, latest.get())) {
+    if (!DataLoss.replacesData(command) || !isPossible(command, latest.get())) {
+      confirm(command);
+    } else if (command instanceof OperatorCommand.RestoreBackup restore) {
       onDataLoss.accept(item("restore", pinned(restore)));
     } else {
-      confirm(command);
+      onDataLoss.accept(item(CommandKind.of(command).word(), command));
     }
   }
 

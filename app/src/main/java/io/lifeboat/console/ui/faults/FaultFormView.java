@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description.Family;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.command.DataLoss;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.CommandKey;
 import io.lifeboat.console.application.text.NemesisMsg;
@@ -210,7 +211,7 @@ final class FaultFormView extends BorderPane {
 
   /** Damaging the last majority of intact copies requires confirmation. */
   private void confirmOrInject() {
-    if (form.type().isDestructive() && form.evenIfLast()) {
+    if (commands.stream().anyMatch(DataLoss::mayDamageLastCopies)) {
       confirm.ask(Text.of(NemesisMsg.CONFIRM_LAST), NemesisMsg.CONFIRM_DAMAGE, this::inject);
       Labels.setShown(inject, false);
     } else {

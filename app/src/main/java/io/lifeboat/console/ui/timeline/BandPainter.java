@@ -15,11 +15,11 @@ import io.lifeboat.console.application.state.timeline.LeadershipSpan;
 import io.lifeboat.console.application.state.timeline.NodeLanes;
 import io.lifeboat.console.application.state.timeline.RoleBand;
 import io.lifeboat.console.application.text.DetectionMsg;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.control.DurationFormatter;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.TimelineMsg;
-import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.theme.Palette;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -170,21 +170,22 @@ final class BandPainter {
   private void drawStatus(Box box, NodeStatus status) {
     Color muted = pen.palette().muted();
     switch (status) {
-      case KILLED -> drawTerminated(box, pen.palette().alarm(), UiMsg.STATUS_KILLED);
-      case STOPPED -> drawTerminated(box, muted, UiMsg.STATUS_STOPPED);
+      case KILLED -> drawTerminated(box, pen.palette().alarm(), FactsMsg.STATUS_KILLED);
+      case STOPPED -> drawTerminated(box, muted, FactsMsg.STATUS_STOPPED);
       case QUARANTINED ->
           drawTerminated(box, pen.palette().alarm(), DetectionMsg.STATUS_QUARANTINED);
-      case REMOVED -> drawTerminated(box, muted, UiMsg.STATUS_REMOVED);
+      case REMOVED -> drawTerminated(box, muted, FactsMsg.STATUS_REMOVED);
       case FROZEN -> {
         Color notice = pen.palette().notice();
         pen.fill(box.x0, box.x1, box.y, box.height, blendWithBackground(notice, SOFT));
         pen.fillStriped(box.x0, box.x1, box.y, box.height, notice);
         pen.outline(box.x0, box.x1, box.y, box.height, notice, 1.5);
-        drawLabel(box, UiMsg.STATUS_FROZEN);
+        drawLabel(box, FactsMsg.STATUS_FROZEN);
       }
       case STARTING -> {
         pen.drawHorizontalLine(box.x0, box.x1, snap(box.bottom() - 1), muted, 1, 1, 3);
-        pen.drawLabel(box.x0, box.x1, box.middle(), muted, false, i18n.text(UiMsg.STATUS_STARTING));
+        pen.drawLabel(
+            box.x0, box.x1, box.middle(), muted, false, i18n.text(FactsMsg.STATUS_STARTING));
       }
       case NEW, RUNNING -> {
         // The role's band is more informative.

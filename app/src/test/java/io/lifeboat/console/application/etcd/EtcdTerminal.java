@@ -15,6 +15,8 @@ import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
+import io.lifeboat.console.application.terminal.TerminalService;
+import io.lifeboat.console.application.terminal.TerminalSocket;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,7 +48,9 @@ public final class EtcdTerminal implements AutoCloseable {
                 .withSize(size)
                 .withTimeouts(1_000, 100));
     store = ConsoleStore.of(cluster);
-    socket = new TerminalSocket(home.resolve("lifeboat"), cluster, store::latest);
+    socket =
+        new TerminalService(cluster, store, () -> TerminalService.Restriction.NONE)
+            .listen(home.resolve("lifeboat"));
     cluster.start().toCompletableFuture().join();
     awaitWrites(20);
   }

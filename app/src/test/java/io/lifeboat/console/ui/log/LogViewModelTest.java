@@ -11,9 +11,9 @@ import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.NodeLog;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.LogMsg;
-import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.log.LogPiece.Kind;
 import io.lifeboat.console.ui.log.LogViewModel.Row;
 import java.util.ArrayList;
@@ -213,7 +213,7 @@ class LogViewModelTest {
 
     Row stale = row(facts.state(), N1);
 
-    assertThat(stale.role().key()).isEqualTo(UiMsg.ROLE_STALE_LEADER);
+    assertThat(stale.role().key()).isEqualTo(FactsMsg.ROLE_STALE_LEADER);
   }
 
   @Test

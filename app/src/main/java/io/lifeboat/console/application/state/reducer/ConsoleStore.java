@@ -1,15 +1,18 @@
 package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.concurrent.ChangeSignal;
 import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +50,7 @@ public final class ConsoleStore implements AutoCloseable {
   private final Thread thread;
   private final ConsoleReducer first;
   private final RecentFacts recent = new RecentFacts();
+  private final ChangeSignal changed = new ChangeSignal();
   private volatile ConsoleState latest;
 
   private ConsoleStore(
@@ -100,6 +104,11 @@ public final class ConsoleStore implements AutoCloseable {
     return latest;
   }
 
+  /** Blocks until the latest state meets the condition or the limit has passed. */
+  public void await(Predicate<ConsoleState> condition, Duration limit) {
+    changed.await(() -> condition.test(latest), limit);
+  }
+
   /** The latest facts, for replaying a moment. */
   public RecentFacts recentFacts() {
     return recent;
@@ -149,6 +158,7 @@ public final class ConsoleStore implements AutoCloseable {
         if (fold.state() != latest) {
           latest = fold.state();
           listener.accept(latest);
+          changed.signal();
         }
       }
     } catch (InterruptedException e) {

@@ -12,9 +12,9 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
-import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.model.ClusterReport;
+import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.training.drill.TraineeCluster;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -143,19 +143,6 @@ public final class InstructorLedExercise {
     }
   }
 
-  /** These commands name their author, who could otherwise claim to be someone else. */
-  private static Command signed(Command command, String name) {
-    return switch (command) {
-      case SwitchCommand.ForceSwitch c ->
-          new SwitchCommand.ForceSwitch(
-              c.name(), c.position(), name, c.reason(), c.durationMs(), c.local());
-      case SwitchCommand.ChooseLevel c ->
-          new SwitchCommand.ChooseLevel(c.level(), name, c.reason(), c.durationMs(), c.local());
-      case SwitchCommand.ActivatePolicy c -> new SwitchCommand.ActivatePolicy(c.policy(), name);
-      default -> command;
-    };
-  }
-
   private abstract class SharedCluster implements Cluster {
     @Override
     public ClusterConfig config() {
@@ -224,7 +211,7 @@ public final class InstructorLedExercise {
         return createRefusal(why);
       }
       String person = name == null ? team.joinLocally("") : name;
-      return cluster.submit(signed(command, person), by, person);
+      return cluster.submit(OperatorName.sign(command, person), by, person);
     }
 
     @Override

@@ -7,9 +7,9 @@ import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.etcd.EtcdTerminal;
-import io.lifeboat.console.application.etcd.TerminalSocket;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
+import io.lifeboat.console.application.terminal.TerminalService;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +70,9 @@ final class TerminalPlay {
         DrillSession session = DrillSession.withBriefing(cluster, drill, SEED)) {
       Cluster visible = new TraineeCluster(cluster);
       try (ConsoleStore store = ConsoleStore.ofTrainee(visible);
-          var _ = new TerminalSocket(home.resolve("lifeboat"), visible, store::latest)) {
+          var _ =
+              new TerminalService(visible, store, () -> TerminalService.Restriction.CLUSTER_HIDDEN)
+                  .listen(home.resolve("lifeboat"))) {
         cluster.start().toCompletableFuture().join();
         int split = lines.indexOf(AFTER_BRIEFING);
         if (split >= 0) {

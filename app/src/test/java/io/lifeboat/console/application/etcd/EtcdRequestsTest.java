@@ -2,8 +2,6 @@ package io.lifeboat.console.application.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.Cluster;
-import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
@@ -14,19 +12,14 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-@Tag("integration")
-class TerminalSocketTest {
+class EtcdRequestsTest {
   private static final NodeId N2 = NodeId.of(2);
   private static final Fact.MembersSetUp SET_UP =
       new Fact.MembersSetUp(
@@ -49,24 +42,20 @@ class TerminalSocketTest {
           .next(new FactRecord(1_000, 9_000_000, FactRecord.CONDUCTOR, null, SET_UP))
           .state();
 
-  @TempDir Path data;
-
   @Test
-  void terminalGetsEnvironmentAndOnlyCommandsForMembers() throws IOException {
-    try (Cluster notStarted = new EmbeddedCluster(ClusterConfig.defaults(1));
-        var _ = new TerminalSocket(data, notStarted, () -> STATE)) {
-      assertThat(TerminalSocket.ask(data, null).orElseThrow().environment())
-          .isEqualTo(EtcdEnvironment.of(STATE).orElseThrow());
-      assertThat(outcomeOf(new OperatorCommand.StartWithFlags(N2, List.of("--pre-vote"))))
-          .isEqualTo(new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_NOT_RUNNING.of()));
-      assertThat(outcomeOf(new NemesisCommand.HealAll("")))
-          .isEqualTo(new Outcome.Fail(FailReason.NOT_ALLOWED, Explanation.NEEDS_INSTRUCTOR.of()));
-    }
-    assertThat(TerminalSocket.ask(data, null)).isEmpty();
+  void terminalGetsEnvironmentAndOnlyCommandsForMembers() {
+    assertThat(ask(null).environment()).isEqualTo(EtcdEnvironment.of(STATE).orElseThrow());
+    assertThat(ask(new OperatorCommand.StartWithFlags(N2, List.of("--pre-vote"))).outcome())
+        .isEqualTo(Outcome.Ok.PLAIN);
+    assertThat(ask(new NemesisCommand.HealAll("")).outcome())
+        .isEqualTo(new Outcome.Fail(FailReason.NOT_ALLOWED, Explanation.NEEDS_INSTRUCTOR.of()));
+    assertThat(EtcdRequests.parseAnswer("")).isEmpty();
   }
 
-  private Outcome outcomeOf(Command command) throws IOException {
-    return TerminalSocket.ask(data, command).orElseThrow().outcome();
+  private static EtcdRequests.Answer ask(@Nullable Command command) {
+    return EtcdRequests.parseAnswer(
+            EtcdRequests.answer(EtcdRequests.request(command), STATE, _ -> Outcome.Ok.PLAIN))
+        .orElseThrow();
   }
 
   @Test

@@ -1,12 +1,11 @@
-package io.lifeboat.console.ui.control;
+package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.DetectionMsg;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.i18n.UiMsg;
 
 /** Describes a node's role. */
 public final class NodeFormatter {
@@ -19,16 +18,16 @@ public final class NodeFormatter {
       return status(node.status());
     }
     if (node.staleLeader()) {
-      return Text.of(UiMsg.ROLE_STALE_LEADER);
+      return Text.of(FactsMsg.ROLE_STALE_LEADER);
     }
     if (node.unreachable()) {
-      return Text.of(UiMsg.ROLE_NO_ANSWER, role(node.role()));
+      return Text.of(FactsMsg.ROLE_NO_ANSWER, role(node.role()));
     }
     if (node.cutOff()) {
-      return Text.of(UiMsg.ROLE_CUT_OFF, role(node.role()));
+      return Text.of(FactsMsg.ROLE_CUT_OFF, role(node.role()));
     }
     if (node.role() == Role.LEADER && !node.ready()) {
-      return Text.of(UiMsg.ROLE_LEADER_NOT_READY);
+      return Text.of(FactsMsg.ROLE_LEADER_NOT_READY);
     }
     return role(node.role());
   }
@@ -41,14 +40,14 @@ public final class NodeFormatter {
   public static Text status(NodeStatus status) {
     return Text.of(
         switch (status) {
-          case NEW -> UiMsg.STATUS_NEW;
-          case STARTING -> UiMsg.STATUS_STARTING;
-          case RUNNING -> UiMsg.STATUS_RUNNING;
-          case FROZEN -> UiMsg.STATUS_FROZEN;
-          case STOPPED -> UiMsg.STATUS_STOPPED;
-          case KILLED -> UiMsg.STATUS_KILLED;
+          case NEW -> FactsMsg.STATUS_NEW;
+          case STARTING -> FactsMsg.STATUS_STARTING;
+          case RUNNING -> FactsMsg.STATUS_RUNNING;
+          case FROZEN -> FactsMsg.STATUS_FROZEN;
+          case STOPPED -> FactsMsg.STATUS_STOPPED;
+          case KILLED -> FactsMsg.STATUS_KILLED;
           case QUARANTINED -> DetectionMsg.STATUS_QUARANTINED;
-          case REMOVED -> UiMsg.STATUS_REMOVED;
+          case REMOVED -> FactsMsg.STATUS_REMOVED;
         });
   }
 }

@@ -1,0 +1,133 @@
+package io.lifeboat.console.application.terminal;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.Submission;
+import io.lifeboat.cluster.concurrent.ChangeSignal;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.scenario.ClusterPicture;
+import io.lifeboat.cluster.scenario.StepAction;
+import io.lifeboat.cluster.scenario.StepOrder;
+import io.lifeboat.cluster.scenario.TargetResolver;
+import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.reducer.ConsoleStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Random;
+import java.util.SequencedMap;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds targets and outcomes in the facts that the terminal's user may see. The outcome that a
+ * submission returns is not redacted for a trainee.
+ */
+final class ObservedCluster {
+  static final long OUTCOME_SECONDS = 120;
+
+  private static final Duration START_LIMIT = Duration.ofSeconds(15);
+  private static final Duration FACT_LIMIT = Duration.ofSeconds(5);
+  private static final int MAX_COMPLETIONS = 256;
+
+  private final ConsoleStore store;
+  private final ChangeSignal progress = new ChangeSignal();
+  private final ClusterPicture picture = new ClusterPicture();
+  private final SequencedMap<CommandId, Completion> completions = new LinkedHashMap<>();
+  private long changes;
+
+  private record Completion(long sequence, Outcome outcome) {}
+
+  ObservedCluster(ConsoleStore store) {
+    this.store = store;
+  }
+
+  void accept(FactRecord record) {
+    synchronized (this) {
+      picture.accept(record);
+      if (record.fact() instanceof Fact.CommandCompleted done) {
+        completions.put(done.id(), new Completion(record.sequence(), done.outcome()));
+        if (completions.size() > MAX_COMPLETIONS) {
+          completions.pollFirstEntry();
+        }
+      } else if (record.fact() instanceof Fact.CommandRequested asked
+          && CommandView.isMutating(asked.command())) {
+        changes++;
+      }
+    }
+    progress.signal();
+  }
+
+  ConsoleState state() {
+    return store.latest();
+  }
+
+  /** A cluster that cannot elect its first leader still takes commands, after the limit. */
+  void awaitStart() {
+    store.await(
+        state ->
+            state.phase() != ConsoleState.Phase.BLANK
+                && state.phase() != ConsoleState.Phase.STARTING,
+        START_LIMIT);
+  }
+
+  /** Waits for a leader if a role needs one, as a scenario does. */
+  StepOrder resolve(StepAction action) {
+    progress.await(() -> isReady(action), FACT_LIMIT);
+    synchronized (this) {
+      return StepOrder.of(action, resolver()::resolve);
+    }
+  }
+
+  private synchronized boolean isReady(StepAction action) {
+    return resolver().isReady(action);
+  }
+
+  /** It chooses the same nodes until the next change, so a preview and its step agree. */
+  private TargetResolver resolver() {
+    return new TargetResolver(
+        picture, new Random(new SplittableRandom(state().seed() + changes).nextLong()));
+  }
+
+  /** Returns when the state includes the outcomes, so that the next request sees their effects. */
+  List<Outcome> awaitOutcomes(List<Submission> submissions) {
+    Outcome late = new Outcome.Info(Explanation.NO_ANSWER_IN_SECONDS.of(OUTCOME_SECONDS));
+    CompletableFuture<Outcome> timeout =
+        new CompletableFuture<Outcome>().completeOnTimeout(late, OUTCOME_SECONDS, TimeUnit.SECONDS);
+    List<Outcome> outcomes = new ArrayList<>();
+    for (Submission each : submissions) {
+      Outcome outcome =
+          each.outcome().toCompletableFuture().applyToEither(timeout, it -> it).join();
+      outcomes.add(
+          outcome.equals(late) || isHeldBack(outcome) ? outcome : awaitFact(each.id(), outcome));
+    }
+    timeout.cancel(false);
+    return outcomes;
+  }
+
+  /** An exercise refuses these before they reach the cluster, so no fact follows. */
+  private static boolean isHeldBack(Outcome outcome) {
+    return outcome.explanation().is(Explanation.EXERCISE_ON_HOLD)
+        || outcome.explanation().is(Explanation.SAVING_CHECKPOINT);
+  }
+
+  private Outcome awaitFact(CommandId id, Outcome returned) {
+    progress.await(() -> completionOf(id) != null, FACT_LIMIT);
+    Completion seen = completionOf(id);
+    if (seen == null) {
+      return state().ledger().hidden() ? new Outcome.Info(Explanation.NO_ANSWER.of()) : returned;
+    }
+    store.await(state -> state.lastSequence() >= seen.sequence, FACT_LIMIT);
+    return seen.outcome;
+  }
+
+  private synchronized @Nullable Completion completionOf(CommandId id) {
+    return completions.get(id);
+  }
+}

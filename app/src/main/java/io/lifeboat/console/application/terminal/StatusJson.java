@@ -1,0 +1,70 @@
+package io.lifeboat.console.application.terminal;
+
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ReplicaChecksum;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.text.Messages;
+import java.util.TreeMap;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The state of the cluster for a script. Only the sentence and the titles are translated. */
+final class StatusJson {
+  private StatusJson() {}
+
+  static String format(ConsoleState state, EngineKind engine, Messages messages) {
+    ObjectNode root =
+        JsonMappers.INDENTED
+            .createObjectNode()
+            .put("sentence", messages.format(Headline.of(state).sentence()))
+            .put("engine", kebabCase(engine))
+            .put("process", ProcessHandle.current().pid())
+            .put("service", kebabCase(state.service().status()));
+    NodeId leader = state.service().leader();
+    root.put("leader", leader == null ? null : leader.value()).put("term", state.service().term());
+    ArrayNode nodes = root.putArray("nodes");
+    state
+        .nodes()
+        .forEach(node -> describe(node, ReplicaChecksum.of(state, node), nodes.addObject()));
+    ObjectNode degradation = root.putObject("degradation");
+    new TreeMap<>(state.degradation().switches())
+        .forEach(
+            (name, view) ->
+                degradation
+                    .putObject(kebabCase(name))
+                    .put("on", view.isTurnedOn())
+                    .put("position", kebabCase(view.position())));
+    StatusTable.switchesOn(state).forEach(root.putArray("switchesOn")::add);
+    ArrayNode alarms = root.putArray("alarms");
+    for (AlarmLine alarm : state.visibleAlarms().active()) {
+      alarms
+          .addObject()
+          .put("id", alarm.key().id())
+          .put("priority", kebabCase(alarm.priority()))
+          .put("cleared", alarm.clearedMicros() != null)
+          .put("title", messages.format(alarm.title()));
+    }
+    return JsonMappers.INDENTED.writeValueAsString(root);
+  }
+
+  private static void describe(NodeView node, ReplicaChecksum checksum, ObjectNode row) {
+    row.put("node", node.node().value())
+        .put("status", kebabCase(node.status()))
+        .put("available", node.isAvailable() && !node.cutOff());
+    if (StatusTable.hasFigures(node)) {
+      row.put("role", node.staleLeader() ? "stale-leader" : kebabCase(node.role()))
+          .put("term", node.term())
+          .put("index", node.commitIndex());
+    } else {
+      row.putNull("role").putNull("term").putNull("index");
+    }
+    row.put("checksum", checksum.digits()).put("replica", kebabCase(checksum.standing()));
+  }
+}

@@ -1,0 +1,103 @@
+package io.lifeboat.console.application.terminal;
+
+import io.lifeboat.cluster.command.NotOffered;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ReplicaChecksum;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.state.narration.NodeFormatter;
+import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.application.text.EnumNames;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.TerminalMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The state of the cluster for a person at a terminal. */
+final class StatusTable {
+  private static final String NONE = "–";
+
+  private StatusTable() {}
+
+  static String format(ConsoleState state, Messages messages) {
+    List<String> lines =
+        new ArrayList<>(List.of(messages.format(Headline.of(state).sentence()), ""));
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(
+        Stream.of(
+                TerminalMsg.NODE,
+                TerminalMsg.ROLE,
+                TerminalMsg.TERM,
+                TerminalMsg.INDEX,
+                TerminalMsg.CHECKSUM)
+            .map(messages::get)
+            .toList());
+    for (NodeView node : state.nodes()) {
+      rows.add(
+          List.of(
+              node.node().value(),
+              messages.format(NodeFormatter.role(node)),
+              hasFigures(node) ? String.valueOf(node.term()) : NONE,
+              hasFigures(node) ? String.valueOf(node.commitIndex()) : NONE,
+              messages.format(ReplicaChecksum.of(state, node).brief())));
+    }
+    Columns.formatTable(rows, column -> column == 2 || column == 3)
+        .forEach(row -> lines.add(row.stripTrailing()));
+    lines.add("");
+    lines.add(messages.get(TerminalMsg.DEGRADATION, orNone(degradeSwitches(state))));
+    lines.add(messages.get(TerminalMsg.SWITCHES, orNone(switchesOn(state))));
+    List<AlarmLine> alarms = state.visibleAlarms().active();
+    lines.add(messages.get(alarms.isEmpty() ? TerminalMsg.NO_ALARMS : TerminalMsg.ALARMS));
+    for (AlarmLine alarm : alarms) {
+      lines.add(
+          "  "
+              + messages.format(
+                  alarm.clearedMicros() == null
+                      ? alarm.title()
+                      : Text.of(TerminalMsg.CLEARED, alarm.title())));
+    }
+    return String.join("\n", lines);
+  }
+
+  /** The last report of a node that is down says nothing about the present. */
+  static boolean hasFigures(NodeView node) {
+    return node.status().isUp() || node.status() == NodeStatus.FROZEN;
+  }
+
+  /** By the names that steps use. */
+  static List<String> switchesOn(ConsoleState state) {
+    return state.switchesOn().stream()
+        .filter(name -> NotOffered.offers(state.run().engine(), name))
+        .sorted()
+        .map(EnumNames::kebabCase)
+        .toList();
+  }
+
+  private static List<Text> degradeSwitches(ConsoleState state) {
+    List<Text> shown = new ArrayList<>();
+    new TreeMap<>(state.degradation().switches())
+        .forEach(
+            (name, view) -> {
+              if (view.on() || view.isForced()) {
+                shown.add(
+                    Text.of(
+                        switch (view.position()) {
+                          case AUTO -> TerminalMsg.BY_POLICY;
+                          case FORCED_ON -> TerminalMsg.FORCED_ON;
+                          case FORCED_OFF -> TerminalMsg.FORCED_OFF;
+                        },
+                        EnumNames.kebabCase(name)));
+              }
+            });
+    return shown;
+  }
+
+  private static Object orNone(List<?> items) {
+    return items.isEmpty() ? NONE : items;
+  }
+}

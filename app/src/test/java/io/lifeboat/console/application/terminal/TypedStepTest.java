@@ -1,0 +1,71 @@
+package io.lifeboat.console.application.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.scenario.StepAction;
+import io.lifeboat.cluster.scenario.StepKinds;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TypedStepTest {
+  private static final ConsoleState STATE = Facts.healthy(3).state();
+
+  private static StepAction parse(String line) throws TypedStep.MistakeException {
+    return TypedStep.parse(List.of(line.split(" ", -1)), Path.of(""), STATE);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Kill leader | 'do':'kill','target':'leader'
+          kill n1 follower 500 | 'do':'kill','target':['n1','follower'],'durationMs':500
+          isolate duration-ms=9 n2 | 'do':'isolate','target':'n2','durationMs':9
+          partition n1,client n2,n3 | 'do':'partition','groups':[['n1','client'],['n2','n3']]
+          partition leader | 'do':'partition','groups':['leader','rest']
+          switch pre-vote off | 'do':'switch','name':'pre-vote','on':false
+          force-switch read-only on | 'do':'force-switch','name':'read-only','position':'forced-on'
+          client-write 007 value=a=b,c | 'do':'client-write','key':'007','value':'a=b,c'
+          replace-node n2 n4 | 'do':'replace-node','node':'n2','with':'n4'
+          overload 1.5 | 'do':'overload','factor':1.5
+          """,
+      quoteCharacter = '"')
+  void wordsMeanTheSameAsScenarioStep(String typed, String fields) throws Exception {
+    Located json = Located.parse("", ("{'atMs':0," + fields + "}").replace('\'', '"'));
+    assertThat(parse(typed))
+        .isEqualTo(
+            StepKinds.read("", json, new StepKinds.Context(3, 1_000, STATE.workload())).action());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          kil n1 | Did you mean “kill”
+          heal | Did you mean “heal-all”
+          kill leder | leader
+          kill | target
+          kill n4 | n3
+          kill n1 atMs=5 | kill target durationMs
+          kill target=n1 target=n2 | target=n2
+          rearm now | Unexpected “now”
+          client-read k expectValue=1 | Unexpected
+          revert 1 | only in a scenario
+          """)
+  void mistakeIsExplained(String typed, String expected) {
+    assertThatThrownBy(() -> parse(typed))
+        .isInstanceOfSatisfying(
+            TypedStep.MistakeException.class,
+            e -> assertThat(Messages.strict(Language.ENGLISH).format(e.text())).contains(expected));
+  }
+}

@@ -1,0 +1,62 @@
+package io.lifeboat.console.cli.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.etcd.EtcdTerminal;
+import io.lifeboat.console.application.state.reducer.ConsoleStore;
+import io.lifeboat.console.application.terminal.TerminalReply;
+import io.lifeboat.console.application.terminal.TerminalReply.Result;
+import io.lifeboat.console.application.terminal.TerminalService;
+import io.lifeboat.console.application.terminal.TerminalService.Restriction;
+import io.lifeboat.console.cli.common.Terminal;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+class LiveCommandsTest {
+  @Test
+  void screenGetsValueWithoutControls() {
+    StringWriter out = new StringWriter();
+    ReplyPrinter.print(
+        new TerminalReply(Result.VALUE, "\033[2J", List.of()),
+        new Terminal(new PrintWriter(out), new PrintWriter(Writer.nullWriter())),
+        true);
+    assertThat(out.toString()).contains("[2J").doesNotContain("\033");
+  }
+
+  @Test
+  @Tag("slow")
+  @DisabledOnOs(OS.WINDOWS)
+  void scriptGetsValuesUnchangedAndExitCodes(@TempDir Path home) throws Exception {
+    String script =
+        """
+        lifeboat() { "$JAVA" -XX:TieredStopAtLevel=1 io.lifeboat.console.Launcher --lang en "$@"; }
+        echo two words > file
+        value=$(printf -- '-a\\n\\033b')
+        lifeboat put -- @file "$value" > /dev/null
+        [ "$(lifeboat get @file --from n1 2> note)" = "$value" ] && grep -c stale note
+        for words in 'get other' 'do start n1' 'do kil'; do lifeboat $words 2> note; echo $?; done
+        lifeboat do --help | grep -c 'kill target durationMs'
+        """;
+    try (Cluster cluster = new EmbeddedCluster(ClusterConfig.defaults(1).withSize(1));
+        ConsoleStore store = ConsoleStore.of(cluster);
+        var _ =
+            new TerminalService(cluster, store, () -> Restriction.NONE)
+                .listen(home.resolve("lifeboat"))) {
+      cluster.start().toCompletableFuture().join();
+      assertThat(EtcdTerminal.runShell(script, home, Duration.ofMinutes(2)).output().lines())
+          .containsExactly("1", "5", "1", "2", "1");
+    }
+  }
+}
