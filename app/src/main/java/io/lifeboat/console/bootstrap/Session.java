@@ -239,6 +239,9 @@ final class Session implements AutoCloseable {
     if (drill != null && drill.view().workplace() == Workplace.TERMINAL_ONLY) {
       return TerminalService.Restriction.CLUSTER_HIDDEN;
     }
+    if (drill != null && drill.clock().isHeld()) {
+      return TerminalService.Restriction.ON_HOLD;
+    }
     return demo == null
         ? TerminalService.Restriction.NONE
         : TerminalService.Restriction.DEMONSTRATION;

@@ -19,7 +19,17 @@ import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.terminal.TerminalClient;
+import io.lifeboat.console.application.terminal.TerminalReply;
+import io.lifeboat.console.application.terminal.TerminalRequest;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.training.drill.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.gui.ScriptedCluster;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -28,6 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(OpenFileRules.class)
 @Tag("integration")
@@ -95,6 +106,43 @@ class SessionManagerTest {
     await(() -> ask(new ClientRead("mine")).detail().startsWith("kept"));
     await(() -> phase(second) == Phase.STOPPED);
     assertThat(sessions.hasBackgroundSession()).isFalse();
+  }
+
+  @Test
+  void terminalReachesOnlySessionInWindow(@TempDir Path data) throws Exception {
+    own.serveTerminal(data);
+    Session exercise = exerciseAfter(own);
+    assertThat(type(data, "compare")).isEmpty();
+    exercise.serveTerminal(data);
+    assertThat(type(data, "freeze", "n1").orElseThrow().notes())
+        .singleElement()
+        .asString()
+        .contains("instructor");
+
+    sessions.returnToOwn(exercise).serveTerminal(data);
+    await(() -> phase(exercise) == Phase.STOPPED);
+    assertThat(type(data, "freeze", "n1").orElseThrow().notes()).isEmpty();
+  }
+
+  @Test
+  void terminalIsRefusedWhileClassIsOnHold(@TempDir Path data) throws Exception {
+    Drill drill = BuiltInDrills.load(BuiltInDrills.NAMES.getFirst());
+    try (Session session = start(Session.of(new ScriptedCluster(3, true), null, drill, 1))) {
+      session.serveTerminal(data);
+      assertThat(type(data, "stop", "n2").orElseThrow().notes()).isEmpty();
+      session.drill().clock().hold(true);
+      assertThat(type(data, "stop", "n2").orElseThrow().notes())
+          .singleElement()
+          .asString()
+          .contains("on hold");
+    }
+  }
+
+  private static Optional<TerminalReply> type(Path data, String... words) throws IOException {
+    return TerminalClient.ask(
+        data,
+        null,
+        new TerminalRequest(TerminalRequest.Kind.PREVIEW, Language.ENGLISH, data, List.of(words)));
   }
 
   @Test

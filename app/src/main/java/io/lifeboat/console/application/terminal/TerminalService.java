@@ -37,6 +37,8 @@ public final class TerminalService {
     NONE,
     /** Only its script changes the cluster. */
     DEMONSTRATION,
+    /** The instructor of a class has stopped the trainee's clock. */
+    ON_HOLD,
     /** The state would answer a drill's question. */
     CLUSTER_HIDDEN
   }
@@ -138,6 +140,9 @@ public final class TerminalService {
   }
 
   private @Nullable Text refusalOf(Command command, ConsoleState state) {
+    if (restriction.get() == Restriction.ON_HOLD) {
+      return Text.of(TerminalMsg.ON_HOLD);
+    }
     return restriction.get() == Restriction.DEMONSTRATION && CommandView.isMutating(command)
         ? Text.of(TerminalMsg.DEMONSTRATION)
         : commands.check(command, state).reason();

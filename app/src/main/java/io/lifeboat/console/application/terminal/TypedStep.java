@@ -2,6 +2,7 @@ package io.lifeboat.console.application.terminal;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
@@ -58,8 +59,9 @@ public final class TypedStep {
       throws MistakeException {
     String name = findName(words.isEmpty() ? "" : words.getFirst());
     Map<String, String> values = assign(name, words.subList(1, words.size()));
-    if (name.equals(CommandKind.HEAL_ALL.word())) {
-      values.putIfAbsent("reason", "lifeboat do");
+    if (name.equals(CommandKind.HEAL_ALL.word()) && values.isEmpty()) {
+      // The parser would give "scenario" as the reason.
+      return new StepAction.Fixed(new NemesisCommand.HealAll(""));
     }
     // The console has another working directory.
     values.computeIfPresent(

@@ -26,6 +26,10 @@ public final class DrillClock {
     requested = isHeld || isPaused;
   }
 
+  public synchronized boolean isHeld() {
+    return isHeld;
+  }
+
   /** In a class, only the instructor stops the clock. */
   public synchronized void forbidPause() {
     mayPause = false;
