@@ -110,6 +110,7 @@
     <logback.version>1.5.38</logback.version>
     <jspecify.version>1.0.0</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <jmustache.version>1.16</jmustache.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <controlsfx.version>11.2.4</controlsfx.version>
@@ -262,6 +263,16 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-model</artifactId>
+        <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
       </dependency>
       <dependency>
         <groupId>com.samskivert</groupId>

@@ -182,6 +182,7 @@
                 <addModule>java.scripting</addModule>
                 <addModule>java.sql</addModule>
                 <addModule>jdk.charsets</addModule>
+                <addModule>jdk.httpserver</addModule>
                 <addModule>jdk.jfr</addModule>
                 <addModule>jdk.localedata</addModule>
                 <addModule>jdk.management</addModule>
