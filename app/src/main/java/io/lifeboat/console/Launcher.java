@@ -1,5 +1,6 @@
 package io.lifeboat.console;
 
+import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.degradation.script.PythonRuntime;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
@@ -17,6 +18,7 @@ import io.lifeboat.console.bootstrap.BenchmarkRunner;
 import io.lifeboat.console.bootstrap.ConsoleApplication;
 import io.lifeboat.console.bootstrap.GalleryApplication;
 import io.lifeboat.console.bootstrap.GraphicsCard;
+import io.lifeboat.console.bootstrap.HeadlessConsole;
 import io.lifeboat.console.bootstrap.IdleBenchmark;
 import io.lifeboat.console.bootstrap.LogFiles;
 import io.lifeboat.console.bootstrap.RecordingApplication;
@@ -28,9 +30,12 @@ import io.lifeboat.console.cli.common.ConsoleOptions.DrillChoice;
 import io.lifeboat.console.cli.common.ConsoleOptions.Exercise;
 import io.lifeboat.console.cli.common.ConsoleOptions.JoinClass;
 import io.lifeboat.console.cli.common.ConsoleOptions.JoinExercise;
+import io.lifeboat.console.cli.common.ConsoleOptions.OwnCluster;
 import io.lifeboat.console.cli.common.ConsoleOptions.Replay;
+import io.lifeboat.console.cli.common.ConsoleOptions.Serve;
 import io.lifeboat.console.cli.common.ConsoleOptions.Smoke;
 import io.lifeboat.console.cli.common.ConsoleOptions.Talk;
+import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.installation.LogProvider;
 import io.lifeboat.console.cli.installation.Versions;
 import java.nio.file.Path;
@@ -112,11 +117,19 @@ public final class Launcher {
   private static int openForUser(ConsoleOptions options, UserDirectories directories) {
     LoggerFactory.getLogger(Launcher.class).info("Starts: {}", String.join(", ", Versions.lines()));
     Recordings recordings = options.records() ? new Recordings(directories.recordings()) : null;
+    if (options.start() instanceof Serve serve) {
+      boolean ran =
+          new HeadlessConsole(serve.http(), serve.news(), serve.problems())
+              .run(new EmbeddedCluster(clusterConfig(options)), recordings, directories.data());
+      return ran ? ExitCode.INTERRUPTED : ExitCode.NOT_STARTED;
+    }
     ConsoleApplication console = createConsole(options, directories.preferences(), recordings);
     if (options.start() instanceof JoinClass join) {
       console.joinClass(join.line());
     } else if (options.start() instanceof Talk talk && talk.demo() == null) {
       console.openStageChooser();
+    } else if (options.start() instanceof OwnCluster own && own.http() != null) {
+      console.useHttp(own.http());
     }
     return console.run();
   }
@@ -135,19 +148,23 @@ public final class Launcher {
         theme(options.theme()));
   }
 
-  private static ConsoleApplication.StartupOptions startupOptions(ConsoleOptions options) {
+  private static ClusterConfig clusterConfig(ConsoleOptions options) {
     boolean named = options.operator() != null && !options.operator().isBlank();
     Access access =
         new Access(
             options.cluster().access().role(),
             named ? OperatorName.current() : null,
             UserDirectories.ofCurrentUser().audit());
+    return options.cluster().withAccess(access);
+  }
+
+  private static ConsoleApplication.StartupOptions startupOptions(ConsoleOptions options) {
     DrillChoice choice = options.drill();
     return new ConsoleApplication.StartupOptions(
         options.start() instanceof JoinExercise join
             ? _ -> new JoinedExercise(join.target())
             : EmbeddedCluster::new,
-        options.cluster().withAccess(access),
+        clusterConfig(options),
         choice == null ? null : choice.drill(),
         choice == null ? 0 : choice.seed(),
         options.start() instanceof Exercise,

@@ -16,8 +16,6 @@ import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.TraineeCluster;
-import io.lifeboat.console.application.training.join.JoinedExercise;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.fx.FxWatchdog;
@@ -73,7 +71,7 @@ public final class CompositionRoot {
   /**
    * Wires a console on this cluster; call on the JavaFX thread.
    *
-   * @param store the state of the cluster, from {@link #storeOf}
+   * @param store the state of the cluster, from {@link ConsoleStores}
    * @param policies the file in which the versions of policies are kept
    * @param files asks for files
    * @param runs runs scenarios on separate clusters
@@ -99,7 +97,7 @@ public final class CompositionRoot {
     display = new Display(store.latest());
     display.reduceMotionProperty().set(preferences.reduceMotion());
     commands =
-        isTraineeCluster(cluster)
+        ConsoleStores.isTraineeCluster(cluster)
             ? CommandService.ofTrainee(cluster, store::latest)
             : new CommandService(cluster, store::latest);
     ConsolePolicies deciding = new ConsolePolicies(store::latest, commands);
@@ -130,15 +128,6 @@ public final class CompositionRoot {
     if (!closing.get()) {
       showError(Failure.RECORDING_STOPPED, i18n.text(reason));
     }
-  }
-
-  /** Follows the state of a cluster that has not started yet. */
-  public static ConsoleStore storeOf(Cluster cluster) {
-    return isTraineeCluster(cluster) ? ConsoleStore.ofTrainee(cluster) : ConsoleStore.of(cluster);
-  }
-
-  private static boolean isTraineeCluster(Cluster cluster) {
-    return cluster instanceof TraineeCluster || cluster instanceof JoinedExercise;
   }
 
   /** The list of recordings, and their windows. */

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.OperatorCommand.StopNode;
 import io.lifeboat.console.application.classroom.JoinLine;
 import io.lifeboat.console.application.diagnostics.NoWindowException;
+import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
@@ -76,6 +77,7 @@ public final class ConsoleApplication {
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile int exitCode = NOT_STARTED;
   private volatile Session session;
+  private volatile HttpGateway http = new HttpGateway();
   private volatile Runnable exit = ToolkitLifecycle::exit;
   private volatile @Nullable String classLine;
   private volatile boolean opensChooser;
@@ -144,6 +146,11 @@ public final class ConsoleApplication {
     opensChooser = true;
   }
 
+  /** Makes the console serve a port that is already open. Call it before {@link #run()}. */
+  public void useHttp(HttpGateway opened) {
+    http = opened;
+  }
+
   /** Makes the console join a class when it opens. */
   public void joinClass(JoinLine line) {
     classLine = line.text();
@@ -189,6 +196,8 @@ public final class ConsoleApplication {
       session.close();
       session.recording().discard();
       throw e;
+    } finally {
+      http.close();
     }
     return exitCode;
   }
@@ -278,6 +287,7 @@ public final class ConsoleApplication {
     TraineeWindow trainee = wire(next, console, desk, stage, preferences);
     if (!(next.visibleCluster() instanceof JoinedExercise)) {
       Objects.requireNonNull(classroom).attach(console, next, desk, preferences);
+      connectHttp(next, console, trainee);
     }
     OpenSession shown = new OpenSession(console, next, stage, trainee);
     open = shown;
@@ -307,6 +317,15 @@ public final class ConsoleApplication {
       console.showError(Failure.RECORDING, console.i18n().text(problem));
     }
     return shown;
+  }
+
+  private void connectHttp(Session next, CompositionRoot console, @Nullable TraineeWindow trainee) {
+    next.serveHttp(http);
+    console.i18n().languageProperty().subscribe(http::setLanguage);
+    console.window().setHttp(http);
+    if (trainee != null) {
+      trainee.setHttp(http);
+    }
   }
 
   private void offerOtherClusters(Session next, CompositionRoot console) {

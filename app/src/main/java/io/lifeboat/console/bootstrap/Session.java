@@ -6,6 +6,7 @@ import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.terminal.TerminalService;
@@ -80,9 +81,9 @@ final class Session implements AutoCloseable {
     this.recording = recording;
     this.drill = drill;
     this.led = led;
-    this.store = CompositionRoot.storeOf(visibleCluster());
+    this.store = ConsoleStores.of(visibleCluster());
     Cluster operated = led == null ? visibleCluster() : led.exercise().traineeCluster();
-    this.operatorStore = led == null ? store : CompositionRoot.storeOf(operated);
+    this.operatorStore = led == null ? store : ConsoleStores.of(operated);
     this.terminalService =
         cluster instanceof JoinedExercise
             ? null
@@ -224,6 +225,15 @@ final class Session implements AutoCloseable {
     } catch (IOException e) {
       log.warn("No terminal can reach this cluster: {}", e.toString());
     }
+  }
+
+  /** Directs the HTTP port to this cluster. Its clients see no more than a terminal does. */
+  void serveHttp(HttpGateway http) {
+    http.follow(
+        clients(),
+        operatorStore::latest,
+        cluster.config().tolerance(),
+        () -> terminalRestriction() == TerminalService.Restriction.CLUSTER_HIDDEN);
   }
 
   /** A terminal reaches only the cluster that is in the window. */

@@ -1,5 +1,6 @@
 package io.lifeboat.console.bootstrap;
 
+import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
@@ -69,6 +70,10 @@ final class TraineeWindow {
           e.consume();
           stage.hide();
         });
+  }
+
+  void setHttp(HttpGateway http) {
+    console.window().setHttp(http);
   }
 
   boolean isShown() {

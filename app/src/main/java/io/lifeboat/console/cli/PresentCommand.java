@@ -64,7 +64,7 @@ final class PresentCommand extends BaseCommand {
     if (auto || !asked.isEmpty()) {
       demo = (asked.isEmpty() ? shipped().getFirst() : find()).withAuto(auto);
     }
-    ClusterConfig config = new ConsoleCommands(context).cluster();
+    ClusterConfig config = new ClusterOptions(anySeed()).cluster();
     return open(new ConsoleOptions(new ConsoleOptions.Talk(demo), config, language, theme));
   }
 

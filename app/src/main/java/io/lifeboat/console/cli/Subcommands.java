@@ -80,6 +80,7 @@ final class Subcommands {
               CliMsg.GROUP_TEST,
               List.of(
                   new Entry("run", CliMsg.SUMMARY_RUN, RunCommand::new),
+                  new Entry("serve", CliMsg.SUMMARY_SERVE, ServeCommand::new),
                   new Entry("scenarios", CliMsg.SUMMARY_SCENARIOS, ScenariosCommand::new),
                   new Entry("compare", CliMsg.SUMMARY_COMPARE, CompareCommand::new),
                   new Entry("hunt", CliMsg.SUMMARY_HUNT, HuntCommand::new),

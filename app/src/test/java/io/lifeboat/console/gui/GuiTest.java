@@ -9,6 +9,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.reducer.ScriptedStore;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.bootstrap.CompositionRoot;
+import io.lifeboat.console.bootstrap.ConsoleStores;
 import io.lifeboat.console.bootstrap.RunRecording;
 import io.lifeboat.console.ui.theme.Fonts;
 import io.lifeboat.console.ui.theme.Themes;
@@ -109,7 +110,7 @@ abstract class GuiTest {
                   cluster,
                   cluster instanceof ScriptedCluster
                       ? ScriptedStore.of(cluster)
-                      : CompositionRoot.storeOf(cluster),
+                      : ConsoleStores.of(cluster),
                   (code, headline, detail, after) -> said.add(code + " " + headline),
                   preferences,
                   folder.resolve("policies.json"),

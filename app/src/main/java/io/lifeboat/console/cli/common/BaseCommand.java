@@ -4,6 +4,7 @@ import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -100,7 +101,10 @@ public abstract class BaseCommand implements Callable<Integer> {
    * error lists all its codes itself.
    */
   private void completeExitCodes(UsageMessageSpec usage) {
-    Map<String, String> codes = new TreeMap<>(usage.exitCodeList());
+    Map<String, String> codes =
+        new TreeMap<>(
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
+    codes.putAll(usage.exitCodeList());
     if (!codes.containsKey(String.valueOf(ExitCode.USAGE))) {
       codes.put(String.valueOf(ExitCode.USAGE), messages.get(CliMsg.EXIT_USAGE));
       codes.put(String.valueOf(ExitCode.UNEXPECTED), messages.get(CliMsg.EXIT_UNEXPECTED));

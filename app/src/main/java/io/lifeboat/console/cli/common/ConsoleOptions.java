@@ -6,7 +6,9 @@ import io.lifeboat.console.application.diagnostics.bench.AgeingBenchmark;
 import io.lifeboat.console.application.diagnostics.bench.AgeingMeasurement;
 import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
+import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.join.JoinedExercise;
@@ -47,8 +49,21 @@ public record ConsoleOptions(
   /** What the console opens with. */
   public sealed interface Start {}
 
-  /** The user's own cluster. */
-  public record OwnCluster(boolean recorded) implements Start {}
+  /**
+   * The user's own cluster.
+   *
+   * @param http the port that is already open, or null
+   */
+  public record OwnCluster(boolean recorded, @Nullable HttpGateway http) implements Start {
+    public OwnCluster(boolean recorded) {
+      this(recorded, null);
+    }
+  }
+
+  /** The user's own cluster without a window. The lines for the user arrive on any thread. */
+  public record Serve(
+      boolean recorded, HttpGateway http, Consumer<Text> news, Consumer<Text> problems)
+      implements Start {}
 
   /** A recording instead of a cluster. */
   public record Replay(Path file) implements Start {}
@@ -98,6 +113,7 @@ public record ConsoleOptions(
   public boolean records() {
     return switch (start) {
       case OwnCluster own -> own.recorded();
+      case Serve serve -> serve.recorded();
       case JoinExercise _, Smoke _ -> false;
       default -> true;
     };

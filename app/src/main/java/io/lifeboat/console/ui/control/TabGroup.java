@@ -1,12 +1,14 @@
 package io.lifeboat.console.ui.control;
 
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
 /** A deck with a row of tabs. A tab keeps room for its badge, so that no tab ever moves. */
 public final class TabGroup extends Deck {
@@ -31,6 +33,13 @@ public final class TabGroup extends Deck {
     setTop(header);
     entries()
         .subscribe(() -> tabs.getChildren().setAll(entries().stream().map(this::tab).toList()));
+  }
+
+  /** Adds a control at the end of the row of tabs, and its details below that row. */
+  public void addTool(Node control, Node details) {
+    header.getChildren().add(control);
+    setTop(null);
+    setTop(new VBox(header, details));
   }
 
   private ToggleButton tab(Entry entry) {

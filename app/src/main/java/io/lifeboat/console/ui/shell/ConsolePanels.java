@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.shell;
 
+import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -17,6 +18,7 @@ import io.lifeboat.console.ui.control.TabGroup;
 import io.lifeboat.console.ui.control.TabbedPage;
 import io.lifeboat.console.ui.data.DataPage;
 import io.lifeboat.console.ui.data.DataTab;
+import io.lifeboat.console.ui.data.HttpBar;
 import io.lifeboat.console.ui.degradation.DegradationPage;
 import io.lifeboat.console.ui.degradation.DegradationTab;
 import io.lifeboat.console.ui.display.Display;
@@ -71,6 +73,7 @@ final class ConsolePanels {
   private final Deck centre;
   private final ClusterPage cluster;
   private final TabGroup dock;
+  private final TabGroup dataTabs;
   private final TabGroup degradationTabs;
   private final OverviewView overview;
   private final EventLogView events;
@@ -79,6 +82,7 @@ final class ConsolePanels {
   private final Lazy<AlarmListView> alarmList;
   private final PolicyController policyDesk;
   private final PageEntries pages;
+  private @Nullable HttpBar http;
   private ProcessesOffer processes = new ProcessesOffer(SurroundingsMsg.HOSTS_NOT_YOURS, null);
 
   /**
@@ -112,7 +116,7 @@ final class ConsolePanels {
         new ClusterPage(
             overview, display, actions, i18n, handlers, () -> panels.select("replicas"));
     TabbedPage data = DataPage.create(display, actions, i18n, look);
-    TabGroup dataTabs = panels.registerDeck(DATA, data.tabs());
+    dataTabs = panels.registerDeck(DATA, data.tabs());
     for (DataTab tab : DataTab.values()) {
       tab.names().forEach(name -> panels.addPlace(name, DATA, () -> dataTabs.select(tab.id())));
     }
@@ -183,6 +187,10 @@ final class ConsolePanels {
     pages = new PageEntries(panels, i18n, policies, comparison);
   }
 
+  void setHttp(HttpGateway gateway) {
+    http = new HttpBar(gateway, dataTabs, i18n);
+  }
+
   /** Removes the editor of policies, which a recording has no use for. */
   void removePolicyTab() {
     degradationTabs.remove(DegradationTab.POLICIES.id());
@@ -239,6 +247,9 @@ final class ConsolePanels {
         centre,
         DEGRADATION,
         latest.run().isStarting() ? 0 : DegradationPage.countActiveSwitches(latest));
+    if (http != null) {
+      http.show();
+    }
     policyDesk.recordActivePolicy();
     clients.setFastRefresh(eventful);
     panels.show(shown, nowNanos, skipsCostly ? COSTLY : Set.of());

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.NewClusterSettings;
+import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -295,6 +296,11 @@ public final class ConsoleWindow {
   public void setRecording(RecordingReplay controller, RecordingOrigin origin) {
     user.setRecording(origin);
     replay.setRecording(controller);
+  }
+
+  /** Adds the switch of the HTTP port to the Data page. */
+  public void setHttp(HttpGateway gateway) {
+    panels.setHttp(gateway);
   }
 
   /** Sets the source of slow-motion replays. */

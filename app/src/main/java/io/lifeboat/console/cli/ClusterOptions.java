@@ -1,0 +1,141 @@
+package io.lifeboat.console.cli;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Access;
+import io.lifeboat.cluster.command.AccessRole;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.http.HttpGateway;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.DataOption;
+import io.lifeboat.console.cli.common.EngineOptions;
+import io.lifeboat.console.cli.common.HostingOptions;
+import io.lifeboat.console.cli.common.Logging;
+import io.lifeboat.console.cli.common.OptionValues;
+import io.lifeboat.console.cli.common.Range;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.policy.ToleranceOptions;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of the user's own cluster, with a window or without. */
+final class ClusterOptions {
+  @Option(names = "--nodes", paramLabel = "N", description = "${cli.option-nodes}")
+  @Range(min = 1, max = ClusterConfig.MAX_SIZE)
+  private @Nullable Integer nodes;
+
+  @Mixin private final EngineOptions engine = new EngineOptions();
+
+  @Mixin private final HostingOptions hosting = new HostingOptions();
+
+  @Option(names = "--role", paramLabel = "ROLE", description = "${surroundings.option-role}")
+  private AccessRole role = AccessRole.INSTRUCTOR;
+
+  @Option(names = "--data", paramLabel = "DIR", description = "${cli.option-data}")
+  private @Nullable String data;
+
+  @Option(
+      names = "--election-timeout",
+      paramLabel = "MS",
+      description = "${cli.option-election-timeout}")
+  @Range(min = ClusterConfig.MIN_ELECTION_TIMEOUT_MS, max = ClusterConfig.MAX_ELECTION_TIMEOUT_MS)
+  private int electionTimeoutMs = ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS;
+
+  @Option(names = "--heartbeat", paramLabel = "MS", description = "${cli.option-heartbeat}")
+  private @Nullable Long heartbeatMs;
+
+  @Option(names = "--seed", paramLabel = "N", description = "${cli.option-seed}")
+  private long seed;
+
+  @Option(names = "--flush-on-commit", arity = "0", description = "${cli.option-flush-on-commit}")
+  private boolean flushOnCommit;
+
+  @Option(names = "--segment-kb", paramLabel = "KIB", description = "${cli.option-segment-kb}")
+  @Range(min = ClusterConfig.MIN_SEGMENT_KB, max = ClusterConfig.MAX_SEGMENT_KB)
+  private int segmentKb = ClusterConfig.DEFAULT_SEGMENT_KB;
+
+  @Option(names = "--tolerance", paramLabel = "LEVEL", description = "${cli.option-tolerance}")
+  private @Nullable ToleranceLevel tolerance;
+
+  @Option(names = "--policy", paramLabel = "POLICY", description = "${cli.option-policy}")
+  private @Nullable String policy;
+
+  @Option(names = "--http", paramLabel = "PORT", description = "${http.option-http}")
+  @Range(min = 0, max = HttpGateway.MAX_PORT)
+  private @Nullable Integer httpPort;
+
+  @Option(names = "--name", paramLabel = "NAME", description = "${recordings.option-name}")
+  private @Nullable String operator;
+
+  @Option(names = "--no-recording", arity = "0", description = "${recordings.option-no-recording}")
+  private boolean noRecording;
+
+  @Option(names = "--verbose", arity = "0", description = "${cli.option-verbose}")
+  private boolean verbose;
+
+  ClusterOptions(long defaultSeed) {
+    seed = defaultSeed;
+  }
+
+  static List<Text> helpArguments() {
+    return List.of(
+        Text.of(CliMsg.OPTION_NODES, ClusterConfig.DEFAULT_SIZE),
+        Text.of(CliMsg.OPTION_ELECTION_TIMEOUT, ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS),
+        Text.of(CliMsg.OPTION_SEGMENT_KB, ClusterConfig.DEFAULT_SEGMENT_KB));
+  }
+
+  boolean isRecorded() {
+    return !noRecording;
+  }
+
+  @Nullable String operator() {
+    return operator;
+  }
+
+  /** Sets the log level, and returns a configuration whose engine is available. */
+  ClusterConfig prepare() throws UserErrorException, BadScenarioException {
+    Logging.applyVerbosity(verbose);
+    return EngineOptions.requireAvailable(cluster());
+  }
+
+  /** Opens the port before anything else starts, because it may be in use. Null without one. */
+  @Nullable HttpGateway openHttp() throws UserErrorException {
+    if (httpPort == null) {
+      return null;
+    }
+    HttpGateway http = new HttpGateway();
+    Text problem = http.open(httpPort).orElse(null);
+    if (problem != null) {
+      throw new UserErrorException(problem.key(), problem.arguments().toArray());
+    }
+    return http;
+  }
+
+  ClusterConfig cluster() throws UserErrorException, BadScenarioException {
+    int heartbeat =
+        heartbeatMs == null
+            ? electionTimeoutMs / ClusterConfig.HEARTBEATS_PER_TIMEOUT
+            : OptionValues.inRange(
+                "--heartbeat", heartbeatMs, ClusterConfig.MIN_HEARTBEAT_MS, electionTimeoutMs / 2);
+    EngineKind asked = engine.asked();
+    Hosting hosts = hosting.orElse(Hosting.THREADS);
+    DataOption stored = DataOption.of(data, hosts);
+    int usualSize = tolerance == null ? ClusterConfig.DEFAULT_SIZE : tolerance.nodes();
+    return ClusterConfig.defaults(seed)
+        .withSize(stored.nodes(nodes == null ? usualSize : nodes, nodes != null))
+        .withTimeouts(electionTimeoutMs, heartbeat)
+        .withDataDirectory(stored.directory())
+        .withFlushOnCommit(flushOnCommit)
+        .withSegmentKb(segmentKb)
+        .withTolerance(tolerance == null ? stored.toleranceOr(ToleranceLevel.MEDIUM) : tolerance)
+        .withHosting(hosts)
+        .withAccess(Access.FULL.withRole(role))
+        .withEngine(stored.engine(asked == null ? EngineKind.ATOMIX : asked, asked != null))
+        .withPolicy(ToleranceOptions.policy(policy));
+  }
+}

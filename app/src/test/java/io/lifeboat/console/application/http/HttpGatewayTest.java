@@ -1,0 +1,198 @@
+package io.lifeboat.console.application.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.client.ClientAnswer;
+import io.lifeboat.cluster.client.ClientAnswer.Cause;
+import io.lifeboat.cluster.client.ClientRequest;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.model.Latencies;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.http.Programs.Reply;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.timeline.LeadershipSpan;
+import io.lifeboat.console.application.state.timeline.TimelineReducer;
+import io.lifeboat.console.application.state.timeline.TimelineView;
+import io.lifeboat.console.cli.CommandRun;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBucket;
+import io.prometheus.metrics.model.snapshots.Labels;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Real curl and the real server, in front of a port with scripted answers. */
+class HttpGatewayTest {
+  private final HttpGateway http = new HttpGateway();
+  private final List<ClientRequest> sent = new CopyOnWriteArrayList<>();
+  private volatile ClientAnswer answer = new ClientAnswer.Served("<html>价", 7, NodeId.of(2), false);
+
+  @BeforeEach
+  void open() {
+    follow(ToleranceLevel.MEDIUM);
+    assertThat(http.open(0)).isEmpty();
+  }
+
+  @AfterEach
+  void close() {
+    http.close();
+  }
+
+  private void follow(ToleranceLevel level) {
+    http.follow(
+        request -> {
+          sent.add(request);
+          return CompletableFuture.completedStage(answer);
+        },
+        () -> ConsoleState.BLANK,
+        level,
+        () -> false);
+  }
+
+  private Reply curl(String pathAndOptions) throws Exception {
+    return Programs.curl("curl " + http.url().orElseThrow() + pathAndOptions);
+  }
+
+  private int port() {
+    return URI.create(http.url().orElseThrow()).getPort();
+  }
+
+  @Test
+  void passesKeyValueAndPriority() throws Exception {
+    assertThat(curl("/kv/a/%E4%BB%B7+?priority=batch -X PUT -d '格 1'").status()).isEqualTo(204);
+    assertThat(curl("/kv/a?priority=critical -X DELETE").status()).isEqualTo(204);
+    assertThat(curl("/kv/a -I").status()).isEqualTo(200);
+    assertThat(sent)
+        .containsExactly(
+            new ClientRequest.Put("a/价+", "格 1", RequestPriority.BATCH),
+            new ClientRequest.Delete("a", RequestPriority.CRITICAL),
+            new ClientRequest.Get("a", RequestPriority.NORMAL));
+  }
+
+  @Test
+  void servesValueAsPlainTextWithItsSource() throws Exception {
+    Reply reply =
+        curl("/kv/a.html -H 'Accept: text/html' -H 'Sec-Fetch-Site: none' -H 'Host: localhost:1'");
+    assertThat(reply.body()).isEqualTo("<html>价");
+    assertThat(reply.head())
+        .contains("content-type: text/plain", "nosniff", "lifeboat-node: n2", "lifeboat-index: 7")
+        .doesNotContain("stale", "access-control");
+    answer = new ClientAnswer.Served(null, 0, NodeId.of(3), true);
+    Reply missing = curl("/kv/a");
+    assertThat(missing.status()).isEqualTo(404);
+    assertThat(missing.head()).contains("lifeboat-stale: true");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UNAVAILABLE, 503", "TOO_LARGE, 413", "FORBIDDEN, 403", ", 504"})
+  void failureHasStatusAndReason(Cause cause, int status) throws Exception {
+    Phrase why = Explanation.CLUSTER_NOT_RUNNING.of();
+    answer = cause == null ? new ClientAnswer.NotKnown(why) : new ClientAnswer.Refused(cause, why);
+    Reply reply = curl("/kv/a -X PUT -d 1");
+    assertThat(reply.status()).isEqualTo(status);
+    assertThat(reply.body()).contains(why.toString());
+    assertThat(reply.head().contains("retry-after: 1")).isEqualTo(status == 503);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "403, /kv/a -H Host:localhost.example",
+    "403, /metrics -H Host:page.example",
+    "403, /kv/a -H Host:",
+    "403, /kv/a -X PUT -H Origin:null",
+    "403, /health -H Origin:http://localhost",
+    "403, /kv/a -H Sec-Fetch-Site:cross-site",
+    "400, /kv/",
+    "400, /kv/%FF",
+    "400, /kv/%zz",
+    "400, /kv/a?priority=urgent",
+    "405, /kv/a -d 1",
+    "405, /health -X PUT",
+    "404, /do/kill",
+    "503, /health"
+  })
+  void refusesWithoutAskingCluster(int status, String request) throws Exception {
+    assertThat(curl(request).status()).isEqualTo(status);
+    assertThat(sent).isEmpty();
+  }
+
+  @Test
+  void refusesOversizedBinaryAndTruncatedValues(@TempDir Path folder) throws Exception {
+    Path file = Files.write(folder.resolve("value"), new byte[8 * KeyRequests.MAX_BODY_BYTES]);
+    assertThat(curl("/kv/a -T '" + file + "'").status()).isEqualTo(413);
+    assertThat(curl("/kv/a -T - < '" + file + "'").status()).isEqualTo(413);
+    Files.write(file, new byte[] {-1});
+    assertThat(curl("/kv/a -T '" + file + "'").status()).isEqualTo(400);
+    try (Socket client = new Socket(HttpGateway.HOST, port())) {
+      client.getOutputStream().write(ServeProcessTest.HALF_A_BODY.getBytes(UTF_8));
+      client.shutdownOutput();
+      assertThat(client.getInputStream().readAllBytes()).isEmpty();
+    }
+    assertThat(sent).isEmpty();
+  }
+
+  @Test
+  void highNeedsTokenBeforeFirstFact() throws Exception {
+    follow(ToleranceLevel.HIGH);
+    for (String request :
+        List.of("/kv/a", "/health", "/metrics", "/kv/a " + new HttpGateway().tokenOption())) {
+      assertThat(curl(request).status()).as(request).isEqualTo(401);
+    }
+    assertThat(sent).isEmpty();
+    assertThat(Programs.curl(http.curlLine().orElseThrow()).status()).isEqualTo(204);
+  }
+
+  @Test
+  void portInUseIsUserError() {
+    String port = String.valueOf(port());
+    for (CommandRun run :
+        List.of(CommandRun.of("--http", port), CommandRun.of("serve", "--http", port))) {
+      assertThat(run.code()).isEqualTo(2);
+      assertThat(run.output()).hasLineCount(1).contains("Port " + port + " cannot be opened");
+    }
+  }
+
+  @Test
+  void histogramIncludesUpperBounds() {
+    var histogram =
+        Metrics.histogram(Labels.EMPTY, new Latencies(Map.of(25L, 2L, 26L, 1L, 11_000L, 1L)));
+    assertThat(histogram.getSum()).isEqualTo(11.076);
+    assertThat(
+            histogram.getClassicBuckets().stream()
+                .filter(each -> each.getCount() > 0)
+                .map(ClassicHistogramBucket::getUpperBound))
+        .containsExactly(0.025, 0.05, Double.POSITIVE_INFINITY);
+  }
+
+  @Test
+  void leaderChangesOutliveTimeline() {
+    LeaderChangeCounter counter = new LeaderChangeCounter();
+    TimelineView timeline = TimelineView.NONE;
+    long at = 0;
+    for (int term = 1; term <= TimelineView.INTERVALS; term++) {
+      for (boolean ready : List.of(false, true)) {
+        at++;
+        timeline =
+            TimelineReducer.updateLanes(
+                timeline, List.of(), new LeadershipSpan(NodeId.of(1), term, ready), at, at);
+      }
+      if (term % 1_000 == 1) {
+        assertThat(counter.count(timeline)).isEqualTo(term - 1);
+      }
+    }
+  }
+}

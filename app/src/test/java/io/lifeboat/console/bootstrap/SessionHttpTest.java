@@ -1,0 +1,40 @@
+package io.lifeboat.console.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.http.HttpGateway;
+import io.lifeboat.console.application.http.Programs;
+import io.lifeboat.console.application.training.drill.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillCluster;
+import io.lifeboat.console.application.training.drill.Workplace;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class SessionHttpTest {
+  @Test
+  void drillThatHidesClusterRefusesEveryPath() throws Exception {
+    Set<Boolean> seen = new HashSet<>();
+    try (HttpGateway http = new HttpGateway()) {
+      assertThat(http.open(0)).isEmpty();
+      for (String name : BuiltInDrills.WITH_ETCD) {
+        Drill drill = BuiltInDrills.load(name);
+        Cluster cluster = new EmbeddedCluster(DrillCluster.config(drill, 1).orElseThrow());
+        try (Session session = Session.of(cluster, null, drill, 1)) {
+          session.serveHttp(http);
+          boolean hides = session.drill().view().workplace() == Workplace.TERMINAL_ONLY;
+          seen.add(hides);
+          for (String path : List.of("/health", "/metrics", "/kv/a")) {
+            Programs.Reply reply = Programs.curl("curl " + http.url().orElseThrow() + path);
+            assertThat(reply.status()).as(path).isIn(hides ? List.of(403) : List.of(200, 503));
+          }
+        }
+      }
+    }
+    assertThat(seen).hasSize(2);
+  }
+}
