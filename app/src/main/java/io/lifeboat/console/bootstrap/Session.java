@@ -152,7 +152,12 @@ final class Session implements AutoCloseable {
         cluster instanceof ClientPort local
             ? local
             : ClientPort.unavailable(Explanation.CLUSTER_NOT_RUNNING.of());
-    return led == null ? port : led.exercise().traineeClients(port);
+    if (led != null) {
+      return led.exercise().traineeClients(port);
+    }
+    ClientPort held = ClientPort.unavailable(Explanation.EXERCISE_ON_HOLD.of());
+    return request ->
+        (terminalRestriction() == TerminalService.Restriction.ON_HOLD ? held : port).send(request);
   }
 
   /** Whether this is the user's own cluster, rather than a drill, exercise or demonstration. */

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.client.ClientAnswer;
+import io.lifeboat.cluster.client.ClientRequest;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand.HotKey;
 import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
 import io.lifeboat.cluster.command.OperatorCommand.ClientRead;
@@ -13,6 +16,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.OpenFileRules;
@@ -135,6 +139,10 @@ class SessionManagerTest {
           .singleElement()
           .asString()
           .contains("on hold");
+      assertThat(session.clients().send(new ClientRequest.Get("price", RequestPriority.NORMAL)))
+          .isCompletedWithValue(
+              new ClientAnswer.Refused(
+                  ClientAnswer.Cause.UNAVAILABLE, Explanation.EXERCISE_ON_HOLD.of()));
     }
   }
 

@@ -116,6 +116,7 @@ final class ClusterRules {
   private static String[] portAndValues(String root) {
     return new String[] {
       root,
+      root + ".client",
       root + ".model..",
       root + ".quorum..",
       root + ".command..",

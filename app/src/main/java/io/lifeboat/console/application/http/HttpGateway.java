@@ -130,10 +130,13 @@ public final class HttpGateway implements AutoCloseable {
     return "-H \"Authorization: Bearer " + guard.token() + "\"";
   }
 
-  /** A write that works at the present tolerance level; empty while the port is closed. */
+  /**
+   * A write that works at the present tolerance level, and spoils no drill's key; empty while the
+   * port is closed.
+   */
   public Optional<String> curlLine() {
     String token = needsToken() ? " " + tokenOption() : "";
-    return url().map(url -> "curl -i -X PUT -d 100 " + url + KeyRequests.PATH + "price" + token);
+    return url().map(url -> "curl -i -X PUT -d world " + url + KeyRequests.PATH + "hello" + token);
   }
 
   /** Closes the port and its connections. It can be opened again. */

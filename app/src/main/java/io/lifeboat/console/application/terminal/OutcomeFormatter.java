@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.RequestOutcomes;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.StaleAnswer;
 import io.lifeboat.console.application.state.narration.Wording;
@@ -40,7 +41,7 @@ record OutcomeFormatter(ConsoleState state, Messages messages) {
   private TerminalReply formatOne(Command command, Outcome outcome) {
     ReadAnswer answer = ReadAnswer.of(outcome);
     if (answer == null) {
-      return describe(command, outcome);
+      return describe(command, RequestOutcomes.explain(command, outcome, state));
     }
     return switch (command) {
       case OperatorCommand.ClientWrite write ->
