@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RetryMode;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -197,13 +198,24 @@ public sealed interface NemesisCommand extends Command {
   /**
    * Limits the cluster to {@value #CAPACITY} requests a second, and offers this multiple of it in
    * place of the workload. It replaces an earlier overload.
+   *
+   * @param retries makes the clients give up an attempt after a second; null for patient clients
    */
   @JsonTypeName("overload")
-  record Overload(double factor, long durationMs) implements Inject {
+  record Overload(
+      double factor,
+      long durationMs,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RetryMode retries)
+      implements Inject {
     public static final int CAPACITY = 300;
     public static final double MIN_FACTOR = 0.5;
     public static final double DEFAULT_FACTOR = 2;
     public static final double MAX_FACTOR = 4;
+
+    /** An overload by patient clients. */
+    public Overload(double factor, long durationMs) {
+      this(factor, durationMs, null);
+    }
 
     public int requestsPerSecond() {
       return (int) Math.round(factor * CAPACITY);

@@ -45,6 +45,10 @@ public sealed interface OperationResult {
   /** The operation may or may not have taken effect. */
   record NotKnown(Phrase why) implements OperationResult {}
 
+  default boolean isServed() {
+    return this instanceof Ok || this instanceof Stale;
+  }
+
   default boolean isRefusedByStore() {
     return this instanceof Fail fail && fail.reason() == Reason.REFUSED_BY_STORE;
   }

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.LegacySentences;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.AttemptFigures;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.CertificateInfo;
@@ -1116,6 +1117,7 @@ public sealed interface Fact {
    * @param retries how many retries were sent in the period
    * @param retryBudget how many retries are left until new requests arrive
    * @param requests the news for the clients' account; null in older recordings
+   * @param attempts null without impatient clients
    */
   @JsonTypeName("gateway-figures")
   record GatewayFigures(
@@ -1127,7 +1129,8 @@ public sealed interface Fact {
       int inFlightLimit,
       long retries,
       int retryBudget,
-      @Nullable List<DueRequests> requests)
+      @Nullable List<DueRequests> requests,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable AttemptFigures attempts)
       implements Level {
     public GatewayFigures {
       classes = List.copyOf(classes);
@@ -1154,6 +1157,7 @@ public sealed interface Fact {
           inFlightLimit,
           retries,
           retryBudget,
+          null,
           null);
     }
 

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.engine.OperationResult.Reason;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.gateway.DueRequestCounter.OpenRequest;
+import io.lifeboat.cluster.model.AttemptFigures;
 import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.NodeId;
@@ -17,14 +18,13 @@ import io.lifeboat.cluster.model.PriorityFigures;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.cluster.model.Treatment;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import org.HdrHistogram.Histogram;
-import org.HdrHistogram.Recorder;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,27 +39,20 @@ public final class Gateway {
   public static final int MAX_BACKLOG = 4_096;
 
   private static final String OBSERVER = NodeId.CLIENT.value();
-  private static final long HIGHEST_MICROS = 120_000_000L;
 
   private final FactSink facts;
   private final long timeoutMs;
   private final AvailabilityMonitor availability;
 
-  private final Recorder latencies = new Recorder(1, HIGHEST_MICROS, 2);
-  private @Nullable Histogram reused;
-  private long acknowledgedReads;
-  private long acknowledgedWrites;
-  private long refused;
-  private long failed;
-  private long notKnown;
+  private final OutcomeCounter operations = new OutcomeCounter();
   private int inFlight;
   private long lastReportMicros;
-  private boolean idleReported;
 
   private final Sessions direct;
   private final RequestDispatcher dispatcher;
   private final StaleReads replicas;
   private final CapacityLimit capacity;
+  private final ImpatientClients impatient;
   private final Breaker breaker;
   private final WaitingRequests holding;
   private final RequestClassCounters counts = new RequestClassCounters();
@@ -73,13 +66,6 @@ public final class Gateway {
   private long retriesTold;
 
   private long acknowledgedTerm;
-  private Fact.ClientTally earlierPeriods = new Fact.ClientTally(0, 0, 0, 0);
-
-  /**
-   * Grouped by the highest term whose leader had acknowledged a write when the operations started.
-   */
-  private final Map<Long, Unanswered> unanswered = new TreeMap<>();
-
   private long wokeMicros;
   private long awakeMicros;
   private long leaderSinceMicros;
@@ -88,6 +74,12 @@ public final class Gateway {
   @FunctionalInterface
   public interface Sessions {
     CompletableFuture<OperationResult> submit(Operation operation, long timeoutMs);
+  }
+
+  /** Sends a request once. */
+  @FunctionalInterface
+  public interface Attempt {
+    CompletableFuture<OperationResult> send();
   }
 
   /** Reads from the replicas, which may be behind. */
@@ -130,6 +122,7 @@ public final class Gateway {
         new Breaker(clocks.wall(), view -> facts.offer(OBSERVER, new Fact.BreakerChanged(view)));
     this.holding = new WaitingRequests(WaitingRequests.PATIENCE_MS, clocks.nanos());
     this.capacity = new CapacityLimit(sessions, timer, clocks.nanos());
+    this.impatient = new ImpatientClients(timer, clocks.nanos());
     this.direct = withLatencyMeasurement(capacity);
     this.replicas = read -> SafeCalls.call(() -> replicas.read(read));
     this.dispatcher =
@@ -220,6 +213,15 @@ public final class Gateway {
     capacity.set(requestsPerSecond);
   }
 
+  /** Makes the load's clients impatient; null makes them wait for every answer. */
+  public void setClientRetries(@Nullable RetryMode mode) {
+    impatient.setMode(mode);
+  }
+
+  public boolean hasImpatientClients() {
+    return impatient.isActive();
+  }
+
   /** Whether requests wait here in the order of their priority. */
   public boolean isPrioritizing() {
     return prioritizes;
@@ -246,6 +248,32 @@ public final class Gateway {
   /** Submits an operation that was due this long ago. */
   public CompletableFuture<OperationResult> submit(
       RequestClass request, Operation operation, long lateMicros) {
+    return admit(request, operation, lateMicros, decision -> forward(request, operation, decision));
+  }
+
+  /**
+   * Submits a request of the load. It counts once, however many attempts its client makes.
+   *
+   * @param watcher wraps each attempt, and sees how it ends even if its client has abandoned it
+   */
+  public CompletableFuture<OperationResult> submitFromLoad(
+      RequestClass request, Operation operation, long lateMicros, UnaryOperator<Attempt> watcher) {
+    if (!impatient.isActive()) {
+      return watcher.apply(() -> submit(request, operation, lateMicros)).send();
+    }
+    Attempt attempt =
+        () ->
+            forward(request, operation, rules.admissionDecision(request))
+                .whenComplete((result, _) -> noteFirstWrite(operation, result));
+    return admit(request, operation, lateMicros, _ -> impatient.request(watcher.apply(attempt)));
+  }
+
+  /** Counts a request and its outcome, and sends it unless it is refused. */
+  private CompletableFuture<OperationResult> admit(
+      RequestClass request,
+      Operation operation,
+      long lateMicros,
+      Function<Decision, CompletableFuture<OperationResult>> send) {
     long startMicros = facts.nowMicros();
     GatewayRules now = rules;
     Decision decision = now.admissionDecision(request);
@@ -257,7 +285,7 @@ public final class Gateway {
       open = dueRequests.recordArrival(request, lateMicros);
       OperationResult.Fail refusal = refusal(decision, operation);
       if (refusal != null) {
-        refused++;
+        operations.record(operation, refusal, startMicros, startMicros, servedTerm);
         counts.recordResult(request, refusal, 0);
         dueRequests.recordResult(open, refusal);
         return CompletableFuture.completedFuture(refusal);
@@ -268,12 +296,20 @@ public final class Gateway {
       inFlight++;
       availability.onRequest(startMicros);
     }
-    CompletableFuture<OperationResult> answer =
-        decision.treatment() == Treatment.QUEUED
-            ? holding.hold(request, operation)
-            : serve(request, operation);
-    return answer.whenComplete(
-        (result, error) -> onCompleted(open, operation, startMicros, servedTerm, result));
+    return send.apply(decision)
+        .whenComplete(
+            (result, error) -> onCompleted(open, operation, startMicros, servedTerm, result));
+  }
+
+  private CompletableFuture<OperationResult> forward(
+      RequestClass request, Operation operation, Decision decision) {
+    OperationResult.Fail refusal = refusal(decision, operation);
+    if (refusal != null) {
+      return CompletableFuture.completedFuture(refusal);
+    }
+    return decision.treatment() == Treatment.QUEUED
+        ? holding.hold(request, operation)
+        : serve(request, operation);
   }
 
   /** Counts a request that was due this long ago, and that its client has skipped. */
@@ -373,24 +409,11 @@ public final class Gateway {
     long now = facts.nowMicros();
     counts.recordResult(open.request(), result, now - startMicros);
     dueRequests.recordResult(open, result);
-    switch (result) {
-      case OperationResult.Ok ok -> onAcknowledged(operation, startMicros, ok);
-      case OperationResult.Stale _ -> recordResponse(startMicros);
-      case OperationResult.Fail fail -> {
-        if (isRefusal(fail)) {
-          refused++;
-        } else {
-          failed++;
-        }
-      }
-      case OperationResult.NotKnown unknown -> {
-        notKnown++;
-        unanswered.merge(servedTerm, new Unanswered(1, startMicros, startMicros), Unanswered::plus);
-      }
-    }
-    boolean served =
-        result instanceof OperationResult.Ok || result instanceof OperationResult.Stale;
-    if (inFlight == 0 && !served) {
+    noteFirstWrite(operation, result);
+    operations.record(operation, result, startMicros, now, servedTerm);
+    if (result.isServed()) {
+      availability.onServed(now, inFlight > 0);
+    } else if (inFlight == 0) {
       availability.onIdle(now);
     } else if (result.isRefusedByStore()) {
       availability.onRefusedByStore(now);
@@ -402,28 +425,15 @@ public final class Gateway {
     acknowledgedTerm = 0;
   }
 
-  private void onAcknowledged(Operation operation, long startMicros, OperationResult.Ok ok) {
-    if (operation.isWrite()) {
-      if (ok.term() > acknowledgedTerm) {
-        acknowledgedTerm = ok.term();
-        reportTally();
-        facts.offer(OBSERVER, new Fact.FirstWriteAcknowledged(ok.leader(), ok.term()));
-      }
-      acknowledgedWrites++;
-      recordResponse(startMicros, facts.nowMicros());
-    } else {
-      recordResponse(startMicros);
+  /** A write ends a failover even if its client no longer waits for it. */
+  private synchronized void noteFirstWrite(Operation operation, OperationResult result) {
+    if (operation.isWrite()
+        && result instanceof OperationResult.Ok ok
+        && ok.term() > acknowledgedTerm) {
+      acknowledgedTerm = ok.term();
+      reportTally();
+      facts.offer(OBSERVER, new Fact.FirstWriteAcknowledged(ok.leader(), ok.term()));
     }
-  }
-
-  private void recordResponse(long startMicros) {
-    acknowledgedReads++;
-    recordResponse(startMicros, facts.nowMicros());
-  }
-
-  private void recordResponse(long startMicros, long now) {
-    latencies.recordValue(Math.clamp(now - startMicros, 1, HIGHEST_MICROS));
-    availability.onServed(now, inFlight > 0);
   }
 
   /** Ends requests that waited too long. Call it every few tens of milliseconds. */
@@ -486,15 +496,7 @@ public final class Gateway {
 
   /** Reports how all operations ended so far, for a count that starts or ends at this moment. */
   public synchronized void reportTally() {
-    facts.offer(OBSERVER, currentTally());
-  }
-
-  private Fact.ClientTally currentTally() {
-    return new Fact.ClientTally(
-        earlierPeriods.acknowledged() + acknowledgedReads + acknowledgedWrites,
-        earlierPeriods.refused() + refused,
-        earlierPeriods.failed() + failed,
-        earlierPeriods.notKnown() + notKnown);
+    facts.offer(OBSERVER, operations.currentTally());
   }
 
   /**
@@ -507,43 +509,16 @@ public final class Gateway {
     long periodMs = Math.max(1, (now - lastReportMicros) / 1_000);
     lastReportMicros = now;
     reportClasses(periodMs);
-    boolean idle =
-        acknowledgedReads + acknowledgedWrites + refused + failed + notKnown + inFlight == 0;
-    if (idle && idleReported) {
-      return;
-    }
-    idleReported = idle;
-    Histogram interval = latencies.getIntervalHistogram(reused);
-    reused = interval;
-    facts.offer(
-        OBSERVER,
-        new Fact.ClientOperations(
-            periodMs,
-            acknowledgedReads,
-            acknowledgedWrites,
-            refused,
-            failed,
-            notKnown,
-            inFlight,
-            interval.getTotalCount() == 0 ? 0 : interval.getValueAtPercentile(50),
-            interval.getTotalCount() == 0 ? 0 : interval.getValueAtPercentile(99),
-            interval.getTotalCount() == 0 ? 0 : interval.getMaxValue()));
-    earlierPeriods = currentTally();
-    facts.offer(OBSERVER, earlierPeriods);
-    unanswered.values().forEach(group -> facts.offer(OBSERVER, group.asFact()));
-    unanswered.clear();
-    acknowledgedReads = 0;
-    acknowledgedWrites = 0;
-    refused = 0;
-    failed = 0;
-    notKnown = 0;
+    operations.report(
+        periodMs, inFlight, impatient.isActive(), fact -> facts.offer(OBSERVER, fact));
   }
 
   private void reportClasses(long periodMs) {
     List<ClassFigures> classes = counts.drain();
     List<PriorityFigures> priorities = counts.drainPriorities(this::waitingCount);
     List<DueRequests> requests = dueRequests.drain();
-    boolean quiet = classes.isEmpty() && requests.isEmpty() && inFlight == 0;
+    AttemptFigures attempts = impatient.drain();
+    boolean quiet = attempts == null && classes.isEmpty() && requests.isEmpty() && inFlight == 0;
     if (quiet && quietReported) {
       return;
     }
@@ -562,20 +537,7 @@ public final class Gateway {
             prioritizes ? RequestDispatcher.IN_FLIGHT : 0,
             retried,
             budget.remaining(),
-            requests));
-  }
-
-  /** Operations without an answer that started under one leader, or while there was none. */
-  private record Unanswered(long count, long firstStartedMicros, long lastStartedMicros) {
-    Unanswered plus(Unanswered other) {
-      return new Unanswered(
-          count + other.count,
-          Math.min(firstStartedMicros, other.firstStartedMicros),
-          Math.max(lastStartedMicros, other.lastStartedMicros));
-    }
-
-    Fact asFact() {
-      return new Fact.OperationsNotKnown(count, firstStartedMicros, lastStartedMicros);
-    }
+            requests,
+            attempts));
   }
 }

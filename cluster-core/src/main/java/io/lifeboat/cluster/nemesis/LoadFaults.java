@@ -51,6 +51,7 @@ public final class LoadFaults {
       strains.remove(earlier.id());
       faults.markCompleted(earlier.id(), null, id);
     }
+    gateway.setClientRetries(command.retries());
     return injectLoad(
         id,
         FaultKind.OVERLOAD,
@@ -81,6 +82,9 @@ public final class LoadFaults {
     int extra = strains.values().stream().mapToInt(ExtraLoad::extraPerSecond).sum();
     int hot = strains.values().stream().mapToInt(ExtraLoad::hotPercent).max().orElse(0);
     int overload = strains.values().stream().mapToInt(ExtraLoad::overloadPerSecond).sum();
+    if (overload == 0) {
+      gateway.setClientRetries(null);
+    }
     gateway.limitCapacity(overload > 0 ? NemesisCommand.Overload.CAPACITY : 0);
     workload.setExtraLoad(
         new ExtraLoad(Math.min(extra, NemesisCommand.LoadBurst.MAX_RATE), hot, overload));

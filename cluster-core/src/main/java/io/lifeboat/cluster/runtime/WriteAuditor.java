@@ -47,6 +47,7 @@ record WriteAuditor(
    * operations take longer than the limit, because the result would prove nothing.
    */
   CompletableFuture<WriteAudit> audit() {
+    workload.stopIfSwitchedOff();
     CompletableFuture<WriteAudit> result = new CompletableFuture<>();
     outside.pause();
     awaitQuiescence(System.nanoTime() / 1_000 + quietLimitMs * 1_000, result);

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.FileError;
@@ -37,6 +38,7 @@ public final class StepKinds {
   private static final String AWAIT_RECOVERY = "await-recovery";
   private static final String EXPECT_VALUE = "expectValue";
   private static final String KEY = "key";
+  private static final String RETRIES = "retries";
   private static final String PRIORITY = "priority";
   private static final int MAX_KEY_CHARS = 256;
   private static final int MAX_VALUE_CHARS = 65_536;
@@ -81,6 +83,11 @@ public final class StepKinds {
           DescribedSteps.of(command)
               .checking(
                   (step, _) -> step.value(Arguments.DURATION, FileError.NUMBER_FOR_BURST.of()));
+      case OVERLOAD ->
+          DescribedSteps.of(
+              command,
+              RETRIES,
+              step -> step.has(RETRIES) ? step.constant(RETRIES, RetryMode.class) : null);
       case WORKLOAD -> Kind.fixed(ScenarioParser.WORKLOAD_FIELDS, StepKinds::parseWorkload);
       case CLIENT_WRITE -> Kind.fixed(List.of(KEY, "value", PRIORITY), StepKinds::parseWrite);
       case CLIENT_READ ->

@@ -43,6 +43,9 @@ public final class WorkloadGenerator {
   /** Without batch requests, twice the capacity fits, and leaves a little for some of them. */
   private static final RequestMix OVERLOAD_MIX = new RequestMix(15, 55, 15, 5);
 
+  /** Local reads would bypass the queue, and make a service in a retry storm look available. */
+  private static final RequestMix IMPATIENT_MIX = new RequestMix(15, 55, 15, 0);
+
   private static final int OVERLOAD_WRITE_PERCENT = 40;
 
   /** The hot key, while there is one. It is always the same. */
@@ -55,6 +58,7 @@ public final class WorkloadGenerator {
   private final LongSupplier runningMicros;
   private final Random random;
   private final String keyPrefix;
+  private final AtomicInteger openRequests = new AtomicInteger();
   private final AtomicInteger inFlight = new AtomicInteger();
 
   private WorkloadSettings settings;
@@ -196,6 +200,13 @@ public final class WorkloadGenerator {
     cancelTick();
   }
 
+  /** Also stops what faults add to a load that is off, because an audit needs the writes to end. */
+  public synchronized void stopIfSwitchedOff() {
+    if (!settings.enabled()) {
+      stop();
+    }
+  }
+
   private void cancelTick() {
     if (ticking != null) {
       ticking.cancel(false);
@@ -216,9 +227,9 @@ public final class WorkloadGenerator {
     restart();
   }
 
-  /** The number of open operations. */
+  /** The number of open attempts, or of open requests if more of those wait for a retry. */
   public int inFlight() {
-    return inFlight.get();
+    return Math.max(inFlight.get(), openRequests.get());
   }
 
   private synchronized void tick() {
@@ -239,7 +250,7 @@ public final class WorkloadGenerator {
 
   private void issue(long lateMicros, boolean missed) {
     boolean extra = strain.extraPerSecond() > 0 && random.nextInt(rate()) < strain.extraPerSecond();
-    RequestMix mix = isOverload() ? OVERLOAD_MIX : settings.classes();
+    RequestMix mix = mix();
     boolean allNormal = mix.criticalPercent() + mix.batchPercent() == 0;
     RequestPriority priority = randomPriority(extra && allNormal ? BURST_PRIORITIES : mix);
     if (missed || held || inFlight.get() >= inFlightLimit(priority)) {
@@ -256,34 +267,46 @@ public final class WorkloadGenerator {
     String key = keyPrefix + (hot ? HOT_KEY : random.nextInt(settings.keys()));
     boolean write =
         random.nextInt(100) < (isOverload() ? OVERLOAD_WRITE_PERCENT : settings.writePercent());
-    inFlight.incrementAndGet();
-    if (write) {
-      String value = nextValue();
-      submit(
-              new RequestClass(RequestKind.WRITE, priority),
-              new Operation.Put(key, value),
-              lateMicros)
-          .whenComplete(
-              (result, error) -> {
-                ledger.recordWrite(key, value, result);
-                inFlight.decrementAndGet();
-              });
-    } else {
-      RequestKind kind = randomReadKind(mix);
-      Operation read =
-          kind == RequestKind.SCAN ? new Operation.Scan(keyPrefix) : new Operation.Get(key);
-      OptionalLong restores = ledger.settledRestores();
-      long floor = ledger.acknowledgedRevision(key);
-      submit(new RequestClass(kind, priority), read, lateMicros)
-          .whenComplete(
-              (result, error) -> {
-                if (read instanceof Operation.Get) {
-                  // A read that has waited through a restore need not see what that has replaced.
-                  ledger.recordRead(ledger.settledRestores().equals(restores) ? floor : 0, result);
-                }
-                inFlight.decrementAndGet();
-              });
+    RequestKind kind = write ? RequestKind.WRITE : randomReadKind(mix);
+    Operation operation =
+        switch (kind) {
+          case WRITE -> new Operation.Put(key, nextValue());
+          case SCAN -> new Operation.Scan(keyPrefix);
+          default -> new Operation.Get(key);
+        };
+    openRequests.incrementAndGet();
+    var _ =
+        gateway
+            .submitFromLoad(
+                new RequestClass(kind, priority),
+                operation,
+                lateMicros,
+                attempt -> () -> sendChecked(operation, attempt))
+            .whenComplete((_, _) -> openRequests.decrementAndGet());
+  }
+
+  /** For the checks each attempt is an operation, because each can take effect. */
+  private synchronized CompletableFuture<OperationResult> sendChecked(
+      Operation operation, Gateway.Attempt attempt) {
+    if (held || !running) {
+      return CompletableFuture.completedFuture(
+          new OperationResult.Fail(OperationResult.Reason.CLOSED));
     }
+    OptionalLong restores = ledger.settledRestores();
+    long floor = ledger.acknowledgedRevision(operation.key());
+    inFlight.incrementAndGet();
+    return recorder
+        .track(CLIENT, operation, attempt::send)
+        .whenComplete(
+            (result, error) -> {
+              if (operation instanceof Operation.Put(String key, String value)) {
+                ledger.recordWrite(key, value, result);
+              } else if (operation instanceof Operation.Get) {
+                // A read that has waited through a restore need not see what that has replaced.
+                ledger.recordRead(ledger.settledRestores().equals(restores) ? floor : 0, result);
+              }
+              inFlight.decrementAndGet();
+            });
   }
 
   /**
@@ -298,9 +321,11 @@ public final class WorkloadGenerator {
     return IN_FLIGHT_LIMIT + (reserved ? Gateway.CRITICAL_RESERVE : 0);
   }
 
-  private CompletableFuture<OperationResult> submit(
-      RequestClass request, Operation operation, long lateMicros) {
-    return recorder.track(CLIENT, operation, () -> gateway.submit(request, operation, lateMicros));
+  private RequestMix mix() {
+    if (!isOverload()) {
+      return settings.classes();
+    }
+    return gateway.hasImpatientClients() ? IMPATIENT_MIX : OVERLOAD_MIX;
   }
 
   private RequestPriority randomPriority(RequestMix mix) {

@@ -373,7 +373,9 @@ class OraclesTest {
         new RequestCounts(10, 10 - refused - notKnown, 0, refused, 0, notKnown, 0);
     for (int slot = 0; slot < 4 * seconds; slot++) {
       DueRequests due = new DueRequests(now() / 1_000, priority, counts, Latencies.NONE);
-      add(new Fact.GatewayFigures(250, List.of(), List.of(), CLOSED, 0, 0, 0, 0, List.of(due)));
+      add(
+          new Fact.GatewayFigures(
+              250, List.of(), List.of(), CLOSED, 0, 0, 0, 0, List.of(due), null));
     }
   }
 
@@ -403,7 +405,9 @@ class OraclesTest {
   }
 
   private void report(ClassFigures... classes) {
-    add(new Fact.GatewayFigures(250, List.of(classes), List.of(), CLOSED, 0, 0, 0, 0, List.of()));
+    add(
+        new Fact.GatewayFigures(
+            250, List.of(classes), List.of(), CLOSED, 0, 0, 0, 0, List.of(), null));
   }
 
   private void startRebuild(NodeId node) {

@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,7 @@ class WriteAuditorTest {
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final List<CompletableFuture<OperationResult>> underWay = new CopyOnWriteArrayList<>();
   private final OutsideWrites outside = new OutsideWrites();
+  private final AtomicLong skippedMicros = new AtomicLong();
   private final WriteLedger writes = new WriteLedger();
   private final WorkloadGenerator workload =
       new WorkloadGenerator(
@@ -45,7 +47,7 @@ class WriteAuditorTest {
           writes,
           new OperationRecorder(() -> System.nanoTime() / 1_000, "k", true),
           timer,
-          () -> System.nanoTime() / 1_000,
+          () -> System.nanoTime() / 1_000 + skippedMicros.get(),
           WRITES,
           1,
           "k");
@@ -119,5 +121,19 @@ class WriteAuditorTest {
     public long nowMicros() {
       return System.nanoTime() / 1_000;
     }
+  }
+
+  @Test
+  void auditStopsLoadOfEndlessFault() {
+    workload.setBatched(true);
+    workload.apply(WRITES.withEnabled(false));
+    workload.setExtraLoad(new WorkloadGenerator.ExtraLoad(0, 0, 100));
+
+    var _ =
+        new WriteAuditor(WriteAuditorTest::readNothing, workload, outside, writes, timer).audit();
+    skippedMicros.set(1_000_000);
+    workload.sendBatch();
+
+    assertThat(underWay).isEmpty();
   }
 }

@@ -174,7 +174,8 @@ public final class Facts {
               0,
               0,
               0,
-              List.of(due)));
+              List.of(due),
+              null));
     }
     return this;
   }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.AttemptFigures;
 import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.PriorityFigures;
@@ -53,7 +54,10 @@ final class GatewayFiguresMerger {
         later.inFlightLimit(),
         earlier.retries() + later.retries(),
         later.retryBudget(),
-        before == null || after == null ? null : sum(before, after));
+        before == null || after == null ? null : sum(before, after),
+        Stream.concat(Stream.ofNullable(earlier.attempts()), Stream.ofNullable(later.attempts()))
+            .reduce(AttemptFigures::plus)
+            .orElse(null));
   }
 
   /** Beyond the limit, requests go to the last slot of their priority, so that none is lost. */

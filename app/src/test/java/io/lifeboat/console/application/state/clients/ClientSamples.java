@@ -43,7 +43,8 @@ public final class ClientSamples {
         0,
         0,
         0,
-        List.of(due));
+        List.of(due),
+        null);
   }
 
   /** Lets so many seconds pass, each with these requests. */
