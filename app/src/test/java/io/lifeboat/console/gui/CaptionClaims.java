@@ -54,6 +54,10 @@ final class CaptionClaims {
           .and(
               traffic(
                   now -> now.total().refused() == 0 && now.of(RequestPriority.BATCH).served() > 0));
+  private static final Predicate<ConsoleState> ALL_SERVED =
+      WHOLE.and(traffic(now -> now.total().served() > 0 && now.total().timedOut() == 0));
+  private static final Predicate<ConsoleState> STORM =
+      WHOLE.and(traffic(now -> now.retryFactor() > 3 && now.total().served() == 0));
   private static final Predicate<ConsoleState> ONE_LEADER =
       LED.and(state -> state.nodes().stream().noneMatch(NodeView::staleLeader));
   private static final Predicate<ConsoleState> HOLES =
@@ -115,6 +119,18 @@ final class CaptionClaims {
               STOPPED.and(
                   traffic(now -> now.sum(each -> each.kind() == RequestKind.WRITE).refused() > 0)),
               WHOLE.and(SERVED)),
+          "retry-storm",
+          List.of(
+              ALL_SERVED,
+              ALL_SERVED,
+              ALL_SERVED,
+              ALL_SERVED,
+              STORM,
+              STORM,
+              STORM,
+              ALL_SERVED,
+              STORM,
+              ALL_SERVED),
           "paxos",
           List.of(
               WHOLE,

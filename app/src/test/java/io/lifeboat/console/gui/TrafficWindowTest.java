@@ -230,7 +230,9 @@ class TrafficWindowTest extends GuiTest {
     press(KeyCode.RIGHT);
     await(
         "more load",
-        () -> state().overloadFactor().equals(Optional.of(2.5)) && state().faults().size() == 1);
+        () ->
+            state().overload().map(NemesisCommand.Overload::factor).equals(Optional.of(2.5))
+                && state().faults().size() == 1);
     press(KeyCode.HOME);
     await(
         "the usual load", () -> state().faults().isEmpty() && textOf("status-state").equals("Up"));

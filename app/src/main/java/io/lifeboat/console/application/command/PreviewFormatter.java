@@ -184,9 +184,7 @@ final class PreviewFormatter {
               Duration.ofMillis(c.periodMs()),
               Duration.ofMillis(state.electionTimeoutMs()),
               Duration.ofMillis(2L * state.electionTimeoutMs()));
-      case NemesisCommand.Overload c ->
-          Text.of(
-              CommandMsg.PREVIEW_OVERLOAD, NemesisCommand.Overload.CAPACITY, c.requestsPerSecond());
+      case NemesisCommand.Overload c -> describeOverload(c);
       case NemesisCommand.LoadBurst c ->
           state.workload().enabled()
               ? Text.of(
@@ -315,5 +313,19 @@ final class PreviewFormatter {
         CommandMsg.PREVIEW_REVERT_OF,
         fault.id(),
         FaultKindNames.noun(fault.kind(), fault.targets()));
+  }
+
+  private static Text describeOverload(NemesisCommand.Overload load) {
+    Text limit =
+        Text.of(
+            CommandMsg.PREVIEW_OVERLOAD,
+            NemesisCommand.Overload.CAPACITY,
+            load.requestsPerSecond());
+    return switch (load.retries()) {
+      case null -> limit;
+      case NONE -> joinSentences(limit, Text.of(CommandMsg.IMPATIENT_NONE));
+      case EAGER -> joinSentences(limit, Text.of(CommandMsg.IMPATIENT_EAGER));
+      case BUDGET -> joinSentences(limit, Text.of(CommandMsg.IMPATIENT_BUDGET));
+    };
   }
 }

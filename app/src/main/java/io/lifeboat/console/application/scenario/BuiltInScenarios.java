@@ -41,6 +41,7 @@ public final class BuiltInScenarios {
           "slow-client",
           "burst-on-a-hot-key",
           "overload",
+          "retry-storm",
           "reads-without-leader",
           "two-leaders",
           "two-leaders-guarded",

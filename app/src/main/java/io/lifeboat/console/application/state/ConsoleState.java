@@ -203,12 +203,12 @@ public record ConsoleState(
         .findFirst();
   }
 
-  /** The factor of the visible overload, as long as its command is in the log. */
-  public Optional<Double> overloadFactor() {
+  /** The command of the visible overload, as long as it is in the log. */
+  public Optional<NemesisCommand.Overload> overload() {
     return ledger()
         .overload()
         .flatMap(this::commandOf)
-        .map(command -> command instanceof NemesisCommand.Overload c ? c.factor() : null);
+        .map(command -> command instanceof NemesisCommand.Overload c ? c : null);
   }
 
   /** Whether requests are deliberately given up, or wait in a long queue. */

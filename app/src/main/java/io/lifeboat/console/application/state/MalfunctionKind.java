@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.KeysByName;
@@ -37,6 +38,7 @@ public enum MalfunctionKind {
   DISK_SLOW(Family.DISK, true),
   QUOTA_EXCEEDED(Family.DISK, false),
   OVERLOAD(Family.CLIENTS, false),
+  RETRY_STORM(Family.CLIENTS, false),
   SLOW_CLIENT(Family.CLIENTS, false),
   CERTIFICATE_EXPIRY(Family.IDENTITY, false),
   WRONG_CLOCK(Family.IDENTITY, true),
@@ -150,6 +152,8 @@ public enum MalfunctionKind {
           case NemesisCommand.DamageFiles _ -> FILE_DAMAGE;
           case NemesisCommand.WipeDisk _ -> DISK_WIPED;
           case NemesisCommand.SlowDisk _ -> DISK_SLOW;
+          case NemesisCommand.Overload c when c.retries() == RetryMode.EAGER && c.factor() <= 1 ->
+              RETRY_STORM;
           case NemesisCommand.LoadBurst _, NemesisCommand.Overload _ -> OVERLOAD;
           case NemesisCommand.SlowClient _ -> SLOW_CLIENT;
           case NemesisCommand.CauseHazard c ->

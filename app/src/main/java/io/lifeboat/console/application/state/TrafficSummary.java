@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.AttemptFigures;
 import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.Latencies;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *     any
  * @param waiting the requests in the queue at the end
  * @param hasLimits whether the gateway had its priority queue and its circuit breaker
+ * @param impatient null while the clients wait for every answer
  */
 public record TrafficSummary(
     Map<RequestClass, RequestRates> classes,
@@ -37,7 +40,8 @@ public record TrafficSummary(
     @Nullable Double criticalP99Ms,
     double retriesPerSecond,
     int waiting,
-    boolean hasLimits) {
+    boolean hasLimits,
+    @Nullable RetryRates impatient) {
 
   private static final long WINDOW_MICROS = 2_000_000;
 
@@ -81,14 +85,23 @@ public record TrafficSummary(
       }
     }
     Fact.GatewayFigures last = periods.getLast();
+    Optional<AttemptFigures> attempts =
+        periods.stream()
+            .flatMap(period -> Stream.ofNullable(period.attempts()))
+            .reduce(AttemptFigures::plus);
     return new TrafficSummary(
         classes,
         byPriority(periods, seconds),
         criticalP99Ms(periods),
         periods.stream().mapToLong(Fact.GatewayFigures::retries).sum() / seconds,
         last.priorities().stream().mapToInt(PriorityFigures::waiting).sum()
-            + (last.hasLimits() ? 0 : last.inFlight()),
-        last.hasLimits());
+            + (last.hasLimits()
+                ? 0
+                : last.inFlight() + attempts.map(AttemptFigures::abandoned).orElse(0)),
+        last.hasLimits(),
+        attempts
+            .map(all -> new RetryRates(all.retries() / seconds, all.late() / seconds))
+            .orElse(null));
   }
 
   private static Map<RequestPriority, RequestRates> byPriority(
@@ -146,6 +159,17 @@ public record TrafficSummary(
         .filter(each -> which.test(each.getKey()))
         .map(Map.Entry::getValue)
         .reduce(RequestRates.NONE, RequestRates::plus);
+  }
+
+  /** By how much the clients' retries multiply the load; 1 without any. */
+  public double retryFactor() {
+    double offered = total().offered();
+    return impatient == null || offered == 0 ? 1 : 1 + impatient.retries() / offered;
+  }
+
+  /** Whether retries add enough load to show in a factor with one decimal. */
+  public boolean hasRetries() {
+    return retryFactor() > 1.05;
   }
 
   /** How full the queue is, from 0 to 1. */

@@ -3,8 +3,11 @@ package io.lifeboat.console.ui.degradation;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.Overload;
+import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Boxes;
@@ -12,23 +15,40 @@ import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Tooltips;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.faults.Choice;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** Sets the factor of the overload. Its left end is the usual load, without a limit. */
+/**
+ * Sets the factor of the overload, and how its clients retry. Its left end is the usual load,
+ * without a limit.
+ */
 final class LoadSlider extends VBox {
+  /** Fits the capacity until clients retry. Choosing their retries starts this load. */
+  private static final double BUSY_FACTOR = 0.8;
+
+  private static final List<Optional<RetryMode>> MODES =
+      Stream.concat(
+              Stream.of(Optional.<RetryMode>empty()),
+              Stream.of(RetryMode.values()).map(Optional::of))
+          .toList();
+
   private final Display display;
   private final Actions actions;
   private final I18n i18n;
   private final Slider slider = new Slider(0, Overload.MAX_FACTOR, 0);
   private final Label value = Labels.plain("kit-title");
   private final Tooltip preview = Tooltips.wrapping();
+  private final Choice<Optional<RetryMode>> retries;
   private double inForce;
   private String ended = "";
 
@@ -47,7 +67,6 @@ final class LoadSlider extends VBox {
     slider.setMajorTickUnit(1);
     slider.setMinorTickCount(1);
     slider.setBlockIncrement(Overload.MIN_FACTOR);
-    slider.setSnapToTicks(true);
     slider.setShowTickMarks(true);
     slider.valueProperty().subscribe((was, is) -> onMoved());
     slider.valueChangingProperty().subscribe((was, is) -> onMoved());
@@ -56,23 +75,47 @@ final class LoadSlider extends VBox {
     slider.setShowTickLabels(true);
     slider.setLabelFormatter(Converters.of(factor -> factor == 0 ? "" : Math.round(factor) + " ×"));
     Label title = Labels.bound(i18n.bind(DegradationPanelMsg.LOAD), "kit-title");
-    Boxes.stretched(title);
-    getChildren().addAll(new HBox(title, value), slider);
+    title.setMinWidth(USE_PREF_SIZE);
+    Boxes.stretched(value);
+    retries =
+        new Choice<>(
+            "load-retries",
+            DegradationPanelMsg.LOAD_RETRIES,
+            i18n,
+            mode ->
+                mode.map(each -> DegradationFormatter.of(each).capitalised())
+                    .orElse(Text.of(DegradationPanelMsg.RETRIES_PATIENT)),
+            _ -> apply(inForce == 0 ? BUSY_FACTOR : inForce));
+    retries.show(MODES, Optional.empty());
+    getChildren().addAll(new HBox(title, value, retries), slider);
   }
 
   private double position() {
-    return Math.rint(slider.getValue() / Overload.MIN_FACTOR) * Overload.MIN_FACTOR;
+    double at = slider.getValue();
+    double tick = Math.rint(at / Overload.MIN_FACTOR) * Overload.MIN_FACTOR;
+    return Math.abs(at - BUSY_FACTOR) < Math.abs(at - tick) ? BUSY_FACTOR : tick;
   }
 
+  /** A running overload keeps its duration, because the present one was chosen for other faults. */
   private Command overload(double factor) {
-    return new Overload(factor, display.faultDurationMsProperty().get());
+    return new Overload(
+        factor,
+        display
+            .latest()
+            .overload()
+            .map(Overload::durationMs)
+            .orElse(display.faultDurationMsProperty().get()),
+        retries.getValue().orElse(null));
   }
 
   private void onMoved() {
-    if (updating || slider.isValueChanging() || position() == inForce) {
-      return;
+    if (!updating && !slider.isValueChanging() && position() != inForce) {
+      apply(position());
     }
-    inForce = position();
+  }
+
+  private void apply(double factor) {
+    inForce = factor;
     pendingUntilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
     if (inForce > 0) {
       actions.submit(overload(inForce));
@@ -95,7 +138,13 @@ final class LoadSlider extends VBox {
     Labels.setShown(this, !state.ledger().hidden());
     endOverloadIfUnwanted();
     if (!slider.isValueChanging() && System.nanoTime() - pendingUntilNanos > 0) {
-      inForce = state.ledger().overload().isEmpty() ? 0 : state.overloadFactor().orElse(inForce);
+      inForce =
+          state.ledger().overload().isEmpty()
+              ? 0
+              : state.overload().map(Overload::factor).orElse(inForce);
+      if (inForce == 0 || state.overload().isPresent()) {
+        retries.show(MODES, state.overload().map(Overload::retries));
+      }
       updating = true;
       slider.setValue(inForce);
       updating = false;
@@ -107,6 +156,7 @@ final class LoadSlider extends VBox {
             factor));
     ActionItem item = actions.item("", overload(factor == 0 ? Overload.DEFAULT_FACTOR : factor));
     slider.setDisable(!item.isPossible());
+    retries.setDisable(!item.isPossible());
     preview.setText(i18n.text(item.statusText()));
   }
 }

@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.KindNames;
 import io.lifeboat.console.application.state.narration.LinkFormatter;
@@ -75,6 +76,7 @@ public final class FaultNames {
                   KindNames.verb(c.action()));
           case FlapLeader c -> Text.of(NemesisMsg.LEDGER_FLAP, Duration.ofMillis(c.periodMs()));
           case LoadBurst c -> Text.of(NemesisMsg.LEDGER_BURST, c.operationsPerSecond());
+          case Overload c when c.retries() != null -> CommandText.of(c).name();
           case Overload c -> Text.of(NemesisMsg.LEDGER_OVERLOAD, c.factor());
           case SlowClient c -> Text.of(NemesisMsg.LEDGER_SLOW_CLIENT, LinkFormatter.of(c.effect()));
           case HotKey c -> Text.of(NemesisMsg.LEDGER_HOT_KEY, c.percent());

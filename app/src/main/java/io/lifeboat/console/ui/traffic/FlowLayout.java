@@ -17,8 +17,14 @@ record FlowLayout(double scale, List<Double> left, List<Double> right) {
   private static final double MIN_FULL_RATE = 400;
 
   static FlowLayout of(
-      List<Double> sources, List<Double> sinks, double height, double labelHeight) {
-    double scale = Math.min(fit(sources, height, labelHeight), fit(sinks, height, labelHeight));
+      List<Double> sources,
+      List<Double> sinks,
+      double height,
+      double labelHeight,
+      double maxScale) {
+    double scale =
+        Math.min(
+            maxScale, Math.min(fit(sources, height, labelHeight), fit(sinks, height, labelHeight)));
     return new FlowLayout(
         scale,
         centres(sources, scale, height, labelHeight),

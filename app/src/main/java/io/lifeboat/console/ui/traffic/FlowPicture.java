@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import javafx.css.PseudoClass;
+import javafx.geometry.Rectangle2D;
 import javafx.scene.Node;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
@@ -53,6 +54,7 @@ final class FlowPicture extends Region {
   private final List<Figure> sources = new ArrayList<>();
   private final List<Figure> sinks = new ArrayList<>();
   private final Pane chips = new Pane();
+  private final RetryLane retries;
   private @Nullable TrafficModel model;
   private @Nullable FlowLayout places;
 
@@ -70,6 +72,8 @@ final class FlowPicture extends Region {
       sinks.add(figure(each.id(), "flow-sink", each.id()));
     }
     getChildren().addAll(0, List.of(canvas, offered, outcome, gateway, chips));
+    retries = new RetryLane(i18n);
+    getChildren().addAll(retries.labels());
     setMinSize(0, 0);
     setPrefSize(0, 0);
     look.themeProperty().subscribe((was, is) -> requestLayout());
@@ -86,7 +90,8 @@ final class FlowPicture extends Region {
     model = next;
     TrafficSummary now = next.now();
     TrafficSummary before = next.before();
-    offered.setText(i18n.text(DegradationPanelMsg.FLOW_OFFERED, next.offered()));
+    offered.setText(i18n.text(next.describeOffered()));
+    retries.show(next.impatient(), now == null ? 1 : now.retryFactor());
     queue.setText(
         i18n.text(
             DegradationPanelMsg.FLOW_QUEUE,
@@ -147,15 +152,22 @@ final class FlowPicture extends Region {
       return;
     }
     double em = offered.getFont().getSize();
-    pseudoClassStateChanged(LOW, getHeight() < 5.5 * em * shown.outcomes().size());
+    double laneHeight = retries.height(getHeight(), (2.5 + 2.8 * shown.outcomes().size()) * em);
+    double height = getHeight() - laneHeight;
+    pseudoClassStateChanged(LOW, height < 5.5 * em * shown.outcomes().size());
     pseudoClassStateChanged(
-        CROWDED, shown.outcomes().contains(RequestOutcome.NOT_SENT) && getHeight() < 23 * em);
+        CROWDED,
+        (retries.isShown() || shown.outcomes().contains(RequestOutcome.NOT_SENT))
+            && height < 4.6 * em * shown.outcomes().size());
     double left = Math.rint(7 * em);
     double right = Math.rint(getWidth() - 15.5 * em);
     double top = Math.rint(gateway.prefHeight(-1) + 0.4 * em);
+    double sourceWidth = left - 0.4 * em;
+    double sinkX = right + BAR + 0.6 * em;
+    double sinkWidth = 14.9 * em - BAR;
     offered.autosize();
     outcome.autosize();
-    outcome.relocate(right + BAR + 0.6 * em, 0);
+    outcome.relocate(sinkX, 0);
     double gatewayWidth = Math.max(gateway.prefWidth(-1), 15 * em);
     gateway.resizeRelocate(
         (left + right - gatewayWidth) / 2, 0, gatewayWidth, gateway.prefHeight(-1));
@@ -164,18 +176,32 @@ final class FlowPicture extends Region {
         FlowLayout.of(
             Arrays.stream(RequestPriority.values()).map(shown::of).map(FlowPicture::width).toList(),
             shown.outcomes().stream().map(each -> each.of(shown.total())).toList(),
-            getHeight() - top,
-            sinks.getFirst().prefHeight(-1));
+            height - top,
+            sinks.getFirst().prefHeight(-1),
+            retries.maxScale(laneHeight, shown.total().offered()));
     FlowLayout layout = places != null && places.isCloseTo(wanted, em) ? places : wanted;
     places = layout;
-    placeFigures(sources, layout.left(), 0, left - 0.4 * em, top);
-    placeFigures(sinks, layout.right(), right + BAR + 0.6 * em, 14.9 * em - BAR, top);
+    placeFigures(sources, layout.left(), 0, sourceWidth, top);
+    placeFigures(
+        sinks.stream().filter(Node::isVisible).toList(), layout.right(), sinkX, sinkWidth, top);
 
     canvas.setWidth(Math.max(0, right - left + BAR));
     canvas.setHeight(Math.max(0, getHeight() - top));
     canvas.relocate(left, top);
-    chips.resizeRelocate(left, top, canvas.getWidth(), canvas.getHeight());
+    chips.resizeRelocate(left, top, canvas.getWidth(), Math.max(0, height - top));
     placeChips(shown.chips(), draw(shown, layout, gatewayWidth));
+    if (retries.isShown()) {
+      Rectangle2D lane =
+          new Rectangle2D(BAR, height - top, Math.max(0, right - left - BAR), laneHeight);
+      List<Double> centre = List.of(retries.centre(lane));
+      placeFigures(List.of(retries.source()), centre, 0, sourceWidth, top);
+      placeFigures(List.of(retries.wasted()), centre, sinkX, sinkWidth, top);
+      double timedOut =
+          layout.right().get(shown.outcomes().indexOf(RequestOutcome.TIMED_OUT))
+              + shown.total().timedOut() * layout.scale() / 2;
+      retries.draw(
+          canvas.getGraphicsContext2D(), look.theme().palette(), lane, layout.scale(), timedOut);
+    }
   }
 
   /** A queue that drains lets more requests end than begin. */
@@ -202,7 +228,7 @@ final class FlowPicture extends Region {
     double[] sinkTops = new double[RequestOutcome.values().length];
     for (RequestOutcome each : shown.outcomes()) {
       double height = each.of(shown.total()) * layout.scale();
-      sinkTops[each.ordinal()] = layout.right().get(each.ordinal()) - height / 2;
+      sinkTops[each.ordinal()] = layout.right().get(shown.outcomes().indexOf(each)) - height / 2;
       g.setFill(each == RequestOutcome.SERVED ? palette.text() : each.colour(palette));
       g.fillRect(end, sinkTops[each.ordinal()], BAR, height);
     }

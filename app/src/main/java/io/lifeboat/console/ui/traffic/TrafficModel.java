@@ -12,6 +12,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.DegradationView.Flip;
 import io.lifeboat.console.application.state.RequestRates;
+import io.lifeboat.console.application.state.RetryRates;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
@@ -65,15 +66,19 @@ record TrafficModel(
         now == null ? null : findComparableFlip(state, now.total().offered()),
         now == null ? List.of() : findChips(state.degradation(), now),
         describeGateway(state, now),
-        findOutcomes(state));
+        findOutcomes(state, now));
   }
 
   /**
    * Unsent requests are rare. They keep their place for a while, so that the others do not jump.
+   * Retries need the place of stale answers while there are none.
    */
-  private static List<RequestOutcome> findOutcomes(ConsoleState state) {
+  private static List<RequestOutcome> findOutcomes(
+      ConsoleState state, @Nullable TrafficSummary now) {
+    boolean showsStale = now == null || now.impatient() == null || now.total().stale() > 0;
     boolean hasUnsent = state.client().hasUnsentSince(state.nowMicros() - UNSENT_MICROS);
     return Arrays.stream(RequestOutcome.values())
+        .filter(each -> showsStale || each != RequestOutcome.STALE)
         .filter(each -> hasUnsent || each != RequestOutcome.NOT_SENT)
         .toList();
   }
@@ -97,8 +102,24 @@ record TrafficModel(
         .sum();
   }
 
+  @Nullable RetryRates impatient() {
+    return now == null ? null : now.impatient();
+  }
+
+  /** The heading of the left side, which includes the clients' retries. */
+  Text describeOffered() {
+    RetryRates impatient = impatient();
+    long all = offered() + (impatient == null ? 0 : Math.round(impatient.retries()));
+    return now != null && now.hasRetries()
+        ? Text.of(DegradationPanelMsg.FLOW_OFFERED_RETRIES, all)
+        : Text.of(DegradationPanelMsg.FLOW_OFFERED, all);
+  }
+
   /** The offered requests that have not ended, so that the figures on the screen add up. */
   long queueGrowth() {
+    if (impatient() != null) {
+      return 0; // the queue then holds attempts, which the requests do not add up to
+    }
     RequestRates total = total();
     return offered()
         - Arrays.stream(RequestOutcome.values())
@@ -238,8 +259,9 @@ record TrafficModel(
     if (state.service().marginKnown() && state.service().margin() < 0) {
       return Wording.joinSentences(Text.of(DegradationPanelMsg.NOTE_NO_QUORUM), means);
     }
-    return state.service().leaderReady()
-        ? means
-        : Wording.joinSentences(Text.of(DegradationPanelMsg.NOTE_NO_LEADER), means);
+    if (!state.service().leaderReady()) {
+      return Wording.joinSentences(Text.of(DegradationPanelMsg.NOTE_NO_LEADER), means);
+    }
+    return now.hasRetries() ? Text.of(DegradationPanelMsg.NOTE_RETRIES) : means;
   }
 }

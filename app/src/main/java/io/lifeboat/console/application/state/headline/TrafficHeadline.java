@@ -38,8 +38,8 @@ final class TrafficHeadline {
             fault -> {
               Text cause =
                   state
-                      .overloadFactor()
-                      .map(factor -> Text.of(HeadlineMsg.OVERLOAD, factor))
+                      .overload()
+                      .map(load -> describeLoad(load.factor(), state))
                       .orElse(Text.of(HeadlineMsg.OVERLOAD_LIMITED));
               return new Headline(
                   cause,
@@ -48,6 +48,13 @@ final class TrafficHeadline {
                   new NemesisCommand.RevertFault(fault.id()),
                   cause);
             });
+  }
+
+  private static Text describeLoad(double factor, ConsoleState state) {
+    return TrafficSummary.of(state)
+        .filter(TrafficSummary::hasRetries)
+        .map(now -> Text.of(HeadlineMsg.OVERLOAD_RETRIES, factor, factor * now.retryFactor()))
+        .orElse(Text.of(HeadlineMsg.OVERLOAD, factor));
   }
 
   /** The switches or the level by which the service does less than usual. */

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -87,6 +88,8 @@ public record CommandText(Text name, Text request) {
             MESSAGE_ACTIONS.text(c.action(), message),
             Text.of(CommandMsg.DO_ACT, KindNames.verb(c.action()), message));
       }
+      case NemesisCommand.Overload(double factor, _, RetryMode retries) when retries != null ->
+          same(CommandMsg.DO_OVERLOAD_RETRIES, factor, DegradationFormatter.of(retries));
       case NemesisCommand.FlapLeader c -> of(kind, Duration.ofMillis(c.periodMs()));
       case NemesisCommand.SlowClient c -> of(kind, LinkFormatter.of(c.effect()));
       case NemesisCommand.DamageFiles c -> of(kind, c.node(), RecoveryFormatter.of(c.damage()));

@@ -8,11 +8,13 @@ import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.DegradationView.Change;
+import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.DegradationMsg;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.KeysByName;
@@ -226,5 +228,14 @@ public final class DegradationFormatter {
     return name == DegradeSwitch.READ_ONLY && !isForced
         ? Text.of(HeadlineMsg.STATE_NO_WRITES)
         : of(name).capitalised();
+  }
+
+  public static Text of(RetryMode mode) {
+    return Text.of(
+        switch (mode) {
+          case NONE -> CommandMsg.RETRIES_NONE;
+          case EAGER -> CommandMsg.RETRIES_EAGER;
+          case BUDGET -> CommandMsg.RETRIES_BUDGET;
+        });
   }
 }

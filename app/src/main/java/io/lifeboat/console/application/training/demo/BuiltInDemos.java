@@ -13,6 +13,7 @@ public final class BuiltInDemos {
           "a-leader-dies",
           "a-network-breaks",
           "doing-less-on-purpose",
+          "retry-storm",
           "paxos");
 
   private BuiltInDemos() {}

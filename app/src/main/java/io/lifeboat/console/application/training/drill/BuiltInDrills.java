@@ -29,7 +29,8 @@ public final class BuiltInDrills {
           "a-reinstalled-node",
           "the-storm",
           "the-migration",
-          "water-in-the-rack");
+          "water-in-the-rack",
+          "only-three-seconds");
 
   /** The drills that are solved with etcdctl. They need etcd, and are not part of the course. */
   public static final List<String> WITH_ETCD =

@@ -47,10 +47,15 @@ final class ServiceCheck {
         .or(() -> course.drill().goals() == null ? Optional.empty() : findLosses(course, state));
   }
 
-  /** In an overload, shedding the other requests is the cure. */
+  /** Unless the load fits the capacity, shedding the other requests is the cure. */
   private static Optional<Finding> findLosses(DrillProgress course, ConsoleState state) {
     RecentService all = RecentService.of(state);
-    boolean isOverloaded = course.left().state().ledger().overload().isPresent();
+    ConsoleState actual = course.left().state();
+    boolean isOverloaded =
+        actual
+            .overload()
+            .map(load -> load.factor() >= 1)
+            .orElse(actual.ledger().overload().isPresent());
     double percent = (isOverloaded ? all.only(RequestPriority.CRITICAL) : all).servedPercent();
     return percent < LEAST_SERVED_PERCENT
         ? Optional.of(Finding.open(ChecklistMsg.PARTLY_SERVED, all.servedPercent()))

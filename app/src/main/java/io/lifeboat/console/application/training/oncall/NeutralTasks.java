@@ -8,6 +8,7 @@ import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillParser;
+import io.lifeboat.console.application.training.drill.DrillTask;
 import io.lifeboat.console.application.training.drill.Standard;
 import java.util.function.Predicate;
 import tools.jackson.databind.node.ArrayNode;
@@ -52,7 +53,7 @@ final class NeutralTasks {
     return JsonMappers.ONE_LINE.createArrayNode().add(cause).add(recover).add(data);
   }
 
-  /** The margin says nothing about a wrong value or a bad link. */
+  /** The margin says nothing about a wrong value, a bad link or slow answers. */
   private static ObjectNode recovery(Drill source, long seed) {
 
     if (source.selectMalfunctions(seed).stream()
@@ -61,6 +62,12 @@ final class NeutralTasks {
                 each.repairedAfterMs() > 0
                     || each.kind().family() == MalfunctionKind.Family.DATA)) {
       return standard("nothing-broken");
+    }
+
+    for (DrillTask task : source.tasks()) {
+      if (task.standard() instanceof Standard.Latency goal) {
+        return standard("latency").put("mostMs", goal.mostMs());
+      }
     }
     int nodes = source.beginning().nodes();
     return standard("margin").put("least", Quorum.margin(nodes, nodes));

@@ -63,7 +63,7 @@ final class HarmfulShortcuts {
     return switch (MalfunctionKind.ofWord(diagnosis.malfunction()).orElseThrow()) {
       case SILENT_CHANGE, SOFTWARE_BUG -> new OperatorCommand.ClientWrite("ledger", "0");
       case BAD_WRITE -> new OperatorCommand.ClientWrite("price", "100");
-      case OVERLOAD ->
+      case OVERLOAD, RETRY_STORM ->
           new SwitchCommand.ChooseLevel(ServiceLevel.READ_ONLY, "model", "quiet", 90_000L, false);
       default -> dropMembers(diagnosis.nodes(), seen);
     };

@@ -21,6 +21,7 @@ import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
@@ -310,6 +311,10 @@ final class ModelTrainee implements FactListener {
     }
     double rate = seen.client().acknowledgedPerSecond() + seen.client().refusedPerSecond();
     busy = rate > 3.0 * seen.workload().operationsPerSecond() ? busy + 1 : 0;
+    if (seen.service().leaderReady()
+        && TrafficSummary.of(seen).filter(now -> now.retryFactor() > 3).isPresent()) {
+      say(MalfunctionKind.RETRY_STORM, List.of());
+    }
     if (busy > 10) {
       say(MalfunctionKind.OVERLOAD, List.of());
     }
