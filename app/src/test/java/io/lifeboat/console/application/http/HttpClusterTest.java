@@ -146,10 +146,10 @@ class HttpClusterTest {
       assertThat(curl(reserved + " -X " + method).status()).isEqualTo(403);
     }
     served.cluster.submit(new SwitchCommand.SetTolerance(ToleranceLevel.HIGH));
-    await("a refusal", () -> curl("/kv/price").status() == 401);
+    await("a refusal", () -> curl("/kv/hello").status() == 401);
     await("a write", () -> Programs.curl(served.http.curlLine().orElseThrow()).status() == 204);
     served.cluster.submit(new SwitchCommand.SetTolerance(ToleranceLevel.MEDIUM));
-    await("a read", () -> curl("/kv/price").body().equals("100"));
+    await("a read", () -> curl("/kv/hello").body().equals("world"));
   }
 
   @Test

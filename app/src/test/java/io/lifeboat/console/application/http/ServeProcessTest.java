@@ -108,8 +108,8 @@ class ServeProcessTest {
   @Test
   void signalClosesRecordingAndSignsAuditLog() throws Exception {
     start(List.of(), "--tolerance=high", "--lang=zh");
-    Process get = lifeboat(List.of(), "get", "price").start();
-    assertThat(new String(get.getInputStream().readAllBytes(), UTF_8)).contains("100");
+    Process get = lifeboat(List.of(), "get", "hello").start();
+    assertThat(new String(get.getInputStream().readAllBytes(), UTF_8)).contains("world");
     stall(HALF_A_BODY);
     // The JVM handles this like Ctrl+C, which the children of a background job ignore.
     serve.destroy();
