@@ -49,7 +49,7 @@ class PresentCommandTest extends ConsoleCommandTest {
   void listNamesEachWithItsLength() {
     assertThat(execute("present", "--list", "--lang", "en")).isZero();
     assertThat(out.toString().lines())
-        .hasSize(15)
+        .hasSize(16)
         .allMatch(line -> line.matches("[a-z-]+ +\\d min +\\S.*"));
     assertThat(opened).isEmpty();
   }

@@ -83,11 +83,7 @@ public final class StepKinds {
           DescribedSteps.of(command)
               .checking(
                   (step, _) -> step.value(Arguments.DURATION, FileError.NUMBER_FOR_BURST.of()));
-      case OVERLOAD ->
-          DescribedSteps.of(
-              command,
-              RETRIES,
-              step -> step.has(RETRIES) ? step.constant(RETRIES, RetryMode.class) : null);
+      case OVERLOAD -> overloadKind();
       case WORKLOAD -> Kind.fixed(ScenarioParser.WORKLOAD_FIELDS, StepKinds::parseWorkload);
       case CLIENT_WRITE -> Kind.fixed(List.of(KEY, "value", PRIORITY), StepKinds::parseWrite);
       case CLIENT_READ ->
@@ -110,6 +106,16 @@ public final class StepKinds {
           DescribedSteps.of(command, "level", step -> step.constant("level", ToleranceLevel.class));
       default -> DescribedSteps.of(command);
     };
+  }
+
+  /** The factor comes first, because a step in a terminal may leave out the names of its fields. */
+  private static Kind overloadKind() {
+    Kind described =
+        DescribedSteps.of(
+            CommandKind.OVERLOAD,
+            RETRIES,
+            step -> step.has(RETRIES) ? step.constant(RETRIES, RetryMode.class) : null);
+    return new Kind(List.of("factor", RETRIES, Arguments.DURATION), described.reader);
   }
 
   /** The names of all kinds of steps. */

@@ -37,6 +37,7 @@ class TypedStepTest {
           client-write 007 value=a=b,c | 'do':'client-write','key':'007','value':'a=b,c'
           replace-node n2 n4 | 'do':'replace-node','node':'n2','with':'n4'
           overload 1.5 | 'do':'overload','factor':1.5
+          overload 0.8 eager | 'do':'overload','factor':0.8,'retries':'eager'
           """,
       quoteCharacter = '"')
   void wordsMeanTheSameAsScenarioStep(String typed, String fields) throws Exception {

@@ -37,7 +37,8 @@ class KeyNamesTest {
     assertThat(messages)
         .filteredOn(line -> line.contains("Ctrl+C"))
         .isNotEmpty()
-        .allMatch(line -> line.contains("footer="));
+        .allMatch(
+            line -> line.matches("(.*footer|summary-serve|serve-about|running|exit-stopped)=.*"));
   }
 
   /** Drills and demonstrations are shown as written, because they may mean a terminal's keys. */
