@@ -31,8 +31,9 @@ class RetryStormWindowTest extends GuiTest {
         () -> isThere("flow-retries") && textOf("load-value").equals("0.8 × capacity"));
     shot("retries-calm");
 
-    cluster.submit(new NemesisCommand.KillNode(NodeId.of(1), 3_000));
-    cluster.submit(new NemesisCommand.KillNode(NodeId.of(2), 3_000));
+    NodeId leader = state().service().leader();
+    cluster.submit(new NemesisCommand.KillNode(leader, 3_000));
+    cluster.submit(new NemesisCommand.KillNode(NodeId.of(leader.number() % 3 + 1), 3_000));
     await(
         "a storm on healthy nodes",
         () ->
@@ -47,6 +48,8 @@ class RetryStormWindowTest extends GuiTest {
     await(
         "the cause in the band",
         () -> textOf("headline").contains("Retries raise the load from 0.8 to 3.2 × capacity."));
+
+    assertThat(state().failovers().getLast().firstClientSuccessMs()).isNull();
 
     click("heal-all");
     await(

@@ -261,10 +261,7 @@ public final class Gateway {
     if (!impatient.isActive()) {
       return watcher.apply(() -> submit(request, operation, lateMicros)).send();
     }
-    Attempt attempt =
-        () ->
-            forward(request, operation, rules.admissionDecision(request))
-                .whenComplete((result, _) -> noteFirstWrite(operation, result));
+    Attempt attempt = () -> forward(request, operation, rules.admissionDecision(request));
     return admit(request, operation, lateMicros, _ -> impatient.request(watcher.apply(attempt)));
   }
 
@@ -425,8 +422,7 @@ public final class Gateway {
     acknowledgedTerm = 0;
   }
 
-  /** A write ends a failover even if its client no longer waits for it. */
-  private synchronized void noteFirstWrite(Operation operation, OperationResult result) {
+  private void noteFirstWrite(Operation operation, OperationResult result) {
     if (operation.isWrite()
         && result instanceof OperationResult.Ok ok
         && ok.term() > acknowledgedTerm) {
