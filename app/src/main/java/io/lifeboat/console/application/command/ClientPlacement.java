@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -63,8 +64,12 @@ public final class ClientPlacement {
     return Stream.of(partition.groupA(), partition.groupB());
   }
 
-  /** Both sides, the larger one, and the smaller one. */
+  /** Both sides, the larger one, the smaller one, and the present place if it is none of these. */
   public List<Side> sides() {
+    return Stream.concat(targets().stream(), Stream.of(current())).distinct().toList();
+  }
+
+  private List<Side> targets() {
     return Stream.concat(
             Stream.of(Side.BOTH),
             groups(partition)
@@ -73,7 +78,26 @@ public final class ClientPlacement {
         .toList();
   }
 
+  /** Another fault may cut the client off from nodes of its side. */
   public Side current() {
+    Side side = assigned();
+    Set<NodeId> nodes = side.equals(Side.BOTH) ? state.members().all() : side.nodes();
+    List<NodeId> reached =
+        nodes.stream()
+            .filter(node -> state.topology().isLinked(NodeId.CLIENT, node))
+            .sorted()
+            .toList();
+    if (reached.size() == nodes.size()) {
+      return side;
+    }
+    return new Side(
+        Set.copyOf(reached),
+        reached.isEmpty()
+            ? Text.of(ReplicasMsg.NO_SIDE)
+            : Text.of(ReplicasMsg.PART_OF_SIDE, reached));
+  }
+
+  private Side assigned() {
     return groups(partition)
         .filter(group -> group.contains(NodeId.CLIENT))
         .map(this::sideOf)
@@ -109,7 +133,7 @@ public final class ClientPlacement {
 
   /** The old partition ends only once the new one is in place, so the two sides never meet. */
   public void moveTo(Side side, CommandService service) {
-    if (side.equals(current()) || !sides().contains(side)) {
+    if (side.equals(current()) || !targets().contains(side)) {
       return;
     }
     var _ =
@@ -119,8 +143,23 @@ public final class ClientPlacement {
             .thenAccept(
                 outcome -> {
                   if (outcome instanceof Outcome.Ok) {
-                    service.submit(new RevertFault(fault.id()));
+                    replaced().forEach(id -> service.submit(new RevertFault(id)));
                   }
                 });
+  }
+
+  /** The ids of all partitions between the same nodes, wherever they put the client. */
+  List<String> replaced() {
+    return state.faults().stream()
+        .filter(
+            each ->
+                state.commandOf(each).orElse(null) instanceof PartitionNodes other
+                    && split(other).equals(split(partition)))
+        .map(FaultView::id)
+        .toList();
+  }
+
+  private static Set<Set<NodeId>> split(PartitionNodes partition) {
+    return groups(partition).map(group -> regroup(group, Side.BOTH)).collect(Collectors.toSet());
   }
 }

@@ -7,6 +7,9 @@ import io.lifeboat.cluster.client.ClientAnswer;
 import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.client.ClientRequest;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.RequestOutcomes;
 import io.lifeboat.console.application.text.HttpMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Phrases;
@@ -14,11 +17,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Translates between HTTP and the port for clients. */
-record KeyRequests(ClientPort clients, Messages messages) {
+record KeyRequests(ClientPort clients, Supplier<ConsoleState> state, Messages messages) {
   static final String PATH = "/kv/";
 
   /** Bounds the memory of a request. The cluster may have a lower limit. */
@@ -79,10 +83,15 @@ record KeyRequests(ClientPort clients, Messages messages) {
         yield served.isStale() ? response.with("Lifeboat-Stale", "true") : response;
       }
       case ClientAnswer.Refused(var cause, var why) ->
-          Response.line(statusOf(cause), messages.get(HttpMsg.REFUSED, Phrases.toText(why)));
+          Response.line(statusOf(cause), messages.get(HttpMsg.REFUSED, explain(why)));
       case ClientAnswer.NotKnown(var why) ->
-          Response.line(504, messages.get(HttpMsg.NOT_KNOWN, Phrases.toText(why)));
+          Response.line(504, messages.get(HttpMsg.NOT_KNOWN, explain(why)));
     };
+  }
+
+  private Object explain(Phrase why) {
+    ConsoleState now = state.get();
+    return Phrases.toText(RequestOutcomes.explain(why, now.topology(), now.ledger()));
   }
 
   private Response contentOf(ClientRequest request, @Nullable String value) {

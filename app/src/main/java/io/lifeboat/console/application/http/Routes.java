@@ -52,7 +52,7 @@ final class Routes {
     }
     String path = exchange.getRequestURI().getPath();
     if (path.startsWith(KeyRequests.PATH)) {
-      return new KeyRequests(clients, messages).answer(exchange);
+      return new KeyRequests(clients, state, messages).answer(exchange);
     }
     if (!path.equals("/health") && !path.equals("/metrics")) {
       return Response.line(404, messages.get(HttpMsg.WRONG_PATH));

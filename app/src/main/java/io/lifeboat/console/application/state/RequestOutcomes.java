@@ -31,17 +31,10 @@ public final class RequestOutcomes {
     boolean usesGateway =
         command instanceof OperatorCommand.ClientWrite
             || command instanceof OperatorCommand.ClientRead;
-    // A trainee does not know the links, and gets the gateway's own words.
-    if (!usesGateway || ledger.hidden() || topology.voters().isEmpty()) {
+    Phrase why = explain(outcome.explanation(), topology, ledger);
+    if (!usesGateway || why.equals(outcome.explanation())) {
       return outcome;
     }
-    int margin = topology.marginForClient(null, node -> topology.isLinked(NodeId.CLIENT, node));
-    if (margin >= 0 || !isSymptom(outcome.explanation(), topology)) {
-      return outcome;
-    }
-    Phrase why =
-        Explanation.CLIENT_WITHOUT_QUORUM.of(
-            topology.quorum() + margin, topology.voters().size(), topology.quorum());
     return switch (outcome) {
       case Outcome.Ok _ -> outcome;
       case Outcome.Fail fail -> new Outcome.Fail(fail.reason(), why);
@@ -49,18 +42,32 @@ public final class RequestOutcomes {
     };
   }
 
+  /** The reason to show for a request through the gateway. */
+  public static Phrase explain(Phrase why, Topology topology, FaultsView ledger) {
+    // A trainee does not know the links, and gets the gateway's own words.
+    if (ledger.hidden() || topology.voters().isEmpty() || !isSymptom(why, topology)) {
+      return why;
+    }
+    int margin = topology.marginForClient(null, node -> topology.isLinked(NodeId.CLIENT, node));
+    return margin >= 0
+        ? why
+        : Explanation.CLIENT_WITHOUT_QUORUM.of(
+            topology.quorum() + margin, topology.voters().size(), topology.quorum());
+  }
+
   private static boolean isSymptom(Phrase why, Topology topology) {
     if (why.arguments().contains(Explanation.BECAUSE_OF_QUORUM.of())) {
       // Without the side, this would seem to contradict a majority that has a leader.
       return topology.hasQuorum();
     }
-    return Stream.of(
-            Explanation.BREAKER_OPEN,
-            Explanation.NO_LEADER_REACHED,
-            Explanation.QUEUED_TOO_LONG,
-            Explanation.TOO_MANY_OPERATIONS,
-            Explanation.NO_ANSWER,
-            Explanation.SESSION_ENDED)
-        .anyMatch(why::is);
+    return why.arguments().contains(Explanation.BECAUSE_OF_POLICY.of())
+        || Stream.of(
+                Explanation.BREAKER_OPEN,
+                Explanation.NO_LEADER_REACHED,
+                Explanation.QUEUED_TOO_LONG,
+                Explanation.TOO_MANY_OPERATIONS,
+                Explanation.NO_ANSWER,
+                Explanation.SESSION_ENDED)
+            .anyMatch(why::is);
   }
 }

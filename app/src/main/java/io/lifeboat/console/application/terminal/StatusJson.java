@@ -42,6 +42,11 @@ final class StatusJson {
                     .put("on", view.isTurnedOn())
                     .put("position", kebabCase(view.position())));
     StatusTable.switchesOn(state).forEach(root.putArray("switchesOn")::add);
+    ArrayNode faults = root.put("faultsLocked", state.areFaultsLocked()).putArray("faults");
+    state
+        .faults()
+        .forEach(
+            each -> faults.addObject().put("id", each.id()).put("kind", kebabCase(each.kind())));
     ArrayNode alarms = root.putArray("alarms");
     for (AlarmLine alarm : state.visibleAlarms().active()) {
       alarms

@@ -7,6 +7,7 @@ import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.NodeFormatter;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.EnumNames;
@@ -51,6 +52,7 @@ final class StatusTable {
     lines.add("");
     lines.add(messages.get(TerminalMsg.DEGRADATION, orNone(degradeSwitches(state))));
     lines.add(messages.get(TerminalMsg.SWITCHES, orNone(switchesOn(state))));
+    lines.add(messages.format(describeFaults(state)));
     List<AlarmLine> alarms = state.visibleAlarms().active();
     lines.add(messages.get(alarms.isEmpty() ? TerminalMsg.NO_ALARMS : TerminalMsg.ALARMS));
     for (AlarmLine alarm : alarms) {
@@ -62,6 +64,23 @@ final class StatusTable {
                       : Text.of(TerminalMsg.CLEARED, alarm.title())));
     }
     return String.join("\n", lines);
+  }
+
+  private static Text describeFaults(ConsoleState state) {
+    if (state.ledger().hidden()) {
+      return Text.of(TerminalMsg.IN_DRILL);
+    }
+    List<Text> faults =
+        state.faults().stream()
+            .map(
+                each ->
+                    Text.of(
+                        TerminalMsg.FAULT,
+                        each.id(),
+                        FaultKindNames.noun(each.kind(), each.targets())))
+            .toList();
+    return Text.of(
+        state.areFaultsLocked() ? TerminalMsg.FAULTS_LOCKED : TerminalMsg.FAULTS, orNone(faults));
   }
 
   /** The last report of a node that is down says nothing about the present. */

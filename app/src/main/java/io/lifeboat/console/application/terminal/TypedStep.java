@@ -57,6 +57,10 @@ public final class TypedStep {
 
   static StepAction parse(List<String> words, Path directory, ConsoleState state)
       throws MistakeException {
+    // A scenario names the step of a fault, and a terminal its id.
+    if (words.size() == 2 && String.join(" ", words).matches("revert f\\d+")) {
+      return new StepAction.Fixed(new NemesisCommand.RevertFault(words.getLast()));
+    }
     String name = findName(words.isEmpty() ? "" : words.getFirst());
     Map<String, String> values = assign(name, words.subList(1, words.size()));
     if (name.equals(CommandKind.HEAL_ALL.word()) && values.isEmpty()) {

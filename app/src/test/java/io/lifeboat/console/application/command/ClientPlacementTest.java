@@ -43,4 +43,20 @@ class ClientPlacementTest {
     drill.requested("c3", new LogbookCommand.EndDrill(LogbookCommand.DrillEnd.DONE));
     assertThat(ClientPlacement.of(drill.state())).isPresent();
   }
+
+  @Test
+  void stackedPartitionsShowWhatIsLeftAndMoveTogether() {
+    Facts facts =
+        split(Set.of(N3, NodeId.CLIENT))
+            .requested(
+                "c2",
+                new PartitionNodes(
+                    Set.of(N3), Set.of(NodeId.of(1), NodeId.of(2), NodeId.CLIENT), 0))
+            .fault("f2", FaultKind.PARTITION, 3, FaultPhase.RUNNING, null, null, "c2");
+    MAJORITY.forEach(node -> facts.cut(node, NodeId.CLIENT));
+    ClientPlacement placement = ClientPlacement.of(facts.state()).orElseThrow();
+
+    assertThat(placement.current().name().key().key()).isEqualTo("no-side");
+    assertThat(placement.replaced()).containsExactly("f1", "f2");
+  }
 }

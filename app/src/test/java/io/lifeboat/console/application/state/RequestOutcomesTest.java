@@ -9,6 +9,9 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -64,5 +67,21 @@ class RequestOutcomesTest {
             RequestOutcomes.explain(
                 WRITE, BREAKER, clientWithMinority().state().topology(), FaultsView.OF_TRAINEE))
         .isEqualTo(BREAKER);
+  }
+
+  @Test
+  void policyThatRefusesWithoutQuorumIsSymptomToo() {
+    ConsoleState state = clientWithMinority().state();
+    Phrase shed = Explanation.REQUESTS_REFUSED_BECAUSE.of(Explanation.BECAUSE_OF_POLICY.of());
+    assertThat(RequestOutcomes.explain(shed, state.topology(), state.ledger()))
+        .isEqualTo(NO_QUORUM);
+  }
+
+  @Test
+  void headlineKeepsSayingThatClientsAreCutOff() {
+    ConsoleState later =
+        clientWithMinority().pause(60_000).completed("c1", Outcome.Ok.PLAIN).state();
+    assertThat(Messages.of(Language.ENGLISH).format(Headline.of(later).sentence()))
+        .containsOnlyOnce("its link to the clients is cut");
   }
 }

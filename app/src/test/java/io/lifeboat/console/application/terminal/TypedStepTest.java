@@ -3,6 +3,7 @@ package io.lifeboat.console.application.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.cluster.scenario.StepKinds;
@@ -12,6 +13,7 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -68,5 +70,11 @@ class TypedStepTest {
         .isInstanceOfSatisfying(
             TypedStep.MistakeException.class,
             e -> assertThat(Messages.strict(Language.ENGLISH).format(e.text())).contains(expected));
+  }
+
+  @Test
+  void revertTakesIdOfFault() throws Exception {
+    assertThat(parse("revert f3"))
+        .isEqualTo(new StepAction.Fixed(new NemesisCommand.RevertFault("f3")));
   }
 }

@@ -152,7 +152,14 @@ public record Headline(
                 DifferenceHeadline.of(state)
                     .or(() -> TrafficHeadline.ofOverload(state))
                     .filter(problem -> !isNews || !news.interrupts(problem)))
-        .orElseGet(() -> isNews ? news : ofWorstProblem(state));
+        .orElseGet(() -> isNews ? news : ofWorstProblem(state).unlessCutOff(state));
+  }
+
+  /** No alarm names a cut between the clients and the leader, although nothing matters more. */
+  private Headline unlessCutOff(ConsoleState state) {
+    return ServiceHeadline.describeObstacle(state)
+        .map(cut -> new Headline(cut, atMicros, true, offer, cut))
+        .orElse(this);
   }
 
   private static Headline ofWorstProblem(ConsoleState state) {

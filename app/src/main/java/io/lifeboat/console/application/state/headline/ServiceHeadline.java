@@ -64,7 +64,7 @@ final class ServiceHeadline {
         : Optional.of(Text.of(HeadlineMsg.NOT_READY, leader(state)));
   }
 
-  private static Optional<Text> describeObstacle(ConsoleState state) {
+  static Optional<Text> describeObstacle(ConsoleState state) {
     return describeMissingLeader(state)
         .or(
             () ->
