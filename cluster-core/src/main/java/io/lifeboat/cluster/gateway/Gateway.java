@@ -122,7 +122,7 @@ public final class Gateway {
         new Breaker(clocks.wall(), view -> facts.offer(OBSERVER, new Fact.BreakerChanged(view)));
     this.holding = new WaitingRequests(WaitingRequests.PATIENCE_MS, clocks.nanos());
     this.capacity = new CapacityLimit(sessions, timer, clocks.nanos());
-    this.impatient = new ImpatientClients(timer, clocks.nanos());
+    this.impatient = new ImpatientClients(timer);
     this.direct = withLatencyMeasurement(capacity);
     this.replicas = read -> SafeCalls.call(() -> replicas.read(read));
     this.dispatcher =

@@ -11,7 +11,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,15 +27,17 @@ final class ImpatientClients {
       new OperationResult.NotKnown(Explanation.NO_ANSWER_IN_MS.of(PATIENCE_MS));
 
   private final ScheduledExecutorService timer;
-  private final RetryBudget budget;
+
+  /** Its clock stands still, so that only requests earn retries. */
+  private final RetryBudget budget = new RetryBudget(() -> 0);
+
   private final AtomicLong retries = new AtomicLong();
   private final AtomicLong late = new AtomicLong();
   private final AtomicInteger abandoned = new AtomicInteger();
   private volatile @Nullable RetryMode mode;
 
-  ImpatientClients(ScheduledExecutorService timer, LongSupplier nanos) {
+  ImpatientClients(ScheduledExecutorService timer) {
     this.timer = timer;
-    this.budget = new RetryBudget(nanos);
   }
 
   /** Also applies to the open requests; null ends all retries. */

@@ -33,7 +33,7 @@ class ImpatientClientsTest {
           return super.schedule(() -> {}, 0, unit);
         }
       };
-  private final ImpatientClients clients = new ImpatientClients(timer, () -> 0);
+  private final ImpatientClients clients = new ImpatientClients(timer);
 
   @AfterEach
   void stop() {

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.engine.LocalReads;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
@@ -242,9 +243,14 @@ public final class SessionPool implements EngineClient {
     }
   }
 
-  /** Whether the operation goes before the others in the backlog. */
+  /**
+   * Whether the operation goes before the others in the backlog. A switch must not wait behind the
+   * load that it sheds.
+   */
   private static boolean isUrgent(Operation operation) {
-    return operation instanceof Operation.Mark || operation instanceof Operation.Restore;
+    return operation instanceof Operation.Mark
+        || operation instanceof Operation.Restore
+        || (operation.isWrite() && operation.key().startsWith(KeyValueEntry.SETTINGS_PREFIX));
   }
 
   /** Ends a request at its deadline and releases its session. */
