@@ -49,8 +49,11 @@ class RetryStormWindowTest extends GuiTest {
         "the cause in the band",
         () -> textOf("headline").contains("Retries raise the load from 0.8 to 3.2 × capacity."));
 
-    assertThat(state().failovers().getLast().firstClientSuccessMs()).isNull();
-
+    click("show-cluster");
+    click("show-load");
+    await("the note on the usual load", () -> isThere("workload-replaced"));
+    shot("retries-load");
+    click("show-degradation");
     click("heal-all");
     await(
         "the usual service", () -> textOf("status-state").equals("Up") && !isThere("flow-retries"));

@@ -35,7 +35,10 @@ import org.testfx.api.FxToolkit;
 /** Demonstrations as a speaker gives them: in the whole console, on real clusters, by clicker. */
 @Timeout(1_200)
 class TalkTest extends GuiTest {
-  static final List<String> NAMES = BuiltInDemos.NAMES;
+  static final List<String> NAMES =
+      BuiltInDemos.NAMES.stream()
+          .filter(name -> name.matches(System.getProperty("demo.names", ".*")))
+          .toList();
 
   static final List<String> INCIDENTS = BuiltInIncidents.NAMES;
 
@@ -105,6 +108,11 @@ class TalkTest extends GuiTest {
   @FieldSource("NAMES")
   void captionsStayTrueWhileSpeakerTalks(String name) throws Exception {
     give(name, true);
+    if (name.equals("retry-storm")) {
+      assertThat(onFx(() -> isThere("closing-critical") || isThere("closing-elected")))
+          .as("figures of a light load or a handover")
+          .isFalse();
+    }
     leave();
   }
 

@@ -211,6 +211,12 @@ public record ConsoleState(
         .map(command -> command instanceof NemesisCommand.Overload c ? c : null);
   }
 
+  /** Whether the clients of an overload are seen to send in place of the usual load. */
+  public boolean isLoadReplaced() {
+    return ledger().overload().isPresent()
+        || TrafficSummary.of(this).map(TrafficSummary::impatient).isPresent();
+  }
+
   /** Whether requests are deliberately given up, or wait in a long queue. */
   public boolean isDegraded() {
     return degradation().isDegraded()

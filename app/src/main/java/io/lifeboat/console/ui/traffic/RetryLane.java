@@ -110,12 +110,11 @@ final class RetryLane {
     double right = lane.getMaxX();
     double middle = (left + right) / 2;
     g.setFill(palette.risk().deriveColor(0, 1, 1, 0.55));
-    g.beginPath();
-    g.moveTo(left, centre - in);
-    g.bezierCurveTo(middle, centre - in, middle, centre - out, right, centre - out);
-    g.lineTo(right, centre + out);
-    g.bezierCurveTo(middle, centre + out, middle, centre + in, left, centre + in);
-    g.fill();
+    // The two do not meet, because first attempts are late too, and many retries expire in the
+    // queue.
+    double length = middle - left - gap();
+    g.fillRect(left, centre - in, length, 2 * in);
+    g.fillRect(right - length, centre - out, length, 2 * out);
     g.setFill(palette.riskText());
     g.fillRect(0, centre - in, left, 2 * in);
     g.fillRect(right, centre - out, left, 2 * out);

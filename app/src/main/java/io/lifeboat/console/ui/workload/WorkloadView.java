@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.ClientView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DrillFormMsg;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Boxes;
@@ -40,6 +41,7 @@ public final class WorkloadView extends VBox {
 
   private final Actions actions;
   private final I18n i18n;
+  private final Label replaced = Labels.wrapping("kit-title");
   private final Switch enabled = new Switch();
   private final Switch mixed = new Switch();
   private final Slider rate = new Slider(0, Math.log10(MAX_RATE), Math.log10(50));
@@ -62,8 +64,10 @@ public final class WorkloadView extends VBox {
     getStyleClass().add("panel");
     figures.setId("client-figures");
 
+    replaced.setId("workload-replaced");
     getChildren()
         .addAll(
+            replaced,
             Labels.line(i18n.bind(UiMsg.WORKLOAD_HEADING), "panel-heading"),
             createLoadSection(),
             Labels.line(i18n.bind(UiMsg.CLIENT_HEADING), "panel-heading"),
@@ -175,6 +179,8 @@ public final class WorkloadView extends VBox {
 
   public void show(ConsoleState state) {
 
+    replaced.setText(i18n.text(FactsMsg.WORKLOAD_REPLACED));
+    Labels.setShown(replaced, state.isLoadReplaced());
     WorkloadViewModel model = WorkloadViewModel.of(state);
     if (!model.equals(last)) {
       render(model);

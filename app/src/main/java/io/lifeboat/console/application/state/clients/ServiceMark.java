@@ -2,6 +2,8 @@ package io.lifeboat.console.application.state.clients;
 
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.SwitchPosition;
@@ -26,6 +28,9 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
   /** An alarm that follows another one this soon belongs to the same trouble. */
   private static final long BURST_MICROS = 30_000_000;
 
+  /** The commands of one step on several nodes follow each other this closely. */
+  private static final long STEP_MICROS = 100_000;
+
   /** The most important kind comes first. */
   public enum Kind {
     COMMAND,
@@ -44,17 +49,34 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
   }
 
   private static Stream<ServiceMark> commands(ConsoleState state, long fromMicros) {
-    return state.commands().stream()
-        .filter(each -> each.requestedAtMicros() >= fromMicros)
-        .filter(each -> !(each.outcome() instanceof Outcome.Fail))
-        .filter(each -> CommandView.isMutating(each.command()))
-        .filter(each -> CommandView.isWorthShowing(each.command(), each.outcome()))
+    List<CommandView> shown =
+        state.commands().stream()
+            .filter(each -> each.requestedAtMicros() >= fromMicros)
+            .filter(each -> !(each.outcome() instanceof Outcome.Fail))
+            .filter(each -> CommandView.isMutating(each.command()))
+            .filter(each -> CommandView.isWorthShowing(each.command(), each.outcome()))
+            .toList();
+    List<List<CommandView>> steps = new ArrayList<>();
+    for (CommandView each : shown) {
+      if (steps.isEmpty() || !isSameStep(steps.getLast().getLast(), each)) {
+        steps.add(new ArrayList<>());
+      }
+      steps.getLast().add(each);
+    }
+    return steps.stream()
         .map(
-            each ->
+            step ->
                 new ServiceMark(
-                    each.requestedAtMicros(),
-                    kindOf(each.command()),
-                    CommandText.of(each.command()).name()));
+                    step.getFirst().requestedAtMicros(),
+                    kindOf(step.getFirst().command()),
+                    CommandText.name(step.stream().map(CommandView::command).toList())));
+  }
+
+  private static boolean isSameStep(CommandView earlier, CommandView later) {
+    CommandKind kind = CommandKind.of(later.command());
+    return kind == CommandKind.of(earlier.command())
+        && kind.description().targets() == Description.Targets.NODES
+        && later.requestedAtMicros() - earlier.requestedAtMicros() < STEP_MICROS;
   }
 
   private static Kind kindOf(Command command) {

@@ -22,7 +22,9 @@ final class ClientEvents {
         s.enabled()
             ? clientEvent(
                 Severity.NORMAL,
-                Text.of(FactsMsg.WORKLOAD_ON, s.operationsPerSecond(), s.writePercent()),
+                context.after().isLoadReplaced()
+                    ? Text.of(FactsMsg.WORKLOAD_REPLACED)
+                    : Text.of(FactsMsg.WORKLOAD_ON, s.operationsPerSecond(), s.writePercent()),
                 Text.of(FactsMsg.WORKLOAD_ON_WHY, s.keys(), s.valueBytes()))
             : clientEvent(
                 Severity.NOTICE,

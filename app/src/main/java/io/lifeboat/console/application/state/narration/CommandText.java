@@ -89,7 +89,12 @@ public record CommandText(Text name, Text request) {
             Text.of(CommandMsg.DO_ACT, KindNames.verb(c.action()), message));
       }
       case NemesisCommand.Overload(double factor, _, RetryMode retries) when retries != null ->
-          same(CommandMsg.DO_OVERLOAD_RETRIES, factor, DegradationFormatter.of(retries));
+          new CommandText(
+              Text.of(
+                  CommandMsg.ACTION_OVERLOAD_RETRIES,
+                  factor,
+                  DegradationFormatter.of(retries).capitalised()),
+              Text.of(CommandMsg.DO_OVERLOAD_RETRIES, factor, DegradationFormatter.of(retries)));
       case NemesisCommand.FlapLeader c -> of(kind, Duration.ofMillis(c.periodMs()));
       case NemesisCommand.SlowClient c -> of(kind, LinkFormatter.of(c.effect()));
       case NemesisCommand.DamageFiles c -> of(kind, c.node(), RecoveryFormatter.of(c.damage()));

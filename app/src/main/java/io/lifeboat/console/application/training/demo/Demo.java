@@ -81,6 +81,8 @@ public record Demo(
     ONE_LEADER,
     SERVICE_DOWN,
     SERVICE_UP,
+    /** Every request of the last seconds was answered. */
+    ALL_SERVED,
     ALL_RUNNING,
     /** In addition, every node has reached the commit index from the start of the part. */
     CAUGHT_UP,

@@ -7,13 +7,22 @@ import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageProgress;
+import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What a demonstration has measured of the service and of each mechanism, for its closing card. */
 public final class DemoTally {
+  private static final Set<FailoverCause> HANDOVERS =
+      Set.of(FailoverCause.TRANSFER, FailoverCause.STOP, FailoverCause.RESTART);
+
+  /** The faults that limit the capacity without exceeding it. */
+  private final Set<String> lightLoads = new HashSet<>();
+
   private @Nullable Long foundAfterMicros;
   private @Nullable Long electedAfterMicros;
   private long noQuorumMicros;
@@ -31,9 +40,11 @@ public final class DemoTally {
     if (electedAfterMicros == null) {
       RecentFacts.lastElection(state)
           .filter(
-              each ->
-                  each.startedAtMicros() > noQuorumMicros && each.cause() != FailoverCause.TRANSFER)
+              each -> each.startedAtMicros() > noQuorumMicros && !HANDOVERS.contains(each.cause()))
           .ifPresent(each -> electedAfterMicros = RecentFacts.durationMicros(each));
+    }
+    if (state.overload().filter(load -> load.factor() <= 1).isPresent()) {
+      state.ledger().overload().map(FaultView::id).ifPresent(lightLoads::add);
     }
     latest = state;
   }
@@ -62,7 +73,7 @@ public final class DemoTally {
   public @Nullable Double criticalShare() {
     RequestCounts critical = RequestCounts.NONE;
     for (FaultSpan fault : latest.timeline().faultsWithin(0, Long.MAX_VALUE)) {
-      if (fault.kind() == FaultKind.OVERLOAD) {
+      if (fault.kind() == FaultKind.OVERLOAD && !lightLoads.contains(fault.id())) {
         long to = Objects.requireNonNullElse(fault.toMicros(), latest.nowMicros());
         Requests due = latest.client().account().between(fault.fromMicros(), to);
         critical = critical.plus(due.only(RequestPriority.CRITICAL).counts());

@@ -9,6 +9,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
 import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.training.demo.Demo.Condition;
 import java.util.Objects;
@@ -45,6 +46,7 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
       case SERVICE_UP ->
           state.service().status() == ServiceStatus.UP
               || state.service().status() == ServiceStatus.DEGRADED;
+      case ALL_SERVED -> RecentService.of(state).servedPercent() >= 100;
       case ALL_RUNNING -> areAllNodesRunning(state);
       case CAUGHT_UP ->
           areAllNodesRunning(state)
