@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.LogbookCommand;
@@ -10,7 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A command in the log. Its {@code outcome} is null while it is in progress. */
 public record CommandView(
-    CommandId id, Command command, long requestedAtMicros, @Nullable Outcome outcome) {
+    CommandId id, Command command, long requestedAtMicros, @Nullable Outcome outcome, Actor actor) {
+
+  /** A trainee would take a drill's planned handover for their own command. */
+  public boolean isWorthShowing(FaultsView ledger) {
+    return isWorthShowing(command, outcome) && !(ledger.hidden() && actor == Actor.SCRIPT);
+  }
 
   /**
    * Notes are not requests to the cluster. Heal all unlocks the faults that it has locked, which is

@@ -102,7 +102,7 @@ public final class FooterView extends HBox {
   public static Text lastCommand(ConsoleState state) {
     CommandView last =
         state.commands().reversed().stream()
-            .filter(view -> CommandView.isWorthShowing(view.command(), view.outcome()))
+            .filter(view -> view.isWorthShowing(state.ledger()))
             .findFirst()
             .orElse(null);
     if (last == null) {

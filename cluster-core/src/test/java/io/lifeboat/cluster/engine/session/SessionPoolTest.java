@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
+import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.EndpointServices;
@@ -19,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -78,6 +80,22 @@ class SessionPoolTest {
       assertThat(write.get(LIMIT_MS, TimeUnit.MILLISECONDS)).isInstanceOf(OperationResult.Ok.class);
     }
     assertThat(leader.applied).hasSize(SESSIONS);
+  }
+
+  @Test
+  void switchOvertakesWaitingRequests() throws Exception {
+    List<CompletableFuture<OperationResult>> load = new ArrayList<>();
+    Stream.generate(() -> write(LIMIT_MS)).limit(10L * SESSIONS).forEach(load::add);
+    CompletableFuture<OperationResult> setting =
+        pool.submit(new Operation.Put(KeyValueEntry.SETTINGS_PREFIX + "level", "v"), LIMIT_MS);
+    // An old backlog is served from its end.
+    Stream.generate(() -> write(LIMIT_MS)).limit(10L * SESSIONS).forEach(load::add);
+    CompletableFuture<Long> earlier =
+        setting.thenApply(_ -> load.stream().filter(CompletableFuture::isDone).count());
+    leader.delayMs = ATTEMPT_MS;
+    pool.onElected(N1, 1);
+
+    assertThat(earlier.get(LIMIT_MS, TimeUnit.MILLISECONDS)).isLessThan(5L * SESSIONS);
   }
 
   @Test

@@ -54,7 +54,7 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
             .filter(each -> each.requestedAtMicros() >= fromMicros)
             .filter(each -> !(each.outcome() instanceof Outcome.Fail))
             .filter(each -> CommandView.isMutating(each.command()))
-            .filter(each -> CommandView.isWorthShowing(each.command(), each.outcome()))
+            .filter(each -> each.isWorthShowing(state.ledger()))
             .toList();
     List<List<CommandView>> steps = new ArrayList<>();
     for (CommandView each : shown) {

@@ -232,7 +232,8 @@ record FactRouter(StateBuilder draft) {
   }
 
   private void onCommandRequested(Fact.CommandRequested f) {
-    draft.commands = draft.commands.plus(new CommandView(f.id(), f.command(), draft.at, null));
+    draft.commands =
+        draft.commands.plus(new CommandView(f.id(), f.command(), draft.at, null, f.actor()));
     if (!(f.command() instanceof LogbookCommand)) {
       draft.addMark(TimelineMark.Kind.COMMAND, null);
     } else if (f.command() instanceof LogbookCommand.WriteNote) {

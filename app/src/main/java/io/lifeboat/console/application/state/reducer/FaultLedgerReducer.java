@@ -64,7 +64,9 @@ final class FaultLedgerReducer {
       CommandView asked = commands.get(i);
       if (asked.id().equals(id)) {
         return commands.with(
-            i, new CommandView(id, asked.command(), asked.requestedAtMicros(), outcome));
+            i,
+            new CommandView(
+                id, asked.command(), asked.requestedAtMicros(), outcome, asked.actor()));
       }
     }
     return commands;

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
@@ -141,6 +142,9 @@ public final class RecordingToDrillConverter {
           kind.description()
               .parameters()
               .forEach(each -> step.put(each.name(), arguments.values().get(each.name())));
+    }
+    if (command instanceof NemesisCommand.Overload(_, _, RetryMode retries) && retries != null) {
+      step.put("retries", EnumNames.kebabCase(retries));
     }
     long durationMs = command instanceof NemesisCommand.Inject fault ? fault.durationMs() : 0;
     boolean addsLoad = kind == CommandKind.LOAD_BURST || kind == CommandKind.OVERLOAD;

@@ -6,9 +6,11 @@ import static io.lifeboat.console.application.state.clients.ClientSamples.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.SwitchPosition;
@@ -123,5 +125,20 @@ class ServiceHistoryTest {
     assertThat(ServiceHistory.recent(facts.state(), SPAN).bars())
         .extracting(ServiceHistory.Bar::counts)
         .containsExactly(new RequestCounts(28, 25, 0, 3, 0, 0, 0));
+  }
+
+  @Test
+  void stepOnSeveralNodesHasOneMark() {
+    ConsoleState state =
+        Facts.healthy(3)
+            .requested("c1", new NemesisCommand.KillNode(NodeId.of(1), 0))
+            .requested("c2", new NemesisCommand.KillNode(NodeId.of(2), 0))
+            .pause(1_000)
+            .requested("c3", new NemesisCommand.KillNode(NodeId.of(3), 0))
+            .state();
+
+    assertThat(ServiceMark.between(state, 0, state.nowMicros()))
+        .extracting(mark -> Messages.of(Language.ENGLISH).format(mark.label()))
+        .containsExactly("Kill n3", "Kill n1 and n2");
   }
 }

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -79,10 +80,11 @@ class RecordingToDrillConverterTest {
                 new NemesisCommand.DamageFiles(N3, FileDamage.TRUNCATE_TAIL, 0, 1, false),
                 new NemesisCommand.FlapLeader(900, 5_000),
                 new NemesisCommand.LoadBurst(900, 0),
-                new NemesisCommand.Overload(2.5, 0),
+                new NemesisCommand.Overload(2.5, 0, RetryMode.BUDGET),
                 new NemesisCommand.SlowClient(40, 5, 3_000),
                 new NemesisCommand.SlowDisk(N2, 700, 3_000),
                 new NemesisCommand.WipeDisk(N3, false)));
+    assertThat(drill.text()).containsPattern("\"retries\" ?: \"budget\"");
     assertThat(drill.selectMalfunctions(1))
         .extracting(Malfunction::kind)
         .containsExactly(
