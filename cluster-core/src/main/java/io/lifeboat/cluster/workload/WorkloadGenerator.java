@@ -46,6 +46,12 @@ public final class WorkloadGenerator {
   /** Local reads would bypass the queue, and make a service in a retry storm look available. */
   private static final RequestMix IMPATIENT_MIX = new RequestMix(15, 55, 15, 0);
 
+  /**
+   * In a storm, fewer keys would always have open attempts, which the check of linearizability must
+   * keep in memory.
+   */
+  private static final int IMPATIENT_KEYS = 500;
+
   private static final int OVERLOAD_WRITE_PERCENT = 40;
 
   /** The hot key, while there is one. It is always the same. */
@@ -264,7 +270,7 @@ public final class WorkloadGenerator {
     if (hot) {
       hotIssued++;
     }
-    String key = keyPrefix + (hot ? HOT_KEY : random.nextInt(settings.keys()));
+    String key = keyPrefix + (hot ? HOT_KEY : random.nextInt(keyCount()));
     boolean write =
         random.nextInt(100) < (isOverload() ? OVERLOAD_WRITE_PERCENT : settings.writePercent());
     RequestKind kind = write ? RequestKind.WRITE : randomReadKind(mix);
@@ -319,6 +325,12 @@ public final class WorkloadGenerator {
     }
     boolean reserved = priority == RequestPriority.CRITICAL && gateway.isPrioritizing();
     return IN_FLIGHT_LIMIT + (reserved ? Gateway.CRITICAL_RESERVE : 0);
+  }
+
+  private int keyCount() {
+    return gateway.hasImpatientClients()
+        ? Math.max(IMPATIENT_KEYS, settings.keys())
+        : settings.keys();
   }
 
   private RequestMix mix() {
