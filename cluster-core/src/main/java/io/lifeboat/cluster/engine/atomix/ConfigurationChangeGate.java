@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine.atomix;
 
+import io.lifeboat.cluster.concurrent.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -34,10 +35,14 @@ final class ConfigurationChangeGate {
       passing.set(false);
       throw e;
     }
-    answer
-        .copy()
-        .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS)
-        .whenComplete((done, error) -> passing.set(false));
-    return answer;
+    CompletableFuture<?> reopened =
+        answer
+            .copy()
+            .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS)
+            .handle((_, _) -> passing.getAndSet(false));
+    // The caller may ask for the next change as soon as it has the answer.
+    CompletableFuture<T> result = new CompletableFuture<>();
+    var _ = reopened.thenRun(() -> Futures.forward(answer, result));
+    return result;
   }
 }

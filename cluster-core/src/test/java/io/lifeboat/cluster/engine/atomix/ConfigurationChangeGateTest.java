@@ -37,4 +37,21 @@ class ConfigurationChangeGateTest {
         .hasMessage("at once");
     assertThat(change(CompletableFuture.completedFuture("next"))).isCompletedWithValue("next");
   }
+
+  @Test
+  void isOpenWhenCallerGetsAnswer() {
+    ConfigurationChangeGate changes = new ConfigurationChangeGate();
+    CompletableFuture<String> earlier = new CompletableFuture<>();
+    CompletableFuture<String> next =
+        changes
+            .runExclusively(() -> earlier, () -> "refused")
+            .thenCompose(
+                _ ->
+                    changes.runExclusively(
+                        () -> CompletableFuture.completedFuture("done"), () -> "refused"));
+
+    earlier.complete("done");
+
+    assertThat(next).isCompletedWithValue("done");
+  }
 }
