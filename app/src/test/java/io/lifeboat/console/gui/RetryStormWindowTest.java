@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.state.TrafficSummary;
 import javafx.scene.control.ChoiceBox;
 import org.junit.jupiter.api.Test;
 
@@ -57,5 +58,20 @@ class RetryStormWindowTest extends GuiTest {
     click("heal-all");
     await(
         "the usual service", () -> textOf("status-state").equals("Up") && !isThere("flow-retries"));
+  }
+
+  @Test
+  void figuresShowAnOverloadWithoutRetries() throws Exception {
+    open(cluster, 1_280, 640);
+    await("a leader", () -> state().service().leaderReady());
+    cluster.submit(new NemesisCommand.Overload(1.5, 0));
+    await("the limit in the figures", this::isCapacityLimited);
+    click("heal-all");
+    await("the usual load", () -> !isCapacityLimited() && !state().isLoadReplaced());
+  }
+
+  /** A trainee gets these figures, but not the fault. */
+  private boolean isCapacityLimited() {
+    return TrafficSummary.of(state()).filter(TrafficSummary::isCapacityLimited).isPresent();
   }
 }

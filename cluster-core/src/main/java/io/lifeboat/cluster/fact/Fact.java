@@ -1118,6 +1118,8 @@ public sealed interface Fact {
    * @param retryBudget how many retries are left until new requests arrive
    * @param requests the news for the clients' account; null in older recordings
    * @param attempts null without impatient clients
+   * @param capacity the requests per second to which an overload limits the cluster; null without
+   *     one, and in older recordings
    */
   @JsonTypeName("gateway-figures")
   record GatewayFigures(
@@ -1130,7 +1132,8 @@ public sealed interface Fact {
       long retries,
       int retryBudget,
       @Nullable List<DueRequests> requests,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable AttemptFigures attempts)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable AttemptFigures attempts,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer capacity)
       implements Level {
     public GatewayFigures {
       classes = List.copyOf(classes);
@@ -1157,6 +1160,7 @@ public sealed interface Fact {
           inFlightLimit,
           retries,
           retryBudget,
+          null,
           null,
           null);
     }

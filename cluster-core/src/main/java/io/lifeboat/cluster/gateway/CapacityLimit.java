@@ -61,6 +61,12 @@ final class CapacityLimit implements Gateway.Sessions {
     release();
   }
 
+  /** Null without a limit. */
+  @Nullable Integer perSecond() {
+    int limit = perSecond;
+    return limit > 0 ? limit : null;
+  }
+
   @Override
   public CompletableFuture<OperationResult> submit(Operation operation, long timeoutMs) {
     if (perSecond == 0

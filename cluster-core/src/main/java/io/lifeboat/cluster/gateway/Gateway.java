@@ -534,6 +534,7 @@ public final class Gateway {
             retried,
             budget.remaining(),
             requests,
-            attempts));
+            attempts,
+            capacity.perSecond()));
   }
 }

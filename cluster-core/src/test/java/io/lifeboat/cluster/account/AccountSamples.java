@@ -20,7 +20,7 @@ public final class AccountSamples {
       account =
           account.next(
               new Fact.GatewayFigures(
-                  250, List.of(), List.of(), BREAKER, 0, 0, 0, 0, List.of(report), null),
+                  250, List.of(), List.of(), BREAKER, 0, 0, 0, 0, List.of(report), null, null),
               0);
     }
     return account;

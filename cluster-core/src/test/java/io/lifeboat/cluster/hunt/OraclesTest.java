@@ -375,7 +375,7 @@ class OraclesTest {
       DueRequests due = new DueRequests(now() / 1_000, priority, counts, Latencies.NONE);
       add(
           new Fact.GatewayFigures(
-              250, List.of(), List.of(), CLOSED, 0, 0, 0, 0, List.of(due), null));
+              250, List.of(), List.of(), CLOSED, 0, 0, 0, 0, List.of(due), null, null));
     }
   }
 
@@ -407,7 +407,7 @@ class OraclesTest {
   private void report(ClassFigures... classes) {
     add(
         new Fact.GatewayFigures(
-            250, List.of(classes), List.of(), CLOSED, 0, 0, 0, 0, List.of(), null));
+            250, List.of(classes), List.of(), CLOSED, 0, 0, 0, 0, List.of(), null, null));
   }
 
   private void startRebuild(NodeId node) {

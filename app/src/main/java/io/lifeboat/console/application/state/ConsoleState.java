@@ -211,10 +211,10 @@ public record ConsoleState(
         .map(command -> command instanceof NemesisCommand.Overload c ? c : null);
   }
 
-  /** Whether the clients of an overload are seen to send in place of the usual load. */
+  /** Whether the clients of an overload send in place of the usual load, even of a hidden one. */
   public boolean isLoadReplaced() {
     return ledger().overload().isPresent()
-        || TrafficSummary.of(this).map(TrafficSummary::impatient).isPresent();
+        || TrafficSummary.of(this).filter(TrafficSummary::isCapacityLimited).isPresent();
   }
 
   /** Whether requests are deliberately given up, or wait in a long queue. */

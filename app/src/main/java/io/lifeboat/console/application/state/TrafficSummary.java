@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *     any
  * @param waiting the requests in the queue at the end
  * @param hasLimits whether the gateway had its priority queue and its circuit breaker
+ * @param isCapacityLimited whether an overload limited the cluster's capacity at the end
  * @param impatient null while the clients wait for every answer
  */
 public record TrafficSummary(
@@ -41,6 +42,7 @@ public record TrafficSummary(
     double retriesPerSecond,
     int waiting,
     boolean hasLimits,
+    boolean isCapacityLimited,
     @Nullable RetryRates impatient) {
 
   private static final long WINDOW_MICROS = 2_000_000;
@@ -99,6 +101,7 @@ public record TrafficSummary(
                 ? 0
                 : last.inFlight() + attempts.map(AttemptFigures::abandoned).orElse(0)),
         last.hasLimits(),
+        last.capacity() != null,
         attempts
             .map(all -> new RetryRates(all.retries() / seconds, all.late() / seconds))
             .orElse(null));

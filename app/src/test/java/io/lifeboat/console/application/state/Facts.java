@@ -175,6 +175,7 @@ public final class Facts {
               0,
               0,
               List.of(due),
+              null,
               null));
     }
     return this;

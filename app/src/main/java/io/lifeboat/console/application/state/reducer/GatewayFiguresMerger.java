@@ -57,7 +57,8 @@ final class GatewayFiguresMerger {
         before == null || after == null ? null : sum(before, after),
         Stream.concat(Stream.ofNullable(earlier.attempts()), Stream.ofNullable(later.attempts()))
             .reduce(AttemptFigures::plus)
-            .orElse(null));
+            .orElse(null),
+        later.capacity());
   }
 
   /** Beyond the limit, requests go to the last slot of their priority, so that none is lost. */

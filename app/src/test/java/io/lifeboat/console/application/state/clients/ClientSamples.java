@@ -44,6 +44,7 @@ public final class ClientSamples {
         0,
         0,
         List.of(due),
+        null,
         null);
   }
 

@@ -116,7 +116,9 @@ public final class DrillRun {
         List.of(new DueRequests(slot, RequestPriority.NORMAL, counts, latencies));
     var breaker = Degradations.breaker(BreakerState.CLOSED);
     return pause(250)
-        .tell(new Fact.GatewayFigures(250, List.of(), List.of(), breaker, 0, 32, 0, 0, due, null));
+        .tell(
+            new Fact.GatewayFigures(
+                250, List.of(), List.of(), breaker, 0, 32, 0, 0, due, null, null));
   }
 
   public DrillRun acknowledgeAll() {
