@@ -32,8 +32,7 @@ public final class PolicyCheckTable {
     this.messages = messages;
   }
 
-  public void print(PolicyCheckCommand.Report report) {
-    report.faults().forEach(fault -> print(report.file(), fault));
+  void print(PolicyCheck.Report report) {
     String what =
         messages.get(
             report.sound() ? CliMsg.POLICY_SOUND : CliMsg.POLICY_FAULTY, report.faults().size());
@@ -45,7 +44,7 @@ public final class PolicyCheckTable {
             report.bytes(),
             report.sha256().substring(0, SHORT_HASH)));
     report.tables().forEach(this::print);
-    PolicyCheckCommand.Cost cost = report.cost();
+    DecisionCost cost = report.cost();
     if (cost != null) {
       out.println();
       out.println(

@@ -14,7 +14,7 @@ public final class ToleranceOptions {
 
   /** The requested policy, or the console's default. */
   public static PolicySource policy(@Nullable String asked) throws UserErrorException {
-    return asked == null ? defaultPolicy() : PolicyCheckCommand.source(asked);
+    return asked == null ? defaultPolicy() : PolicyCheck.source(asked);
   }
 
   private static PolicySource defaultPolicy() {
@@ -24,9 +24,7 @@ public final class ToleranceOptions {
   /** The scenario's cluster, with the policy that it names. */
   public static ClusterConfig config(Scenario scenario, long seed) throws UserErrorException {
     String policy = scenario.policy();
-    return scenario
-        .config(seed)
-        .withPolicy(policy == null ? null : PolicyCheckCommand.source(policy));
+    return scenario.config(seed).withPolicy(policy == null ? null : PolicyCheck.source(policy));
   }
 
   /** The scenario's cluster, with the console's default policy if it names none. */
