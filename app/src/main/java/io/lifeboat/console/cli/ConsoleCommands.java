@@ -4,6 +4,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.cli.check.FileChecker;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
@@ -85,7 +86,12 @@ final class ConsoleCommands extends BaseCommand {
       Logging.applyVerbosity(verbose);
       if (file != null && DrillFinder.isDrill(file)) {
         return open(
-            DrillFinder.beginning(DrillFinder.load(file), anySeed(), false, language, theme));
+            DrillFinder.beginning(
+                DrillFinder.load(file, new FileChecker(terminal, messages)),
+                anySeed(),
+                false,
+                language,
+                theme));
       }
       ClusterConfig config = new ClusterOptions(anySeed()).cluster();
       Start start =

@@ -6,10 +6,9 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.check.Diagnostic;
 import io.lifeboat.console.application.diagnostics.NoWindowException;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.text.Phrases;
-import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
@@ -147,9 +146,8 @@ public final class LifeboatCommand {
         yield ExitCode.USAGE;
       }
       case BadScenarioException bad -> {
-        String place = bad.file() + ":" + bad.line() + ":" + bad.column();
-        String problem = messages.get(SurroundingsMsg.PLAIN, Phrases.toText(bad.phrase()));
-        terminal.err().println(PlainLine.of(place + ": " + problem));
+        Diagnostic.allOf(bad)
+            .forEach(each -> terminal.err().println(each.format(bad.file(), messages)));
         yield ExitCode.USAGE;
       }
       case NoWindowException failure -> {

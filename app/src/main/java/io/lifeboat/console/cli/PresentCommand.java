@@ -2,14 +2,17 @@ package io.lifeboat.console.cli;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.check.Examples;
+import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.DemoFiles;
 import io.lifeboat.console.application.training.incident.Incident;
+import io.lifeboat.console.cli.check.FileChecker;
+import io.lifeboat.console.cli.check.WrittenFile;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -57,15 +60,35 @@ final class PresentCommand extends BaseCommand {
   protected int run() throws UserErrorException, BadScenarioException {
     Logging.applyVerbosity(verbose);
     if (list) {
-      print(asked.isEmpty() ? shipped() : List.of(find()));
-      return ExitCode.HOLDS;
+      return list();
     }
     Demo demo = null;
     if (auto || !asked.isEmpty()) {
-      demo = (asked.isEmpty() ? shipped().getFirst() : find()).withAuto(auto);
+      demo = (asked.isEmpty() ? shipped().getFirst() : load()).withAuto(auto);
     }
     ClusterConfig config = new ClusterOptions(anySeed()).cluster();
     return open(new ConsoleOptions(new ConsoleOptions.Talk(demo), config, language, theme));
+  }
+
+  private int list() throws UserErrorException, BadScenarioException {
+    if (asked.isEmpty()) {
+      print(shipped());
+      return ExitCode.HOLDS;
+    }
+    WrittenFile file = find();
+    if (!new FileChecker(terminal, messages).check(file, FileKind.DEMONSTRATION)) {
+      return ExitCode.USAGE;
+    }
+    print(List.of(DemoFiles.parse(file.name(), file.text())));
+    return ExitCode.HOLDS;
+  }
+
+  private Demo load() throws UserErrorException, BadScenarioException {
+    WrittenFile file = find();
+    Demo demo = DemoFiles.parse(file.name(), file.textOf(FileKind.DEMONSTRATION));
+    new FileChecker(terminal, messages)
+        .warn(file, FileKind.DEMONSTRATION, FileChecker.Options.NONE);
+    return demo;
   }
 
   private static List<Demo> shipped() {
@@ -89,28 +112,23 @@ final class PresentCommand extends BaseCommand {
   }
 
   /** Looks in the file system first, then among the shipped demonstrations and incidents. */
-  private Demo find() throws UserErrorException, BadScenarioException {
+  private WrittenFile find() throws UserErrorException, BadScenarioException {
     Optional<Path> file = PathArgument.find(asked, List.of(".json"));
     if (file.isPresent()) {
-      return load(file.get());
+      try {
+        return WrittenFile.read(file.get());
+      } catch (IOException e) {
+        throw UserErrorException.cannotRead(asked, e);
+      }
     }
-    List<Demo> demos = shipped();
-    List<String> names = demos.stream().map(Demo::id).toList();
-    Optional<String> name = KeywordMatcher.find(asked.strip(), names);
-    if (name.isPresent()) {
-      return demos.get(names.indexOf(name.get()));
+    Optional<WrittenFile> shipped = WrittenFile.shipped(FileKind.DEMONSTRATION, asked);
+    if (shipped.isPresent()) {
+      return shipped.get();
     }
-    Optional<String> near = PathArgument.suggestSimilar(asked, names);
+    Optional<String> near =
+        PathArgument.suggestSimilar(asked, Examples.names(FileKind.DEMONSTRATION));
     throw near.isPresent()
         ? new UserErrorException(CliMsg.MISTAKE_NEAREST_DEMO, asked, near.get())
         : new UserErrorException(CliMsg.MISTAKE_NO_SUCH_DEMO, asked);
-  }
-
-  private Demo load(Path file) throws UserErrorException, BadScenarioException {
-    try {
-      return DemoFiles.load(file);
-    } catch (IOException e) {
-      throw UserErrorException.cannotRead(asked, e);
-    }
   }
 }

@@ -3,6 +3,9 @@ package io.lifeboat.console.cli;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.audit.AuditCommands;
 import io.lifeboat.console.cli.bench.BenchCommands;
+import io.lifeboat.console.cli.check.CheckCommand;
+import io.lifeboat.console.cli.check.NewCommand;
+import io.lifeboat.console.cli.check.SchemaCommand;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -86,6 +89,12 @@ final class Subcommands {
                   new Entry("hunt", CliMsg.SUMMARY_HUNT, HuntCommand::new),
                   new Entry("policy", CliMsg.SUMMARY_POLICY, PolicyCommands::new),
                   new Entry("lab", CliMsg.SUMMARY_LAB, LabCommands::new))),
+          new Group(
+              CliMsg.GROUP_WRITE,
+              List.of(
+                  new Entry("new", CliMsg.SUMMARY_NEW, NewCommand::new),
+                  new Entry("check", CliMsg.SUMMARY_CHECK, CheckCommand::new),
+                  new Entry("schema", CliMsg.SUMMARY_SCHEMA, SchemaCommand::new))),
           new Group(
               CliMsg.GROUP_REVIEW,
               List.of(

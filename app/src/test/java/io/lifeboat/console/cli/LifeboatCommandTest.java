@@ -11,9 +11,12 @@ import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.security.AuditFile;
 import io.lifeboat.cluster.security.Identity;
 import io.lifeboat.cluster.security.IdentityFiles;
+import io.lifeboat.console.application.check.Examples;
+import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.text.Language;
@@ -21,7 +24,6 @@ import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.Terminal;
-import io.lifeboat.console.cli.run.ScenarioFinder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -598,8 +600,10 @@ class LifeboatCommandTest {
       assertThat(shipped.description()).containsKeys("en", "zh");
       assertThat(shipped.durationMs()).isBetween(8_000L, 25_000L);
       assertThat(shipped.checks()).isNotEmpty();
-      assertThat(ScenarioFinder.find(name).name()).isEqualTo(name);
-      assertThat(ScenarioFinder.find(name + ".json").name()).isEqualTo(name);
+      for (String typed : List.of(name, name + ".json")) {
+        String text = Examples.find(FileKind.SCENARIO, typed).orElseThrow();
+        assertThat(ScenarioParser.parse(typed, text).name()).isEqualTo(name);
+      }
     }
     Path sources = Path.of("..", "assets", "src", "main", "resources");
     try (Stream<Path> files =

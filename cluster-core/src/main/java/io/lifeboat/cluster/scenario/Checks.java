@@ -3,27 +3,57 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.checker.DigestAgreement;
 import io.lifeboat.cluster.checker.SafetyProperty;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
+import io.lifeboat.cluster.format.Mistakes;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.text.FileError;
-import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The checks that a scenario file can use. A new check needs a line here and a record that
  * implements {@link Check}.
  */
 final class Checks {
-  private static final String PERCENT = "atLeastPercent";
+  private static final long MAX_MS = ScenarioParser.MAX_DURATION_MS;
   private static final int MAX_CHANGES = 100_000;
   private static final int MAX_ALARMS = 10;
-  private static final String EXPECT = "expect";
+  private static final int MAX_ALARM_CHARS = 100;
+  private static final String NAME = "name";
   private static final String BROKEN = "broken";
-  private static final List<String> EXPECTED = List.of("holds", BROKEN);
+
+  static final Property<Shape.Whole> RECOVERY_LIMIT =
+      Property.whole("ms", 1, MAX_MS, Check.Recovers.DEFAULT_MS);
+  private static final Property<Shape.Whole> UNAVAILABLE = Property.whole("ms", 0, MAX_MS);
+  private static final Property<Shape.Whole> LATENCY = Property.whole("ms", 1, MAX_MS);
+  private static final Property<Shape.Whole> SHARE = Property.whole("atLeastPercent", 0, 100);
+  private static final Property<Shape.Decimal> PERCENT =
+      Property.of("percent", new Shape.Decimal(0, 100, null));
+  private static final Property<Shape.Decimal> PERCENTILE =
+      Property.of("percentile", new Shape.Decimal(1, 100, 99.0)).optional();
+  private static final Property<Shape.Whole> AT_LEAST =
+      Property.whole("atLeast", 0, MAX_CHANGES, 0);
+  private static final Property<Shape.Whole> AT_MOST =
+      Property.whole("atMost", 0, MAX_CHANGES).optional();
+  private static final Property<Shape.Whole> QUIET = Property.whole("quietLastMs", 0, MAX_MS, 0);
+  private static final Property<Shape.ListOf> ALARMS =
+      Property.list(
+          "alarms",
+          new Shape.Text(FileError.A_NAME.of(), MAX_ALARM_CHARS),
+          1,
+          MAX_ALARMS,
+          FileError.LIST_FROM_TO.of(1, MAX_ALARMS, FileError.ALARM_NAMES.of()));
+  private static final Property<Shape.Flag> CLEARED = Property.flag("cleared", false);
+  private static final Property<Shape.Words<String>> EXPECT =
+      Property.word("expect", List.of("holds", BROKEN)).optional();
 
   private static final Map<String, Kind> KINDS = kinds();
+  static final Shape.Tagged SHAPE = shape();
 
   private Checks() {}
 
@@ -41,78 +71,81 @@ final class Checks {
     kinds.put(
         Check.UnavailableAtMost.NAME,
         new Kind(
-            List.of("ms"),
-            fields ->
-                new Check.UnavailableAtMost(
-                    fields.wholeNumber("ms", 0, ScenarioParser.MAX_DURATION_MS))));
+            List.of(UNAVAILABLE),
+            fields -> new Check.UnavailableAtMost(fields.wholeNumber(UNAVAILABLE))));
     kinds.put(
         Check.LeaderlessReads.NAME,
         new Kind(
-            List.of(PERCENT),
-            fields -> new Check.LeaderlessReads((int) fields.wholeNumber(PERCENT, 0, 100))));
+            List.of(SHARE), fields -> new Check.LeaderlessReads((int) fields.wholeNumber(SHARE))));
     kinds.put(
         Check.LeaderlessWrites.NAME,
         new Kind(
-            List.of(PERCENT),
-            fields -> new Check.LeaderlessWrites((int) fields.wholeNumber(PERCENT, 0, 100))));
+            List.of(SHARE), fields -> new Check.LeaderlessWrites((int) fields.wholeNumber(SHARE))));
     kinds.put(
         Check.Recovers.NAME,
-        new Kind(List.of("ms"), fields -> new Check.Recovers(recoveryLimit(fields))));
+        new Kind(
+            List.of(RECOVERY_LIMIT),
+            fields -> new Check.Recovers(fields.wholeNumber(RECOVERY_LIMIT))));
     kinds.put(Check.Repaired.NAME, new Kind(List.of(), fields -> new Check.Repaired()));
     kinds.put(
         Check.LeaderChanges.NAME,
-        new Kind(List.of("atLeast", "atMost", "quietLastMs"), Checks::readLeaderChanges));
+        new Kind(List.of(AT_LEAST, AT_MOST, QUIET), Checks::readLeaderChanges));
     kinds.put(
         Check.AlarmRaised.NAME,
         new Kind(
-            List.of("alarms", "cleared"),
-            fields -> new Check.AlarmRaised(readAlarms(fields), fields.yesOrNo("cleared", false))));
+            List.of(ALARMS, CLEARED),
+            fields -> new Check.AlarmRaised(readAlarms(fields), fields.yesOrNo(CLEARED))));
     kinds.put(
         AlarmNotRaised.NAME,
-        new Kind(List.of("alarms"), fields -> new AlarmNotRaised(readAlarms(fields))));
+        new Kind(List.of(ALARMS), fields -> new AlarmNotRaised(readAlarms(fields))));
     kinds.put(
         ServedAtLeast.NAME,
         new Kind(
-            List.of("percent", "priority", "fromMs", "toMs"),
-            fields ->
-                new ServedAtLeast(
-                    fields.number("percent", 0, 100), RequestSelection.read(fields))));
+            RequestSelection.fieldsAfter(PERCENT),
+            fields -> new ServedAtLeast(fields.number(PERCENT), RequestSelection.read(fields))));
     kinds.put(
         LatencyAtMost.NAME,
-        new Kind(List.of("ms", "percentile", "priority", "fromMs", "toMs"), Checks::readLatency));
+        new Kind(RequestSelection.fieldsAfter(LATENCY, PERCENTILE), Checks::readLatency));
     return kinds;
   }
 
-  private static Check readLatency(Fields fields) throws BadScenarioException {
-    return new LatencyAtMost(
-        fields.wholeNumber("ms", 1, ScenarioParser.MAX_DURATION_MS),
-        fields.has("percentile") ? fields.number("percentile", 1, 100) : 99,
-        RequestSelection.read(fields));
+  private static Shape.Tagged shape() {
+    Map<String, Shape.Obj> shapes = new LinkedHashMap<>();
+    KINDS.forEach(
+        (name, kind) ->
+            shapes.put(
+                name,
+                Shape.Obj.of(FileError.THE_CHECK.of(name), Property.word(NAME, List.of(name)))
+                    .with(kind.fields)
+                    .with(List.of(EXPECT))));
+    return new Shape.Tagged("check", FileError.A_CHECK.of(), NAME, shapes);
   }
 
-  private static Check readLeaderChanges(Fields fields) throws BadScenarioException {
-    long least = fields.wholeNumber("atLeast", 0, MAX_CHANGES, 0);
+  private static Check readLatency(ObjectReader fields) {
+    return new LatencyAtMost(
+        fields.wholeNumber(LATENCY), fields.number(PERCENTILE), RequestSelection.read(fields));
+  }
+
+  private static Check readLeaderChanges(ObjectReader fields) {
+    long least = fields.wholeNumber(AT_LEAST);
     return new Check.LeaderChanges(
         least,
-        fields.wholeNumber("atMost", least, MAX_CHANGES, Long.MAX_VALUE),
-        fields.wholeNumber("quietLastMs", 0, ScenarioParser.MAX_DURATION_MS, 0));
+        fields.has(AT_MOST) ? fields.wholeNumber(AT_MOST, least, MAX_CHANGES) : Long.MAX_VALUE,
+        fields.wholeNumber(QUIET));
   }
 
   /** The console knows the names, and checks them before a run. */
-  private static List<String> readAlarms(Fields fields) throws BadScenarioException {
-    Phrase expected = FileError.LIST_FROM_TO.of(1, MAX_ALARMS, FileError.ALARM_NAMES.of());
+  private static List<String> readAlarms(ObjectReader fields) {
     List<String> names = new ArrayList<>();
-    for (Located each : fields.list("alarms", expected, 1, MAX_ALARMS)) {
-      if (!(each instanceof Located.Text name)) {
-        throw fields.problem(each.place(), FileError.FIELD_IS.of("alarms", expected));
+    for (Located each : fields.list(ALARMS)) {
+      if (each instanceof Located.Text name) {
+        names.add(name.text().strip().toLowerCase(Locale.ROOT).replaceAll("[ _]", "-"));
+      } else {
+        fields.report(
+            each.place(), FileError.FIELD_IS.of(ALARMS.name(), ALARMS.shape().expected()));
       }
-      names.add(name.text().strip().toLowerCase(Locale.ROOT).replaceAll("[ _]", "-"));
     }
     return names;
-  }
-
-  static long recoveryLimit(Fields fields) throws BadScenarioException {
-    return fields.wholeNumber("ms", 1, ScenarioParser.MAX_DURATION_MS, Check.Recovers.DEFAULT_MS);
   }
 
   /** The names of all checks, in the order of suggestions. */
@@ -120,22 +153,16 @@ final class Checks {
     return List.copyOf(KINDS.keySet());
   }
 
-  static Check read(String file, Located value) throws BadScenarioException {
-    Fields open = Fields.open(file, value, FileError.A_CHECK.of());
-    String name = open.word("name", KINDS.keySet());
-    Kind kind = ScenarioParser.lookUp(KINDS, name);
-    List<String> allowed = new ArrayList<>(List.of("name"));
-    allowed.addAll(kind.fields);
-    allowed.add(EXPECT);
-    Fields fields = new Fields(file, value, FileError.THE_CHECK.of(name), allowed);
-    Check check = kind.reader.read(fields);
-    boolean shallBreak = fields.has(EXPECT) && fields.word(EXPECT, EXPECTED).equals(BROKEN);
-    return shallBreak ? new Check.ExpectedBroken(check) : check;
+  /** Empty if its name is not known. */
+  static Optional<Check> read(Located value, Mistakes mistakes) {
+    return ObjectReader.of(value, SHAPE, mistakes).map(Checks::read);
   }
 
-  private record Kind(List<String> fields, CheckReader reader) {}
-
-  private interface CheckReader {
-    Check read(Fields fields) throws BadScenarioException;
+  private static Check read(ObjectReader fields) {
+    Check check = ScenarioParser.lookUp(KINDS, fields.tag()).reader.apply(fields);
+    boolean shallBreak = fields.has(EXPECT) && fields.word(EXPECT).equals(BROKEN);
+    return fields.locate(shallBreak ? new Check.ExpectedBroken(check) : check, fields.place());
   }
+
+  private record Kind(List<Property<?>> fields, Function<ObjectReader, Check> reader) {}
 }

@@ -6,16 +6,18 @@ import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.Parameter;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.scenario.StepAction.Verb;
 import io.lifeboat.cluster.scenario.StepKinds.Context;
 import io.lifeboat.cluster.scenario.StepKinds.Kind;
 import io.lifeboat.cluster.scenario.Target.ByRole;
 import io.lifeboat.cluster.text.FileError;
-import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,52 +25,71 @@ import org.jspecify.annotations.Nullable;
 final class DescribedSteps {
   private static final String PAUSE = "pauseMs";
 
-  /** Reads a field that is not a number. */
-  interface FieldReader {
-    @Nullable Object read(Fields step) throws BadScenarioException;
-  }
+  private static final Property<Shape.Flag> EVEN_IF_LAST =
+      Property.flag(Arguments.EVEN_IF_LAST, false);
 
   private DescribedSteps() {}
 
   static Kind of(CommandKind kind) {
     return new Kind(
-        fields(kind.description(), List.of()),
-        (step, context) -> read(kind, Arguments.NONE, step, context));
+        fields(kind, List.of()), (step, context) -> read(kind, Arguments.NONE, step, context));
   }
 
   /** A step with one more field, which has the name of the record's component. */
-  static Kind of(CommandKind kind, String field, FieldReader reader) {
+  static Kind of(
+      CommandKind kind, Property<?> field, Function<ObjectReader, @Nullable Object> reader) {
     return new Kind(
-        fields(kind.description(), List.of(field)),
+        fields(kind, List.of(field)),
         (step, context) ->
-            read(kind, Arguments.NONE.with(field, reader.read(step)), step, context));
+            read(kind, Arguments.NONE.with(field.name(), reader.apply(step)), step, context));
   }
 
-  private static List<String> fields(Description description, List<String> others) {
-    List<String> fields = new ArrayList<>();
+  private static List<Property<?>> fields(CommandKind kind, List<Property<?>> others) {
+    Description description = kind.description();
+    List<Property<?>> fields = new ArrayList<>();
     if (description.targets().isNode()) {
-      fields.add(StepKinds.TARGET);
+      fields.add(targetField(kind).property());
     }
     fields.addAll(others);
-    description.parameters().forEach(parameter -> fields.add(parameter.name()));
+    fields.addAll(parameterFields(description));
     if (description.requires(Precondition.INTACT_MAJORITY)) {
-      fields.add(Arguments.EVEN_IF_LAST);
+      fields.add(EVEN_IF_LAST);
     }
     if (description.hasDuration()) {
-      fields.add(Arguments.DURATION);
+      fields.add(StepFields.DURATION);
     }
     return fields;
   }
 
-  private static StepAction read(CommandKind kind, Arguments others, Fields step, Context context)
-      throws BadScenarioException {
+  static List<Property<?>> parameterFields(Description description) {
+    return description.parameters().stream()
+        .<Property<?>>map(each -> each.isWhole() ? wholeField(each) : decimalField(each))
+        .toList();
+  }
+
+  private static Property<Shape.Whole> wholeField(Parameter parameter) {
+    Double fallback = parameter.fallback();
+    // A fallback outside the range stands for "none", which a file says by omitting the field.
+    Long usual =
+        fallback != null && parameter.accepts(fallback) ? Long.valueOf(fallback.longValue()) : null;
+    Shape.Whole range = new Shape.Whole((long) parameter.min(), (long) parameter.max(), usual);
+    return new Property<>(parameter.name(), range, fallback == null);
+  }
+
+  private static Property<Shape.Decimal> decimalField(Parameter parameter) {
+    Shape.Decimal range = new Shape.Decimal(parameter.min(), parameter.max(), parameter.fallback());
+    return new Property<>(parameter.name(), range, parameter.fallback() == null);
+  }
+
+  private static StepAction read(
+      CommandKind kind, Arguments others, ObjectReader step, Context context) {
     Target target = kind.description().targets().isNode() ? readTarget(kind, step, context) : null;
     Arguments numbers = readParameters(kind.description(), step, context);
     long durationMs = context.readDuration(step);
     Arguments arguments =
         numbers
             .with(others)
-            .with(Arguments.EVEN_IF_LAST, step.yesOrNo(Arguments.EVEN_IF_LAST, false))
+            .with(Arguments.EVEN_IF_LAST, step.yesOrNo(EVEN_IF_LAST))
             .with(Arguments.DURATION, durationMs);
     if (target == null) {
       return new StepAction.Fixed(kind.create(arguments));
@@ -86,8 +107,7 @@ final class DescribedSteps {
                 target, node -> kind.create(arguments.with(Arguments.NODE, node))));
   }
 
-  static Arguments readParameters(Description description, Fields step, Context context)
-      throws BadScenarioException {
+  static Arguments readParameters(Description description, ObjectReader step, Context context) {
     Arguments arguments = Arguments.NONE;
     for (Parameter parameter : description.parameters()) {
       arguments = arguments.with(parameter.name(), readNumber(parameter, step, context));
@@ -95,52 +115,42 @@ final class DescribedSteps {
     return arguments;
   }
 
-  private static Number readNumber(Parameter parameter, Fields step, Context context)
-      throws BadScenarioException {
-    String name = parameter.name();
+  private static Number readNumber(Parameter parameter, ObjectReader step, Context context) {
+    if (!parameter.isWhole()) {
+      return step.number(decimalField(parameter));
+    }
+    Property<Shape.Whole> field = wholeField(parameter);
     Double fallback = parameter.fallback();
-    if (fallback != null && !step.has(name)) {
+    if (fallback != null && !step.has(field)) {
       return fallback;
     }
-    if (!parameter.isWhole()) {
-      return step.number(name, parameter.min(), parameter.max());
-    }
     // A node must start again before the scenario ends.
-    long max = name.equals(PAUSE) ? context.remainingMs() : (long) parameter.max();
-    return step.wholeNumber(name, (long) parameter.min(), max);
+    return parameter.name().equals(PAUSE)
+        ? step.wholeNumberUpTo(field, context.remainingMs())
+        : step.wholeNumber(field);
   }
 
-  private static Target readTarget(CommandKind kind, Fields step, Context context)
-      throws BadScenarioException {
-    boolean isOmitted = !step.has(StepKinds.TARGET);
+  private static TargetParser.Field targetField(CommandKind kind) {
     return switch (kind) {
-      case STEP_DOWN ->
-          isOmitted ? new Target(List.of(ByRole.LEADER)) : context.readTarget(step, Target.RUNNING);
-      case FORCE_ELECTION ->
-          isOmitted
-              ? new Target(List.of(ByRole.FOLLOWER))
-              : context.readTarget(step, Target.RUNNING);
-      case BRIDGE ->
-          requireOne(
-              step,
-              context.readTarget(step, Target.ONE_RUNNING),
-              FileError.ONE_NODE.of(),
-              FileError.ONE_NAME_OR_ROLE.of());
-      case TRANSFER_LEADERSHIP ->
-          requireOne(
-              step,
-              context.readTarget(step, EnumSet.of(ByRole.FOLLOWER)),
-              FileError.ONE_NEW_LEADER.of(),
-              FileError.ONE_NAME_OR.of("\"follower\""));
-      case REPAIR_RECORDS -> context.readTarget(step, Target.DOWN);
-      default -> context.readTarget(step, roles(kind.description()));
+      case STEP_DOWN, FORCE_ELECTION -> StepFields.target(Target.RUNNING).optional();
+      case BRIDGE -> StepFields.target(Target.ONE_RUNNING);
+      case TRANSFER_LEADERSHIP -> StepFields.target(EnumSet.of(ByRole.FOLLOWER));
+      case REPAIR_RECORDS -> StepFields.target(Target.DOWN);
+      default -> StepFields.target(roles(kind.description()));
     };
   }
 
-  private static Target requireOne(Fields step, Target target, Phrase error, Phrase expected)
-      throws BadScenarioException {
-    if (target.selectors().size() != 1) {
-      throw step.problem(step.place(StepKinds.TARGET), error, expected);
+  private static Target readTarget(CommandKind kind, ObjectReader step, Context context) {
+    TargetParser.Field field = targetField(kind);
+    if (!field.property().isRequired() && !step.has(field.property())) {
+      return new Target(List.of(kind == CommandKind.STEP_DOWN ? ByRole.LEADER : ByRole.FOLLOWER));
+    }
+    Target target = context.readTarget(step, field);
+    Located.Place place = step.place(field.property());
+    if (target.selectors().size() > 1 && kind == CommandKind.BRIDGE) {
+      step.report(place, FileError.ONE_NODE.of(), FileError.ONE_NAME_OR_ROLE.of());
+    } else if (target.selectors().size() > 1 && kind == CommandKind.TRANSFER_LEADERSHIP) {
+      step.report(place, FileError.ONE_NEW_LEADER.of(), FileError.ONE_NAME_OR.of("\"follower\""));
     }
     return target;
   }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.scenario.Located.Field;
 import io.lifeboat.cluster.scenario.Located.Place;
 import io.lifeboat.cluster.text.FileError;
@@ -9,9 +10,7 @@ import io.lifeboat.cluster.text.PlainLine;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -23,8 +22,6 @@ import java.util.regex.Pattern;
  */
 @SuppressWarnings("InlineMeSuggester") // The annotation it asks for is not a dependency.
 public final class Fields {
-  private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,59}");
-  private static final Pattern POLICY = Pattern.compile("[\\w-]{1,64}\\.(lua|py)");
   private static final int MAX_CHARS = 70;
 
   private final String file;
@@ -54,10 +51,14 @@ public final class Fields {
     this(file, value, Phrase.verbatim(what), allowed);
   }
 
+  Fields(String file, Located.Obj object) {
+    this.file = file;
+    this.object = object;
+  }
+
   /** An object that may have any fields. */
   public static Fields open(String file, Located value, Phrase what) throws BadScenarioException {
-    return new Fields(
-        file, value, what, List.copyOf(asObject(file, value, what).fields().keySet()));
+    return new Fields(file, asObject(file, value, what));
   }
 
   private static Located.Obj asObject(String file, Located value, Phrase what)
@@ -77,6 +78,14 @@ public final class Fields {
   public static Located.Obj asObject(String file, Located value, String what)
       throws BadScenarioException {
     return asObject(file, value, Phrase.verbatim(what));
+  }
+
+  String file() {
+    return file;
+  }
+
+  Located.Obj object() {
+    return object;
   }
 
   public Set<String> names() {
@@ -207,16 +216,16 @@ public final class Fields {
     Phrase expected = FileError.PLAIN_NAME.of();
     String text = text(name, expected, MAX_CHARS);
     String plain = KeywordMatcher.normalize(text);
-    if (!text.equals(plain) && NAME.matcher(plain).matches()) {
+    if (!text.equals(plain) && Shape.Name.PATTERN.matcher(plain).matches()) {
       Phrase error = FileError.MUST_BE.of(name, expected, value(name, expected).describe());
       throw problem(place(name), FileError.DID_YOU_MEAN.of(error, plain));
     }
-    return textMatching(name, expected, NAME);
+    return textMatching(name, expected, Shape.Name.PATTERN);
   }
 
   /** The name of a policy file, without a folder. */
   public String policy(String name) throws BadScenarioException {
-    return textMatching(name, FileError.POLICY_NAME.of(), POLICY);
+    return textMatching(name, FileError.POLICY_NAME.of(), Shape.PolicyFile.PATTERN);
   }
 
   private String textMatching(String name, Phrase expected, Pattern pattern)
@@ -230,20 +239,8 @@ public final class Fields {
 
   /** An enum constant, written in lower case with hyphens. */
   public <E extends Enum<E>> E constant(String name, Class<E> type) throws BadScenarioException {
-    return constant(name, List.of(type.getEnumConstants()));
-  }
-
-  <E extends Enum<E>> E constant(String name, List<E> allowed) throws BadScenarioException {
-    Map<String, E> words = byWord(allowed);
+    Map<String, E> words = Shape.Words.of(type).meanings();
     return ScenarioParser.lookUp(words, word(name, words.keySet()));
-  }
-
-  static <E extends Enum<E>> Map<String, E> byWord(List<E> constants) {
-    Map<String, E> words = new LinkedHashMap<>();
-    for (E constant : constants) {
-      words.put(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'), constant);
-    }
-    return words;
   }
 
   /** One of a few words. */
@@ -271,15 +268,24 @@ public final class Fields {
    */
   public List<String> words(String name, Collection<String> words, Function<String, Phrase> error)
       throws BadScenarioException {
-    Phrase expected = FileError.LIST_OF.of(anyOf(words));
     List<String> found = new ArrayList<>();
-    for (Located item : list(name, expected, 1, words.size())) {
-      if (!(item instanceof Located.Text text)) {
-        throw wrong(name, expected, item, item.place());
-      }
-      found.add(word(text, words, error));
+    for (Located item : wordItems(name, words)) {
+      found.add(word(name, item, words, error));
     }
     return found;
+  }
+
+  List<Located> wordItems(String name, Collection<String> words) throws BadScenarioException {
+    return list(name, FileError.LIST_OF.of(anyOf(words)), 1, words.size());
+  }
+
+  /** An item of a list of words. */
+  String word(String name, Located item, Collection<String> words, Function<String, Phrase> error)
+      throws BadScenarioException {
+    if (!(item instanceof Located.Text text)) {
+      throw wrong(name, FileError.LIST_OF.of(anyOf(words)), item, item.place());
+    }
+    return word(text, words, error);
   }
 
   public List<Located> list(String name, Phrase expected, int least, int most)

@@ -13,7 +13,8 @@ import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.command.Parameter;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
@@ -22,116 +23,136 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.scenario.StepKinds.Context;
 import io.lifeboat.cluster.scenario.StepKinds.Kind;
 import io.lifeboat.cluster.text.FileError;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Steps with faults on links and messages. */
 final class LinkSteps {
-  private static final String FROM = "from";
-  private static final String TO = "to";
-  private static final String BOTH = "both";
-  private static final String KINDS = "kinds";
-  private static final String GROUPS = "groups";
-  private static final String SHAPE = "shape";
-  private static final Description DISTURBANCE = CommandKind.DISTURB_LINKS.description();
-  private static final List<String> EFFECTS =
-      Stream.concat(Stream.of("cut", SHAPE), DISTURBANCE.parameters().stream().map(Parameter::name))
-          .toList();
   private static final Set<Target.ByRole> ENDS = Sets.union(Target.RUNNING, Set.of(REST));
   private static final Set<Target.ByRole> IN_GROUP_A =
       EnumSet.of(LEADER, FOLLOWER, RANDOM, MINORITY, MAJORITY);
   private static final Set<Target.ByRole> IN_GROUP_B = Sets.union(IN_GROUP_A, Set.of(REST));
 
-  static final Kind PARTITION = new Kind(List.of(GROUPS, DURATION), LinkSteps::parsePartition);
+  private static final TargetParser.Field FROM = TargetParser.Field.of("from", ENDS, true);
+  private static final TargetParser.Field TO = TargetParser.Field.of("to", ENDS, true).optional();
+  private static final Property<Shape.Flag> BOTH = Property.flag("both", true);
+  private static final Property<Shape.Flag> ONE_WAY = Property.flag("both", false);
+  private static final Property<Shape.WordList<MessageKind>> KINDS =
+      Property.words("kinds", Shape.Words.of(MessageKind.class)).optional();
+  private static final Property<Shape.ListOf> GROUPS =
+      Property.list(
+          "groups",
+          TargetParser.Field.of("group", IN_GROUP_B, true).property().shape(),
+          2,
+          2,
+          FileError.TWO_GROUPS.of());
+  private static final Property<Shape.Flag> IS_CUT = Property.flag("cut", false);
+  private static final Property<Shape.Words<DelayShape>> SHAPE =
+      Property.constant("shape", DelayShape.UNIFORM);
+  private static final Description DISTURBANCE = CommandKind.DISTURB_LINKS.description();
+  private static final List<Property<?>> EFFECTS =
+      Stream.concat(Stream.of(IS_CUT, SHAPE), DescribedSteps.parameterFields(DISTURBANCE).stream())
+          .toList();
+  private static final TargetParser.Field SENDER =
+      TargetParser.Field.of("from", Target.ONE_RUNNING, true);
+  private static final TargetParser.Field RECEIVER =
+      TargetParser.Field.of("to", Target.ONE_RUNNING, true);
+  private static final Property<Shape.Words<MessageKind>> KIND =
+      Property.constant("kind", MessageKind.class);
+  private static final Property<Shape.Words<MessageAction>> ACTION =
+      Property.of("action", Shape.Words.ofConstants(NemesisCommand.CatchMessage.ACTIONS));
+
+  static final Kind PARTITION =
+      new Kind(List.of(GROUPS, StepFields.DURATION), LinkSteps::parsePartition);
   static final Kind RING =
       DescribedSteps.of(CommandKind.MAJORITIES_RING).checking(LinkSteps::checkRing);
-  static final Kind DISTURB = new Kind(fields(EFFECTS), LinkSteps::parseDisturb);
+  static final Kind DISTURB = new Kind(fields(BOTH, EFFECTS), LinkSteps::parseDisturb);
   static final Kind CUT =
       linkKind(CommandKind.DISTURB_LINKS, Arguments.NONE.with("effect", LinkEffect.CUT));
   static final Kind HOLD = linkKind(CommandKind.HOLD_MESSAGES, Arguments.NONE);
   static final Kind CATCH =
-      new Kind(List.of(FROM, TO, "kind", "action", DURATION), LinkSteps::parseCatchMessage);
+      new Kind(
+          List.of(SENDER.property(), RECEIVER.property(), KIND, ACTION, StepFields.DURATION),
+          LinkSteps::parseCatchMessage);
 
   private LinkSteps() {}
 
-  private static List<String> fields(List<String> effects) {
-    return Stream.of(List.of(FROM, TO, BOTH, KINDS), effects, List.of(DURATION))
-        .flatMap(List::stream)
-        .toList();
+  private static List<Property<?>> fields(Property<Shape.Flag> both, List<Property<?>> effects) {
+    List<Property<?>> fields =
+        new ArrayList<>(List.of(FROM.property(), TO.property(), both, KINDS));
+    fields.addAll(effects);
+    fields.add(StepFields.DURATION);
+    return fields;
   }
 
   private static Kind linkKind(CommandKind command, Arguments effect) {
     return new Kind(
-        fields(List.of()), (step, context) -> parseLinks(command, effect, false, step, context));
+        fields(ONE_WAY, List.of()),
+        (step, context) -> parseLinks(command, effect, ONE_WAY, step, context));
   }
 
-  private static StepAction parsePartition(Fields step, Context context)
-      throws BadScenarioException {
-    List<Located> groups = step.list(GROUPS, FileError.TWO_GROUPS.of(), 2, 2);
+  private static StepAction parsePartition(ObjectReader step, Context context) {
+    List<Located> groups = step.list(GROUPS);
     TargetParser names = context.endpoints(step);
-    Target groupA = names.read(GROUPS, groups.getFirst(), IN_GROUP_A);
-    Target groupB = names.read(GROUPS, groups.getLast(), IN_GROUP_B);
-    return new StepAction.Partition(groupA, groupB, context.readDuration(step));
+    boolean isGiven = !groups.isEmpty();
+    return new StepAction.Partition(
+        isGiven ? names.read(GROUPS.name(), groups.getFirst(), IN_GROUP_A) : TargetParser.STAND_IN,
+        isGiven ? names.read(GROUPS.name(), groups.getLast(), IN_GROUP_B) : TargetParser.STAND_IN,
+        context.readDuration(step));
   }
 
-  private static void checkRing(Fields step, Context context) throws BadScenarioException {
+  private static void checkRing(ObjectReader step, Context context) {
     if (context.nodes < LinkShapes.LEAST_FOR_RING) {
-      throw step.problem(
+      step.report(
           step.place(), FileError.RING_TOO_SMALL.of(LinkShapes.LEAST_FOR_RING, context.nodes));
     }
   }
 
-  private static StepAction parseDisturb(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseDisturb(ObjectReader step, Context context) {
     if (EFFECTS.stream().noneMatch(step::has)) {
-      throw step.problem(step.place(), FileError.NO_EFFECT.of(), Fields.anyOf(EFFECTS));
+      step.report(
+          step.place(),
+          FileError.NO_EFFECT.of(),
+          Fields.anyOf(EFFECTS.stream().map(Property::name).toList()));
     }
     Arguments effect =
         DescribedSteps.readParameters(DISTURBANCE, step, context)
-            .with("cut", step.yesOrNo("cut", false))
-            .with(
-                SHAPE,
-                step.has(SHAPE) ? step.constant(SHAPE, DelayShape.class) : DelayShape.UNIFORM);
-    return parseLinks(CommandKind.DISTURB_LINKS, effect, true, step, context);
+            .with(IS_CUT.name(), step.yesOrNo(IS_CUT))
+            .with(SHAPE.name(), step.word(SHAPE));
+    return parseLinks(CommandKind.DISTURB_LINKS, effect, BOTH, step, context);
   }
 
   private static StepAction parseLinks(
-      CommandKind command, Arguments effect, boolean bothByDefault, Fields step, Context context)
-      throws BadScenarioException {
+      CommandKind command,
+      Arguments effect,
+      Property<Shape.Flag> both,
+      ObjectReader step,
+      Context context) {
     Arguments arguments =
-        effect.with(KINDS, kinds(step)).with(DURATION, context.readDuration(step));
+        effect
+            .with(KINDS.name(), Set.copyOf(step.words(KINDS, FileError.UNKNOWN_MESSAGE_KIND::of)))
+            .with(DURATION, context.readDuration(step));
     TargetParser names = context.endpoints(step);
     return new StepAction.OnLinks(
-        names.read(FROM, ENDS),
-        step.has(TO) ? names.read(TO, ENDS) : null,
-        step.yesOrNo(BOTH, bothByDefault),
+        names.read(FROM),
+        step.has(TO.property()) ? names.read(TO) : null,
+        step.yesOrNo(both),
         links -> command.create(arguments.with("links", links)));
   }
 
-  private static StepAction parseCatchMessage(Fields step, Context context)
-      throws BadScenarioException {
+  private static StepAction parseCatchMessage(ObjectReader step, Context context) {
     TargetParser names = context.endpoints(step);
-    Target from = names.read(FROM, Target.ONE_RUNNING);
-    Target to = names.read(TO, Target.ONE_RUNNING);
-    MessageKind kind = step.constant("kind", MessageKind.class);
-    MessageAction action = step.constant("action", NemesisCommand.CatchMessage.ACTIONS);
+    Target from = names.read(SENDER);
+    Target to = names.read(RECEIVER);
+    MessageKind kind = step.word(KIND);
+    MessageAction action = step.word(ACTION);
     long duration = context.readDuration(step);
     return new StepAction.OnPair(
         from,
         to,
         (one, other) -> new NemesisCommand.CatchMessage(one, other, kind, action, duration));
-  }
-
-  private static Set<MessageKind> kinds(Fields step) throws BadScenarioException {
-    if (!step.has(KINDS)) {
-      return Set.of();
-    }
-    Map<String, MessageKind> kinds = Fields.byWord(List.of(MessageKind.values()));
-    return step.words(KINDS, kinds.keySet(), FileError.UNKNOWN_MESSAGE_KIND::of).stream()
-        .map(word -> ScenarioParser.lookUp(kinds, word))
-        .collect(Collectors.toSet());
   }
 }

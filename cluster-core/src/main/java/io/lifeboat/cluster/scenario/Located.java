@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.format.JsonSchema;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.JsonErrors;
 import io.lifeboat.cluster.text.JsonMappers;
@@ -58,7 +59,10 @@ public sealed interface Located {
 
   record Null(Place place) implements Located {}
 
-  /** Reads one JSON document. */
+  /**
+   * Reads one JSON document, which may have comments and trailing commas. The field that names its
+   * schema is left out.
+   */
   static Located parse(String file, String text) throws BadScenarioException {
     try (JsonParser parser = JsonMappers.parser(text)) {
       return new Reader(file, parser).readDocument();
@@ -82,6 +86,9 @@ public sealed interface Located {
         Located document = readValue();
         if (parser.nextToken() != null) {
           throw problem(currentPlace(), FileError.END_EXPECTED.of());
+        }
+        if (document instanceof Obj object) {
+          object.fields().remove(JsonSchema.FIELD);
         }
         return document;
       } catch (JacksonException e) {

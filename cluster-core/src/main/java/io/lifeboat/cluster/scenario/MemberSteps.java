@@ -3,6 +3,8 @@ package io.lifeboat.cluster.scenario;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.StepKinds.Context;
 import io.lifeboat.cluster.scenario.StepKinds.Kind;
@@ -13,23 +15,27 @@ import java.util.stream.IntStream;
 
 /** Steps that change the members, and with them the names that later steps may use. */
 final class MemberSteps {
-  private static final String NODE = "node";
-  private static final String WITH = "with";
+  private static final Property<Shape.Words<String>> NODE = StepFields.NODE;
+  private static final Property<Shape.Words<String>> WITH = StepFields.node("with");
+  private static final TargetParser.Field LEAVING =
+      StepFields.target(Sets.union(Target.ONE_RUNNING, Target.DOWN));
+  private static final TargetParser.Field SURVIVOR =
+      StepFields.target(EnumSet.of(Target.ByRole.SURVIVOR, Target.ByRole.RANDOM));
 
   static final Kind ADD = new Kind(List.of(NODE), MemberSteps::parseAdd);
-  static final Kind REMOVE = new Kind(List.of(StepKinds.TARGET), MemberSteps::parseRemove);
+  static final Kind REMOVE = new Kind(List.of(LEAVING.property()), MemberSteps::parseRemove);
   static final Kind REPLACE = new Kind(List.of(NODE, WITH), MemberSteps::parseReplace);
   static final Kind RECOVER_QUORUM =
-      new Kind(List.of(StepKinds.TARGET), MemberSteps::parseRecovery);
+      new Kind(List.of(SURVIVOR.property()), MemberSteps::parseRecovery);
 
   private MemberSteps() {}
 
-  private static StepAction parseAdd(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseAdd(ObjectReader step, Context context) {
     return new StepAction.Fixed(new OperatorCommand.AddNode(parseNewNode(step, NODE, context)));
   }
 
-  private static StepAction parseRemove(Fields step, Context context) throws BadScenarioException {
-    Target target = context.readTarget(step, Sets.union(Target.ONE_RUNNING, Target.DOWN));
+  private static StepAction parseRemove(ObjectReader step, Context context) {
+    Target target = context.readTarget(step, LEAVING);
     for (Target.Selector selector : target.selectors()) {
       if (selector instanceof Target.Named(NodeId node)) {
         context.removed.add(node.value());
@@ -41,7 +47,7 @@ final class MemberSteps {
     return new StepAction.OnNodes(StepAction.Verb.REMOVE, target, 0);
   }
 
-  private static StepAction parseReplace(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseReplace(ObjectReader step, Context context) {
     NodeId node = context.readNode(step, NODE);
     NodeId with = parseNewNode(step, WITH, context);
     context.removed.add(node.value());
@@ -49,12 +55,10 @@ final class MemberSteps {
   }
 
   /** A recovery retires all nodes but its survivor, and any of them if a role chooses it. */
-  private static StepAction parseRecovery(Fields step, Context context)
-      throws BadScenarioException {
-    Target survivor =
-        context.readTarget(step, EnumSet.of(Target.ByRole.SURVIVOR, Target.ByRole.RANDOM));
+  private static StepAction parseRecovery(ObjectReader step, Context context) {
+    Target survivor = context.readTarget(step, SURVIVOR);
     if (survivor.selectors().size() > 1) {
-      throw step.problem(step.place(StepKinds.TARGET), FileError.ONE_SURVIVOR.of());
+      step.report(step.place(SURVIVOR.property()), FileError.ONE_SURVIVOR.of());
     }
     context.names.stream()
         .filter(name -> !survivor.selectors().contains(new Target.Named(new NodeId(name))))
@@ -62,8 +66,7 @@ final class MemberSteps {
     return new StepAction.OnEach(survivor, OperatorCommand.RecoverQuorum::new);
   }
 
-  private static NodeId parseNewNode(Fields step, String field, Context context)
-      throws BadScenarioException {
+  private static NodeId parseNewNode(ObjectReader step, Property<?> field, Context context) {
     List<String> free =
         IntStream.rangeClosed(1, ClusterConfig.MAX_SIZE)
             .mapToObj(NodeId::of)
@@ -71,7 +74,8 @@ final class MemberSteps {
             .map(NodeId::value)
             .toList();
     if (free.isEmpty()) {
-      throw step.problem(step.place(), FileError.NO_FREE_NAME.of(ClusterConfig.MAX_SIZE));
+      step.report(step.place(), FileError.NO_FREE_NAME.of(ClusterConfig.MAX_SIZE));
+      return NodeId.of(ClusterConfig.MAX_SIZE);
     }
     String name = step.word(field, free);
     context.removed.remove(name);

@@ -5,9 +5,13 @@ import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.RequestPriority;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,13 +22,25 @@ import org.jspecify.annotations.Nullable;
  */
 record RequestSelection(@Nullable RequestPriority priority, long fromMs, @Nullable Long toMs) {
 
-  static RequestSelection read(Fields fields) throws BadScenarioException {
-    long fromMs = fields.wholeNumber("fromMs", 0, ScenarioParser.MAX_DURATION_MS - 1, 0);
+  private static final Property<Shape.Words<RequestPriority>> PRIORITY =
+      Property.constant("priority", RequestPriority.class).optional();
+  private static final Property<Shape.Whole> FROM =
+      Property.whole("fromMs", 0, ScenarioParser.MAX_DURATION_MS - 1, 0);
+  private static final Property<Shape.Whole> TO =
+      Property.whole("toMs", 1, ScenarioParser.MAX_DURATION_MS).optional();
+
+  /** These fields of a check, and those that select its requests. */
+  static List<Property<?>> fieldsAfter(Property<?>... own) {
+    return Stream.concat(Stream.of(own), Stream.of(PRIORITY, FROM, TO)).toList();
+  }
+
+  static RequestSelection read(ObjectReader fields) {
+    long fromMs = fields.wholeNumber(FROM);
     return new RequestSelection(
-        fields.has("priority") ? fields.constant("priority", RequestPriority.class) : null,
+        fields.has(PRIORITY) ? fields.word(PRIORITY) : null,
         fromMs,
-        fields.has("toMs")
-            ? Long.valueOf(fields.wholeNumber("toMs", fromMs + 1, ScenarioParser.MAX_DURATION_MS))
+        fields.has(TO)
+            ? Long.valueOf(fields.wholeNumber(TO, fromMs + 1, TO.shape().most()))
             : null);
   }
 

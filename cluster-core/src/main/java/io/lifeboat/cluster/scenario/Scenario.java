@@ -224,10 +224,6 @@ public record Scenario(
 
   /** The alarms that its checks name. */
   public List<String> checkedAlarms() {
-    return Stream.concat(
-            checksOf(Check.AlarmRaised.class).map(Check.AlarmRaised::alarms),
-            checksOf(AlarmNotRaised.class).map(AlarmNotRaised::alarms))
-        .flatMap(List::stream)
-        .toList();
+    return checks.stream().flatMap(check -> ScenarioFormat.alarmsOf(check).stream()).toList();
   }
 }

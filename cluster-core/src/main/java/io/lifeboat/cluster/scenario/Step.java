@@ -62,6 +62,11 @@ public record Step(
     }
   }
 
+  /** Whether it has no time in its file, and so starts when the steps before it have finished. */
+  public boolean followsPrevious() {
+    return Trigger.PREVIOUS_STEPS.equals(when);
+  }
+
   /** Whether the step only uses the store. A recovery does not wait for such steps. */
   boolean isClientRequest() {
     return action instanceof StepAction.Fixed(Command command)

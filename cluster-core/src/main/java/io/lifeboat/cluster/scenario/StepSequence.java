@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * #run}.
  */
 final class StepSequence {
+  private static final long FOLLOW_LIMIT_MS = 120_000;
+
   private final Scenario scenario;
   private final RunLimits limits;
   private final RunState state;
@@ -202,7 +204,7 @@ final class StepSequence {
       eventsAfter = state.lastSequence();
     }
     long now = System.nanoTime();
-    Trigger when = step.when();
+    Trigger when = step.followsPrevious() ? followingTrigger() : step.when();
     if (when == null) {
       executeWhenReady(index);
     } else {
@@ -210,6 +212,11 @@ final class StepSequence {
       awaited =
           new EventWait(index, when, now, now + TimeUnit.MILLISECONDS.toNanos(when.withinMs()));
     }
+  }
+
+  /** A restart may pause for as long as the scenario lasts. */
+  private Trigger followingTrigger() {
+    return new Trigger(EventKind.STEPS_ENDED, null, scenario.durationMs() + FOLLOW_LIMIT_MS);
   }
 
   /** A step may have to wait for a leader or an earlier command. The next step waits for it. */
@@ -272,12 +279,14 @@ final class StepSequence {
     RecentEvents.Event event = findEvent(wait);
     awaited = null;
     resume(wait.sinceNanos);
-    state.setTargetEvent(event);
+    if (!steps.get(wait.index).step().followsPrevious()) {
+      state.setTargetEvent(event);
+      eventsAfter = event == null ? eventsAfter : event.sequence();
+    }
     if (event == null) {
       steps.get(wait.index).markSkipped(wait.trigger.skipReason());
       scheduleStep(wait.index + 1);
     } else {
-      eventsAfter = event.sequence();
       executeWhenReady(wait.index);
     }
   }

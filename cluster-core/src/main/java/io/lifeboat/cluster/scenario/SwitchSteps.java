@@ -1,8 +1,9 @@
 package io.lifeboat.cluster.scenario;
 
-import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchName;
@@ -16,49 +17,58 @@ import org.jspecify.annotations.Nullable;
 
 /** Steps that set switches and choose service levels. */
 final class SwitchSteps {
-  private static final String NAME = "name";
-  private static final String LEVEL = "level";
-  private static final String LOCAL = "local";
   private static final String AUTO = "auto";
   private static final String BY = "scenario";
+  private static final Map<String, ServiceLevel> LEVELS =
+      Shape.Words.of(ServiceLevel.class).meanings();
 
-  static final Kind SET = Kind.fixed(List.of(NAME, "on"), SwitchSteps::parseSet);
+  private static final Property<Shape.Words<SwitchName>> PROTECTION =
+      Property.constant("name", SwitchName.class);
+  private static final Property<Shape.Flag> ON = Property.flag("on");
+  private static final Property<Shape.Words<DegradeSwitch>> SWITCH =
+      Property.constant("name", DegradeSwitch.class);
+  private static final Property<Shape.Words<SwitchPosition>> POSITION =
+      Property.constant("position", SwitchPosition.class);
+  private static final Property<Shape.Words<String>> LEVEL =
+      Property.word("level", Stream.concat(Stream.of(AUTO), LEVELS.keySet().stream()).toList());
+  private static final Property<Shape.Flag> LOCAL = Property.flag("local", false);
+
+  static final Kind SET = Kind.fixed(List.of(PROTECTION, ON), SwitchSteps::parseSet);
   static final Kind FORCE =
       Kind.fixed(
-          List.of(NAME, "position", "reason", Arguments.DURATION, LOCAL), SwitchSteps::parseForce);
+          List.of(SWITCH, POSITION, StepFields.REASON, StepFields.DURATION, LOCAL),
+          SwitchSteps::parseForce);
   static final Kind CHOOSE_LEVEL =
       Kind.fixed(
-          List.of(LEVEL, "reason", Arguments.DURATION, LOCAL), SwitchSteps::parseChooseLevel);
+          List.of(LEVEL, StepFields.REASON, StepFields.DURATION, LOCAL),
+          SwitchSteps::parseChooseLevel);
 
   private SwitchSteps() {}
 
-  private static Command parseSet(Fields step, Context context) throws BadScenarioException {
-    return new SwitchCommand.SetSwitch(step.constant(NAME, SwitchName.class), step.yesOrNo("on"));
+  private static Command parseSet(ObjectReader step, Context context) {
+    return new SwitchCommand.SetSwitch(step.word(PROTECTION), step.yesOrNo(ON));
   }
 
-  private static Command parseForce(Fields step, Context context) throws BadScenarioException {
+  private static Command parseForce(ObjectReader step, Context context) {
     return new SwitchCommand.ForceSwitch(
-        step.constant(NAME, DegradeSwitch.class),
-        step.constant("position", SwitchPosition.class),
+        step.word(SWITCH),
+        step.word(POSITION),
         BY,
-        StepKinds.parseReason(step, ""),
+        StepFields.readReason(step, ""),
         duration(step, context),
-        step.yesOrNo(LOCAL, false));
+        step.yesOrNo(LOCAL));
   }
 
-  private static Command parseChooseLevel(Fields step, Context context)
-      throws BadScenarioException {
-    Map<String, ServiceLevel> levels = Fields.byWord(List.of(ServiceLevel.values()));
-    List<String> words = Stream.concat(Stream.of(AUTO), levels.keySet().stream()).toList();
+  private static Command parseChooseLevel(ObjectReader step, Context context) {
     return new SwitchCommand.ChooseLevel(
-        levels.get(step.word(LEVEL, words)),
+        LEVELS.get(step.word(LEVEL)),
         BY,
-        StepKinds.parseReason(step, ""),
+        StepFields.readReason(step, ""),
         duration(step, context),
-        step.yesOrNo(LOCAL, false));
+        step.yesOrNo(LOCAL));
   }
 
-  private static @Nullable Long duration(Fields step, Context context) throws BadScenarioException {
-    return step.has(Arguments.DURATION) ? context.readDuration(step) : null;
+  private static @Nullable Long duration(ObjectReader step, Context context) {
+    return step.has(StepFields.DURATION) ? context.readDuration(step) : null;
   }
 }

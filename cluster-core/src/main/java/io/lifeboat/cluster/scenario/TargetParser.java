@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.text.FileError;
@@ -14,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the targets of one step. Each node may occur only once. */
 final class TargetParser {
-  private final Fields step;
+  static final Target STAND_IN = new Target(List.of(Target.ByRole.RANDOM));
+
+  private final ObjectReader step;
   private final int nodes;
   private final List<String> names;
   private final boolean withClient;
@@ -26,7 +30,11 @@ final class TargetParser {
    * @param event the last event that this or an earlier step waits for, or null
    */
   TargetParser(
-      Fields step, int nodes, List<String> names, boolean withClient, @Nullable EventKind event) {
+      ObjectReader step,
+      int nodes,
+      List<String> names,
+      boolean withClient,
+      @Nullable EventKind event) {
     this.event = event;
     this.step = step;
     this.names = List.copyOf(names);
@@ -34,22 +42,45 @@ final class TargetParser {
     this.withClient = withClient;
   }
 
-  Target read(String field, Set<Target.ByRole> roles) throws BadScenarioException {
-    return read(field, step.value(field, describeExpected(roles)), roles);
+  /** A field that holds a target: a word or a list of words. */
+  record Field(Property<Shape.AnyOf> property, Set<Target.ByRole> roles) {
+    static Field of(String name, Set<Target.ByRole> roles, boolean withClient) {
+      List<String> words = new ArrayList<>(StepFields.NODE_NAMES);
+      if (withClient) {
+        words.add(NodeId.CLIENT.value());
+      }
+      Stream.concat(roles.stream(), Stream.of(Target.ByRole.EVENT_NODE, Target.ByRole.EVENT_PEER))
+          .forEach(role -> words.add(role.word()));
+      Shape.Words<String> word = Shape.Words.of(words);
+      Shape.AnyOf shape = Shape.AnyOf.of(word, new Shape.WordList<>(word));
+      return new Field(Property.of(name, shape), roles);
+    }
+
+    Field optional() {
+      return new Field(property.optional(), roles);
+    }
+  }
+
+  Target read(Field field) {
+    String name = field.property.name();
+    return step.attempt(
+        it -> read(name, it.value(name, describeExpected(field.roles)), field.roles), STAND_IN);
   }
 
   /** A word or a list of words. */
-  Target read(String field, Located value, Set<Target.ByRole> roles) throws BadScenarioException {
+  Target read(String field, Located value, Set<Target.ByRole> roles) {
     List<Located> items =
         value instanceof Located.Arr(Located.Place _, List<Located> listed)
             ? listed
             : List.of(value);
     if (items.isEmpty()) {
-      throw step.problem(value.place(), FileError.NO_TARGET.of(field), describeExpected(roles));
+      step.report(value.place(), FileError.NO_TARGET.of(field), describeExpected(roles));
+      return STAND_IN;
     }
     List<Target.Selector> selectors = new ArrayList<>();
     for (Located item : items) {
-      selectors.add(parseSelector(field, item, roles));
+      selectors.add(
+          step.attempt(it -> parseSelector(it, field, item, roles), Target.ByRole.RANDOM));
     }
     return new Target(selectors);
   }
@@ -78,29 +109,31 @@ final class TargetParser {
             : Stream.of(Target.ByRole.EVENT_NODE));
   }
 
-  private void rejectIfNoEvent(String typed, Located.Place at) throws BadScenarioException {
+  private void rejectIfNoEvent(Fields fields, String typed, Located.Place at)
+      throws BadScenarioException {
     String word = KeywordMatcher.normalize(typed);
     boolean peer = word.equals(Target.ByRole.EVENT_PEER.word());
     if (event == null && (peer || word.equals(Target.ByRole.EVENT_NODE.word()))) {
-      throw step.problem(at, FileError.EVENT_MISSING.of(word, "when"));
+      throw fields.problem(at, FileError.EVENT_MISSING.of(word, "when"));
     }
     if (event != null && peer) {
-      throw step.problem(
+      throw fields.problem(
           at,
           FileError.NO_PEER.of(event.externalName()),
           Fields.anyOf(List.of(Target.ByRole.EVENT_NODE.word())));
     }
   }
 
-  private Target.Selector parseSelector(String field, Located item, Set<Target.ByRole> roles)
+  private Target.Selector parseSelector(
+      Fields fields, String field, Located item, Set<Target.ByRole> roles)
       throws BadScenarioException {
     if (!(item instanceof Located.Text(Located.Place at, String typed))) {
-      throw step.wrong(field, describeExpected(roles), item, item.place());
+      throw fields.wrong(field, describeExpected(roles), item, item.place());
     }
     String word = KeywordMatcher.find(typed, validNames(roles)).orElse("");
     if (word.isEmpty()) {
-      rejectIfNoEvent(typed, at);
-      throw step.unknown(
+      rejectIfNoEvent(fields, typed, at);
+      throw fields.unknown(
           at, FileError.BAD_TARGET.of(PlainLine.abbreviate(typed)), typed, validNames(roles));
     }
     Target.Selector selector =
@@ -114,20 +147,17 @@ final class TargetParser {
     return selector;
   }
 
-  private void rejectDuplicate(Target.Selector selector, Located.Place at)
-      throws BadScenarioException {
+  private void rejectDuplicate(Target.Selector selector, Located.Place at) {
     boolean several = selector == Target.ByRole.FOLLOWER || selector == Target.ByRole.RANDOM;
     if (!several && named.contains(selector)) {
-      throw step.problem(at, FileError.TARGET_TWICE.of(selector), FileError.EACH_ONCE.of());
+      step.report(at, FileError.TARGET_TWICE.of(selector), FileError.EACH_ONCE.of());
     }
     named.add(selector);
   }
 
-  private void rejectEmptyMinority(Target.Selector selector, Located.Place at)
-      throws BadScenarioException {
+  private void rejectEmptyMinority(Target.Selector selector, Located.Place at) {
     if (selector == Target.ByRole.MINORITY && nodes == Quorum.of(nodes)) {
-      throw step.problem(
-          at, FileError.NO_MINORITY.of(nodes), FileError.THREE_NODES_FOR.of(selector));
+      step.report(at, FileError.NO_MINORITY.of(nodes), FileError.THREE_NODES_FOR.of(selector));
     }
   }
 }

@@ -9,7 +9,9 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.EnumFeature;
@@ -39,7 +41,13 @@ public final class JsonMappers {
           .maxNumberLength(MAX_NUMBER_CHARS)
           .maxNestingDepth(MAX_DEPTH)
           .build();
-  private static final JsonFactory LIMITED = factory(LIMITS);
+
+  /** Files that people write may have comments and trailing commas. */
+  private static final JsonFactory HAND_WRITTEN =
+      JsonFactory.builder()
+          .streamReadConstraints(LIMITS)
+          .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
+          .build();
 
   private JsonMappers() {}
 
@@ -64,9 +72,16 @@ public final class JsonMappers {
         .annotationIntrospector(new NullMarkedRecords());
   }
 
-  /** The tokens of a text, with the same limits on values as strict reading. */
+  /** The tokens of a hand-written text, with the same limits on values as strict reading. */
   public static JsonParser parser(String text) {
-    return LIMITED.createParser(ObjectReadContext.empty(), text);
+    return HAND_WRITTEN.createParser(ObjectReadContext.empty(), text);
+  }
+
+  /** A hand-written text as a tree that can be changed. */
+  public static JsonNode tree(String text) {
+    try (JsonParser parser = parser(text)) {
+      return ONE_LINE.readTree(parser);
+    }
   }
 
   private static JsonFactory factory(StreamReadConstraints limits) {

@@ -47,7 +47,9 @@ class ClientChecksTest {
   private static CheckResult evaluate(String name, String fields, long lateMs)
       throws BadScenarioException {
     String check = "{\"name\": \"" + name + "\", " + fields + "}";
-    return Checks.read("test", Located.parse("test", check))
+    Located written = Located.parse("test", check);
+    return ObjectReader.strictly("test", mistakes -> Checks.read(written, mistakes))
+        .orElseThrow()
         .evaluate(SymptomChecksTest.evidence(RUN, lateMs));
   }
 

@@ -36,7 +36,9 @@ class SymptomChecksTest {
 
   private static Verdict verdict(String check, Symptoms symptoms, long lateMs)
       throws BadScenarioException {
-    return Checks.read("test", Located.parse("test", check))
+    Located written = Located.parse("test", check);
+    return ObjectReader.strictly("test", mistakes -> Checks.read(written, mistakes))
+        .orElseThrow()
         .evaluate(evidence(symptoms, lateMs))
         .verdict();
   }

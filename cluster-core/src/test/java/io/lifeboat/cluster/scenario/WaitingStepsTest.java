@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,6 +61,39 @@ class WaitingStepsTest {
             new NemesisCommand.FreezeNode(N2, 0),
             new NemesisCommand.KillNode(N3, 0));
     assertThat(report.steps()).extracting(StepReport::asExpected).containsOnly(Verdict.HOLDS);
+  }
+
+  @Test
+  void stepWithoutTimeFollowsThePreviousOneAndKeepsItsEvent() throws Exception {
+    AtomicBoolean hasIsolationEnded = new AtomicBoolean();
+    List<Boolean> seenByKill = new CopyOnWriteArrayList<>();
+
+    run(
+        """
+        {"do": "step-down"},
+        {"when": "election-started", "do": "isolate", "target": "event-node"},
+        {"do": "kill", "target": "event-node"}, // a comment, and a trailing comma
+        """,
+        c ->
+            c.answers =
+                command -> {
+                  if (command instanceof NemesisCommand.IsolateNode) {
+                    return CompletableFuture.<Outcome>supplyAsync(
+                        () -> {
+                          hasIsolationEnded.set(true);
+                          return Outcome.Ok.PLAIN;
+                        },
+                        CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS));
+                  } else if (command instanceof NemesisCommand.KillNode) {
+                    seenByKill.add(hasIsolationEnded.get());
+                  } else if (command instanceof NemesisCommand.StepDown) {
+                    c.tell(new Fact.RoleChanged(N3, Role.CANDIDATE, 2));
+                  }
+                  return CompletableFuture.completedFuture(Outcome.Ok.PLAIN);
+                });
+
+    assertThat(cluster.asked()).endsWith(new NemesisCommand.KillNode(N3, 0));
+    assertThat(seenByKill).containsExactly(true);
   }
 
   @Test

@@ -103,8 +103,8 @@ public final class CommandService {
   }
 
   /** Whether the command is possible in this state for a user with every permission. */
-  public static boolean isPossible(Command command, ConsoleState state) {
-    return CommandCheck.check(command, state).isAllowed();
+  public static Availability checkWithAllRights(Command command, ConsoleState state) {
+    return CommandCheck.check(command, state);
   }
 
   /** Describes what the command would do in this state. */

@@ -24,8 +24,14 @@ public final class ScenarioCompatibility {
 
   /** The first step that cannot run, with the reason; empty when all can. */
   public static Optional<Text> findProblem(Scenario scenario) {
+    return findUnknownAlarm(scenario.checkedAlarms())
+        .or(() -> findProblem(scenario.steps(), scenario.engine(), scenario.hosting().placement()));
+  }
+
+  /** The first of these names that no alarm has, with the names that exist. */
+  public static Optional<Text> findUnknownAlarm(List<String> names) {
     List<String> known = Stream.of(AlarmKind.values()).map(AlarmKind::id).toList();
-    return scenario.checkedAlarms().stream()
+    return names.stream()
         .filter(name -> !known.contains(name))
         .findFirst()
         .map(
@@ -33,8 +39,7 @@ public final class ScenarioCompatibility {
                 Text.of(
                     IncidentMsg.NO_SUCH_ALARM,
                     PlainLine.abbreviate(name),
-                    String.join(", ", known)))
-        .or(() -> findProblem(scenario.steps(), scenario.engine(), scenario.hosting().placement()));
+                    String.join(", ", known)));
   }
 
   /** The first of these steps that such a cluster cannot run on this system, with the reason. */

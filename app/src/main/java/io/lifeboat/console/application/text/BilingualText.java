@@ -1,13 +1,13 @@
 package io.lifeboat.console.application.text;
 
-import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.cluster.scenario.Fields;
-import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
+import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Objects;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A text of a drill. If the file gives one language only, both show that text. */
@@ -31,34 +31,47 @@ public record BilingualText(String english, String chinese) implements Translate
     return JsonMappers.ONE_LINE.createObjectNode().put(ENGLISH, english).put(CHINESE, chinese);
   }
 
-  /** These field names, followed by those that can hold a text. */
-  public static List<String> fields(String... others) {
-    return Stream.concat(Stream.of(others), Stream.of(PLAIN, ENGLISH, CHINESE)).toList();
+  /** The names of the fields that can hold a text. */
+  public static List<String> fields() {
+    return List.of(PLAIN, ENGLISH, CHINESE);
   }
 
-  /** Reads a field whose value is a string, or an object with texts by language. */
-  public static BilingualText read(String file, Fields parent, String name, int mostChars)
-      throws BadScenarioException {
-    if (parent.value(name, FileError.A_TEXT.of()) instanceof Located.Obj object) {
-      return read(new Fields(file, object, FileError.TEXTS_BY_LANGUAGE.of(), fields()), mostChars);
-    }
-    String text = parent.text(name, FileError.TEXT_UP_TO.of(mostChars), mostChars);
-    return new BilingualText(text, text);
+  /** A field whose value is a string, or an object with texts by language. */
+  public static Property<Shape.Obj> property(String name, int mostChars) {
+    return Property.of(name, shape(FileError.TEXTS_BY_LANGUAGE.of(), mostChars));
   }
 
-  /** Reads a text from an object that may have other fields too, such as a cue. */
-  public static BilingualText read(Fields fields, int mostChars) throws BadScenarioException {
-    Phrase expected = FileError.TEXT_UP_TO.of(mostChars);
-    if (!fields.has(ENGLISH) && !fields.has(CHINESE)) {
-      String text = fields.text(PLAIN, expected, mostChars);
+  /** An object with a text and these other fields, such as a cue. It may be a plain string. */
+  public static Shape.Obj shape(Phrase what, int mostChars, Property<?>... others) {
+    Property<Shape.Text> plain =
+        Property.text(PLAIN, FileError.TEXT_UP_TO.of(mostChars), mostChars).optional();
+    return new Shape.Obj(what, List.of(others), plain)
+        .with(List.of(plain, like(plain, ENGLISH), like(plain, CHINESE)));
+  }
+
+  private static Property<Shape.Text> like(Property<Shape.Text> plain, String language) {
+    return Property.of(language, plain.shape()).optional();
+  }
+
+  public static BilingualText read(ObjectReader parent, Property<Shape.Obj> property) {
+    return read(parent.object(property));
+  }
+
+  /** Reads the text of an object with such a {@link #shape}. */
+  public static BilingualText read(ObjectReader object) {
+    Property<Shape.Text> plain = Objects.requireNonNull(object.shape().shorthand());
+    Property<Shape.Text> english = like(plain, ENGLISH);
+    Property<Shape.Text> chinese = like(plain, CHINESE);
+    if (!object.has(english) && !object.has(chinese)) {
+      String text = object.text(plain);
       return new BilingualText(text, text);
     }
-    if (fields.has(PLAIN)) {
-      throw fields.problem(fields.place(PLAIN), FileError.TEXT_OR_LANGUAGES.of());
+    if (object.has(plain)) {
+      object.report(object.place(plain), FileError.TEXT_OR_LANGUAGES.of());
     }
     return new BilingualText(
-        fields.text(fields.has(ENGLISH) ? ENGLISH : CHINESE, expected, mostChars),
-        fields.text(fields.has(CHINESE) ? CHINESE : ENGLISH, expected, mostChars));
+        object.text(object.has(english) ? english : chinese),
+        object.text(object.has(chinese) ? chinese : english));
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.cli.check.FileChecker;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.CsvOptions;
@@ -87,7 +88,8 @@ public final class ClassCommand extends BaseCommand {
     if (asked.isEmpty() && !resume) {
       throw new UserErrorException(ClassMsg.NO_DRILL);
     }
-    Drill drill = asked.isEmpty() ? null : DrillFinder.find(asked, seed);
+    Drill drill =
+        asked.isEmpty() ? null : DrillFinder.find(asked, seed, new FileChecker(terminal, messages));
     Text refusal = drill == null ? null : ClassDrills.refusalReason(drill, seed);
     if (refusal != null) {
       throw new UserErrorException(SurroundingsMsg.PLAIN, refusal);

@@ -3,26 +3,21 @@ package io.lifeboat.console.cli.drill;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.OnCallMsg;
-import io.lifeboat.console.application.text.RehearsalMsg;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import io.lifeboat.console.application.training.drill.TraineeName;
 import io.lifeboat.console.application.training.oncall.OnCall;
-import io.lifeboat.console.application.training.rehearsal.CureParser;
-import io.lifeboat.console.application.training.rehearsal.DrillCompatibility;
+import io.lifeboat.console.cli.check.FileChecker;
 import io.lifeboat.console.cli.common.BaseCommand;
-import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
-import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.Logging;
 import io.lifeboat.console.cli.common.UserErrorException;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -89,7 +84,12 @@ public abstract class DrillCommands extends BaseCommand {
         terminal.out().flush();
       }
       return open(
-          DrillFinder.beginning(DrillFinder.find(asked, seed), seed, processes, language, theme)
+          DrillFinder.beginning(
+                  DrillFinder.find(asked, seed, new FileChecker(terminal, messages)),
+                  seed,
+                  processes,
+                  language,
+                  theme)
               .withOperator(name));
     }
   }
@@ -115,7 +115,7 @@ public abstract class DrillCommands extends BaseCommand {
         ClusterConfig config = ClusterConfig.defaults(seed).withHosting(hosting);
         return open(new ConsoleOptions(new ConsoleOptions.Exercise(null), config, language, theme));
       }
-      Drill drill = DrillFinder.find(asked, seed);
+      Drill drill = DrillFinder.find(asked, seed, new FileChecker(terminal, messages));
       return open(DrillFinder.beginning(drill, seed, processes, language, theme).asInstructor());
     }
   }
@@ -139,23 +139,8 @@ public abstract class DrillCommands extends BaseCommand {
 
     @Override
     protected int run() throws UserErrorException, BadScenarioException {
-      Drill drill = DrillFinder.load(file);
-      Optional<Text> problem =
-          DrillCompatibility.findProblem(drill, CureParser.parseOwn(file, drill));
-      if (problem.isPresent()) {
-        throw new UserErrorException(RehearsalMsg.CANNOT_START, file, problem.get());
-      }
-      terminal
-          .out()
-          .println(
-              messages.get(
-                  CliMsg.DRILL_SOUND,
-                  file,
-                  drill.id(),
-                  drill.grade().label(),
-                  drill.tasks().size(),
-                  drill.totalPoints()));
-      return ExitCode.HOLDS;
+      return new FileChecker(terminal, messages)
+          .report(DrillFinder.read(file), FileKind.DRILL, FileChecker.Options.NONE);
     }
   }
 }

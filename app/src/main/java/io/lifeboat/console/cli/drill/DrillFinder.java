@@ -5,15 +5,17 @@ import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillCluster;
 import io.lifeboat.console.application.training.drill.DrillParser;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
-import io.lifeboat.console.application.training.incident.Incident;
 import io.lifeboat.console.application.training.incident.IncidentParser;
 import io.lifeboat.console.application.training.oncall.OnCall;
+import io.lifeboat.console.cli.check.FileChecker;
+import io.lifeboat.console.cli.check.WrittenFile;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
@@ -23,7 +25,6 @@ import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.policy.PolicyCommands;
 import io.lifeboat.console.cli.recording.RecordingFile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -74,14 +75,16 @@ public final class DrillFinder {
   }
 
   /** Finds a drill, or draws the case of this seed. */
-  static Drill find(String asked, long seed) throws UserErrorException, BadScenarioException {
-    return isOnCall(asked) ? OnCall.draw(seed) : find(asked);
+  static Drill find(String asked, long seed, FileChecker checker)
+      throws UserErrorException, BadScenarioException {
+    return isOnCall(asked) ? OnCall.draw(seed) : find(asked, checker);
   }
 
   /** Finds a drill in the file system, then among the built-in drills. */
-  static Drill find(String asked) throws UserErrorException, BadScenarioException {
+  static Drill find(String asked, FileChecker checker)
+      throws UserErrorException, BadScenarioException {
     if (PathArgument.find(asked, ENDINGS).isPresent()) {
-      return load(asked);
+      return load(asked, checker);
     }
     String typed = asked.strip();
     String name =
@@ -106,13 +109,21 @@ public final class DrillFinder {
             CliMsg.MISTAKE_NO_SUCH_DRILL, asked, List.copyOf(BuiltInDrills.ALL));
   }
 
-  public static Drill load(String file) throws UserErrorException, BadScenarioException {
+  /** Reads a drill's file, and prints its warnings. */
+  public static Drill load(String asked, FileChecker checker)
+      throws UserErrorException, BadScenarioException {
+    WrittenFile file = read(asked);
+    Drill drill = DrillParser.parse(file.name(), file.textOf(FileKind.DRILL));
+    IncidentParser.parse(file.name(), drill);
+    checker.warn(file, FileKind.DRILL, FileChecker.Options.NONE);
+    return drill;
+  }
+
+  static WrittenFile read(String asked) throws UserErrorException, BadScenarioException {
     try {
-      Path path = PathArgument.find(file, ENDINGS).orElse(PathArgument.of(file));
-      Drill drill = DrillParser.load(path);
-      return IncidentParser.parse(path.toString(), drill).map(Incident::drill).orElse(drill);
+      return WrittenFile.read(PathArgument.find(asked, ENDINGS).orElse(PathArgument.of(asked)));
     } catch (IOException e) {
-      throw UserErrorException.cannotRead(file, e);
+      throw UserErrorException.cannotRead(asked, e);
     }
   }
 }

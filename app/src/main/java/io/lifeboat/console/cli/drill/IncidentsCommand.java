@@ -6,6 +6,7 @@ import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
 import io.lifeboat.console.application.training.incident.IncidentParser;
+import io.lifeboat.console.cli.check.FileChecker;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
@@ -31,7 +32,7 @@ public final class IncidentsCommand extends BaseCommand {
       BuiltInIncidents.all().forEach(this::printHead);
     } else {
       printCard(
-          IncidentParser.parse(asked, DrillFinder.find(asked))
+          IncidentParser.parse(asked, DrillFinder.find(asked, new FileChecker(terminal, messages)))
               .orElseThrow(() -> new UserErrorException(IncidentMsg.NOT_AN_INCIDENT, asked)));
     }
     terminal.out().println();

@@ -15,6 +15,7 @@ import io.lifeboat.console.application.training.rehearsal.DrillCompatibility;
 import io.lifeboat.console.application.training.rehearsal.Play;
 import io.lifeboat.console.application.training.rehearsal.PlayFormatter;
 import io.lifeboat.console.application.training.rehearsal.Rehearsal;
+import io.lifeboat.console.cli.check.FileChecker;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -63,7 +64,7 @@ final class RehearseCommand extends BaseCommand {
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
     Logging.applyVerbosity(verbose);
-    Drill drill = DrillFinder.find(asked, seed);
+    Drill drill = DrillFinder.find(asked, seed, new FileChecker(terminal, messages));
     Optional<List<CureStep>> cure = CureParser.parse(asked, drill);
     ClusterConfig config = DrillFinder.beginning(drill, seed, processes, language, null).cluster();
     Rehearsal rehearsal =

@@ -86,7 +86,10 @@ public final class CompareCommand extends BaseCommand {
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
     programs.apply();
-    Scenario scenario = ScenarioFinder.find(asked, hosting, null, null, null);
+    Scenario scenario =
+        ScenarioFinder.load(
+            ScenarioFinder.find(asked),
+            written -> ScenarioFinder.apply(written, hosting, null, null, null));
     List<Variant> variants = variants(scenario);
     ClusterConfig config =
         policy == null

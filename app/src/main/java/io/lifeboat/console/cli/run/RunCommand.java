@@ -1,14 +1,18 @@
 package io.lifeboat.console.cli.run;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioReport;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
+import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.scenario.ScenarioRunners;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.cli.check.FileChecker;
+import io.lifeboat.console.cli.check.WrittenFile;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -106,10 +110,16 @@ public final class RunCommand extends BaseCommand {
       throw new UserErrorException(CliMsg.MISTAKE_ONE_INPUT, "--quiet, --verbose");
     }
     Logging.applyVerbosity(verbose);
-    Scenario scenario = ScenarioFinder.find(asked, hosting, data, engine.asked(), tolerance);
+    EngineKind askedEngine = engine.asked();
+    FileChecker.Options options =
+        written -> ScenarioFinder.apply(written, hosting, data, askedEngine, tolerance);
+    WrittenFile file = ScenarioFinder.find(asked);
+    FileChecker checker = new FileChecker(terminal, messages);
     if (check) {
-      return new ScenarioCheck(terminal, messages).run(asked, scenario);
+      return checker.report(file, FileKind.SCENARIO, options);
     }
+    Scenario scenario = ScenarioFinder.load(file, options);
+    checker.warn(file, FileKind.SCENARIO, options);
     Path directory = data == null ? null : WriteProbe.requireFolder(data);
     List<Path> used = new ArrayList<>(ScenarioFinder.files(asked));
     String history = resolveHistoryFile(used);

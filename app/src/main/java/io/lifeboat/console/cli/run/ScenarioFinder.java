@@ -5,12 +5,13 @@ import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Scenario;
-import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.command.ScenarioCompatibility;
 import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.IncidentParser;
+import io.lifeboat.console.cli.check.FileChecker;
+import io.lifeboat.console.cli.check.WrittenFile;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.DataOption;
 import io.lifeboat.console.cli.common.EngineOptions;
@@ -18,12 +19,9 @@ import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,23 +29,19 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioFinder {
   private ScenarioFinder() {}
 
-  /** The scenario of this name or in this file. */
-  public static Scenario find(String asked) throws UserErrorException, BadScenarioException {
+  /** The file of this name, or else the scenario or the incident that comes with Lifeboat. */
+  static WrittenFile find(String asked) throws UserErrorException, BadScenarioException {
     Optional<Path> file = file(asked);
     if (file.isPresent()) {
       try {
-        return resolvePolicyPath(IncidentParser.loadScenario(file.get()), file.get());
+        return WrittenFile.read(file.get());
       } catch (IOException e) {
         throw UserErrorException.ofFile(CliMsg.MISTAKE_SCENARIO_UNREADABLE, asked, e);
       }
     }
-    Optional<String> shipped = KeywordMatcher.find(stripExtension(asked), BuiltInScenarios.NAMES);
+    Optional<WrittenFile> shipped = WrittenFile.shipped(FileKind.SCENARIO, asked);
     if (shipped.isPresent()) {
-      return BuiltInScenarios.load(shipped.get());
-    }
-    Optional<String> incident = KeywordMatcher.find(stripExtension(asked), BuiltInIncidents.NAMES);
-    if (incident.isPresent()) {
-      return BuiltInIncidents.load(incident.get()).scenario();
+      return shipped.get();
     }
     Optional<String> near = PathArgument.suggestSimilar(asked, files());
     throw near.isPresent()
@@ -55,18 +49,13 @@ public final class ScenarioFinder {
         : new UserErrorException(CliMsg.MISTAKE_NO_SUCH_SCENARIO, asked, files());
   }
 
-  /** Resolve the policy relative to the scenario, not to the working directory. */
-  private static Scenario resolvePolicyPath(Scenario scenario, Path file) {
+  /** The scenario with the options applied, unless its cluster would refuse it. */
+  static Scenario load(WrittenFile file, FileChecker.Options options)
+      throws UserErrorException, BadScenarioException {
+    Scenario scenario = IncidentParser.parseScenario(file.name(), file.text());
     String policy = scenario.policy();
-    if (policy == null) {
-      return scenario;
-    }
-    try {
-      Path nextToIt = file.toAbsolutePath().resolveSibling(policy);
-      return Files.isRegularFile(nextToIt) ? scenario.withPolicy(nextToIt.toString()) : scenario;
-    } catch (InvalidPathException e) {
-      return scenario; // Not a file name. The policy lookup reports the error.
-    }
+    return requireRunnable(
+        options.apply(policy == null ? scenario : scenario.withPolicy(file.resolve(policy))));
   }
 
   /** The file that this scenario is read from; none for one that comes with Lifeboat. */
@@ -78,26 +67,18 @@ public final class ScenarioFinder {
     return PathArgument.find(asked, List.of(BuiltInScenarios.SUFFIX));
   }
 
-  private static String stripExtension(String asked) {
-    String name = asked.strip();
-    return name.toLowerCase(Locale.ROOT).endsWith(BuiltInScenarios.SUFFIX)
-        ? name.substring(0, name.length() - BuiltInScenarios.SUFFIX.length())
-        : name;
-  }
-
   private static List<String> files() {
     return BuiltInScenarios.NAMES.stream().map(name -> name + BuiltInScenarios.SUFFIX).toList();
   }
 
   /** The scenario with the options applied. */
-  static Scenario find(
-      String asked,
+  static Scenario apply(
+      Scenario written,
       HostingOptions hosts,
       @Nullable String directory,
       @Nullable EngineKind askedEngine,
       @Nullable ToleranceLevel askedLevel)
       throws UserErrorException, BadScenarioException {
-    Scenario written = find(asked);
     Hosting hosting = hosts.orElse(written.hosting());
     DataOption data = DataOption.of(directory, hosting);
     EngineKind engine = askedEngine == null ? written.engine() : askedEngine;
@@ -107,10 +88,9 @@ public final class ScenarioFinder {
     if (level == null) {
       level = Collections.max(List.of(written.tolerance(), data.toleranceOr(written.tolerance())));
     }
-    return requireRunnable(
-        written
-            .on(data.engine(engine, named), hosting)
-            .at(level, data.nodes(written.nodes(), false)));
+    return written
+        .on(data.engine(engine, named), hosting)
+        .at(level, data.nodes(written.nodes(), false));
   }
 
   /** Refuses a scenario with a step that its cluster does not support. */

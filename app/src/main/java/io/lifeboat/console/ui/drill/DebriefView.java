@@ -279,7 +279,9 @@ public final class DebriefView extends BorderPane {
     VBox card = new VBox(Labels.of(i18n.text(lesson.heading()), "lesson-heading"), words);
     if (isRule) {
       words.setId("debrief-rule");
-      card.getChildren().add(Labels.of(drill.rule().section(), "muted"));
+      if (!drill.rule().section().isEmpty()) {
+        card.getChildren().add(Labels.of(drill.rule().section(), "muted"));
+      }
     }
     card.getStyleClass().addAll("lesson", lesson.kind().name().toLowerCase(Locale.ROOT));
     card.setMinWidth(0);

@@ -1,11 +1,14 @@
 package io.lifeboat.console.ui.drill;
 
+import io.lifeboat.console.application.check.Diagnostic;
+import io.lifeboat.console.application.check.FileCheck;
+import io.lifeboat.console.application.text.CheckMsg;
 import io.lifeboat.console.application.text.DrillFormMsg;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillController.ListEntry;
 import io.lifeboat.console.application.training.drill.DrillFiles;
-import io.lifeboat.console.application.training.drill.DrillFiles.ParseError;
 import io.lifeboat.console.application.training.drill.RecordingToDrillConverter;
 import io.lifeboat.console.application.training.form.DrillDraft;
 import io.lifeboat.console.application.training.form.DrillSaver;
@@ -16,6 +19,7 @@ import io.lifeboat.console.ui.control.Gutter;
 import io.lifeboat.console.ui.control.Keystrokes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
@@ -52,7 +56,11 @@ public final class DrillEditor extends BorderPane {
   private final ActionButton save;
   private final ActionButton start;
   private List<ListEntry> offers = List.of();
-  private @Nullable ParseError mistake;
+
+  /** The first error, or else the first warning. */
+  private @Nullable Diagnostic diagnostic;
+
+  private int diagnosticCount;
 
   /** The form's draft while the text is unchanged, so that a mistake does not bar the way back. */
   private @Nullable DrillDraft shownDraft;
@@ -164,9 +172,20 @@ public final class DrillEditor extends BorderPane {
   }
 
   private void save() {
-    if (mistake == null && !area.getText().isBlank()) {
+    if (isValid()) {
       saver.save(area.getText());
     }
+  }
+
+  private boolean isValid() {
+    return !area.getText().isBlank() && (diagnostic == null || !diagnostic.isError());
+  }
+
+  private String describe(Diagnostic first) {
+    Object words = first.isError() ? first.words() : Text.of(CheckMsg.WARNING, first.words());
+    String text =
+        i18n.text(DrillMsg.EDIT_MISTAKE, first.position().line(), first.position().column(), words);
+    return diagnosticCount == 1 ? text : i18n.text(CheckMsg.AND_MORE, text, diagnosticCount - 1);
   }
 
   private void startTestRun() {
@@ -174,10 +193,10 @@ public final class DrillEditor extends BorderPane {
   }
 
   private void goToError() {
-    ParseError at = mistake;
+    Diagnostic at = diagnostic;
     if (at != null) {
-      int paragraph = Math.clamp(at.line() - 1L, 0, area.getParagraphs().size() - 1);
-      int column = Math.clamp(at.column() - 1L, 0, area.getParagraphLength(paragraph));
+      int paragraph = Math.clamp(at.position().line() - 1L, 0, area.getParagraphs().size() - 1);
+      int column = Math.clamp(at.position().column() - 1L, 0, area.getParagraphLength(paragraph));
       area.moveTo(paragraph, column);
       area.requestFollowCaret();
       area.requestFocus();
@@ -197,22 +216,25 @@ public final class DrillEditor extends BorderPane {
   private void validateText() {
     saver.onEdited();
     shownDraft = null;
-    ParseError before = mistake;
-    mistake = area.getText().isBlank() ? null : DrillFiles.check(area.getText());
+    Diagnostic before = diagnostic;
+    List<Diagnostic> all = area.getText().isBlank() ? List.of() : FileCheck.ofDrill(area.getText());
+    diagnosticCount = all.size();
+    diagnostic = all.stream().min(Comparator.comparing(each -> !each.isError())).orElse(null);
     redrawGutter(before);
-    redrawGutter(mistake);
+    redrawGutter(diagnostic);
     refresh();
   }
 
-  private void redrawGutter(@Nullable ParseError at) {
-    if (at != null && at.line() <= area.getParagraphs().size()) {
-      area.recreateParagraphGraphic(at.line() - 1);
+  private void redrawGutter(@Nullable Diagnostic at) {
+    if (at != null && at.position().line() <= area.getParagraphs().size()) {
+      area.recreateParagraphGraphic(at.position().line() - 1);
     }
   }
 
   private Node gutter(int paragraph) {
-    ParseError at = mistake;
-    return new Gutter(paragraph + 1, at != null && at.line() == paragraph + 1, "drill-mistake-in-");
+    Diagnostic at = diagnostic;
+    return new Gutter(
+        paragraph + 1, at != null && at.position().line() == paragraph + 1, "drill-mistake-in-");
   }
 
   private void refresh() {
@@ -223,16 +245,14 @@ public final class DrillEditor extends BorderPane {
       from.getSelectionModel().select(Math.max(0, Math.min(chosen, offers.size() - 1)));
     }
     boolean blank = area.getText().isBlank();
-    ParseError at = mistake;
-    boolean valid = !blank && at == null;
+    Diagnostic at = diagnostic;
+    boolean valid = isValid();
     verdict.setText(
         blank
             ? i18n.text(DrillMsg.EDIT_EMPTY)
-            : at == null
-                ? i18n.text(DrillMsg.EDIT_SOUND)
-                : i18n.text(DrillMsg.EDIT_MISTAKE, at.line(), at.column(), at.words()));
+            : at == null ? i18n.text(DrillMsg.EDIT_SOUND) : describe(at));
     verdict.setDisable(at == null);
-    verdict.pseudoClassStateChanged(ERROR, at != null);
+    verdict.pseudoClassStateChanged(ERROR, at != null && at.isError());
     status.show(null);
     create.show(i18n, DrillFormMsg.NEW, DrillFormMsg.NEW_MEANS, true);
     boolean fitsForm = valid || shownDraft != null;

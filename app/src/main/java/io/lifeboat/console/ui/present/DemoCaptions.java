@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.present;
 
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoPresenter;
 import io.lifeboat.console.application.training.demo.DemoRun;
@@ -41,6 +42,10 @@ final class DemoCaptions {
     }
     if (run.isShowingEarlierPart()) {
       return i18n.text(PresentMsg.DEMO_REPLAY);
+    }
+    Text problem = run.problem();
+    if (problem != null) {
+      return i18n.text(problem);
     }
     if (run.hasTimedOut()) {
       return i18n.text(PresentMsg.DEMO_MISSED);

@@ -247,7 +247,12 @@ class HealingProcedureTest {
   void unlocksAgainAfterResumingProcessThatFellSilentLater() {
     Facts late = Facts.healthy(3).pause(5_000).add(new Fact.FaultsBlocked(""));
     HealingProcedure healing =
-        new HealingProcedure(late.state(), "", false, CommandService::isPossible, 0);
+        new HealingProcedure(
+            late.state(),
+            "",
+            false,
+            (command, now) -> CommandService.checkWithAllRights(command, now).isAllowed(),
+            0);
     assertThat(healing.nextCommands(late.state(), 1)).containsExactly(new RearmFaults());
 
     late.add(new Fact.FaultsRearmed()).add(new Fact.NodeAnswering(N3, false));
@@ -267,7 +272,13 @@ class HealingProcedureTest {
             .add(new Fact.FaultsBlocked("pause"))
             .add(new Fact.NodeAnswering(N2, false))
             .state();
-    HealingProcedure healing = new HealingProcedure(state, "", true, CommandService::isPossible, 0);
+    HealingProcedure healing =
+        new HealingProcedure(
+            state,
+            "",
+            true,
+            (command, now) -> CommandService.checkWithAllRights(command, now).isAllowed(),
+            0);
 
     assertThat(healing.nextCommands(state, 1)).containsExactly(new HealAll(""));
   }

@@ -174,7 +174,11 @@ public abstract class HealingFixture {
   protected HealingProcedure healAll() {
     HealingProcedure healing =
         new HealingProcedure(
-            store.latest(), "", false, CommandService::isPossible, System.nanoTime());
+            store.latest(),
+            "",
+            false,
+            (command, now) -> CommandService.checkWithAllRights(command, now).isAllowed(),
+            System.nanoTime());
     awaitState(
         "the end of Heal all",
         state -> {

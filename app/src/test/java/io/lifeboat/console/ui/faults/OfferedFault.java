@@ -69,7 +69,7 @@ public record OfferedFault(
     List<Command> atLeader = aim(form, leader(state), state);
     // With the leader as the bridge, no message would use the cut links.
     return type.kind() != CommandKind.BRIDGE
-            && CommandService.isPossible(atLeader.getFirst(), state)
+            && CommandService.checkWithAllRights(atLeader.getFirst(), state).isAllowed()
         ? atLeader
         : aim(form, follower(state), state);
   }

@@ -10,9 +10,12 @@ import io.lifeboat.cluster.command.LogbookCommand.GiveCue;
 import io.lifeboat.cluster.command.LogbookCommand.Housekeeping;
 import io.lifeboat.cluster.command.LogbookCommand.TakeHint;
 import io.lifeboat.cluster.command.LogbookCommand.WriteNote;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Fields;
 import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
@@ -22,7 +25,6 @@ import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.LogbookMsg;
 import io.lifeboat.console.application.text.Text;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -105,12 +107,9 @@ public final class LogbookEvents {
   public static BilingualText titleOf(BeginDrill start) {
     String id = start.drill();
     try {
-      if (Located.parse(id, start.definition()) instanceof Located.Obj drill) {
-        Fields fields =
-            new Fields(id, drill, FileError.A_DRILL.of(), List.copyOf(drill.fields().keySet()));
-        return BilingualText.read(id, fields, "title", BilingualText.MAX_CHARS);
-      }
-      return new BilingualText(id, id);
+      Fields drill = Fields.open(id, Located.parse(id, start.definition()), FileError.A_DRILL.of());
+      Property<Shape.Obj> title = BilingualText.property("title", BilingualText.MAX_CHARS);
+      return ObjectReader.strictly(drill, it -> BilingualText.read(it, title));
     } catch (BadScenarioException e) {
       // The definition may be withheld from a trainee, or come from another version.
       return new BilingualText(id, id);

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
@@ -14,15 +15,21 @@ import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.cluster.scenario.StepScheduler;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.command.Availability;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.StepExecutor;
+import io.lifeboat.console.ui.i18n.PresentMsg;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a demonstration's actions in order, each after the previous one has finished. Roles are
@@ -31,11 +38,16 @@ import java.util.stream.Stream;
 final class DemoActions {
   private static final long REPEAT_MICROS = 1_000_000;
 
+  /** A step that waits or is repeated for this long says why. */
+  private static final long PATIENCE_MS = 3_000;
+
   private final long seed;
   private final StepScheduler scheduler = new StepScheduler();
   private final List<PendingCommand> pending = new ArrayList<>();
   private StepExecutor.ResolvedRoles roles = new StepExecutor.ResolvedRoles(List.of());
   private int part;
+  private @Nullable Text failure;
+  private @Nullable Text obstacle;
 
   // The state that the current call of next has received, and the commands that it will return
   private ConsoleState state = ConsoleState.BLANK;
@@ -48,9 +60,14 @@ final class DemoActions {
   /**
    * A command that has not finished yet.
    *
-   * @param isRepeated whether it is given until it succeeds
+   * @param tries how often it was given
    */
-  private record PendingCommand(Command command, long givenMicros, boolean isRepeated) {
+  private record PendingCommand(Step step, Command command, long givenMicros, int tries) {
+    /** A busy machine may refuse a write on which the later parts depend. */
+    boolean isRepeated() {
+      return step.expect() == Step.Expectation.OK && command instanceof ClientWrite;
+    }
+
     Optional<Outcome> outcome(ConsoleState state) {
       return state.commands().stream()
           .filter(each -> each.command().equals(command) && each.requestedAtMicros() >= givenMicros)
@@ -59,13 +76,15 @@ final class DemoActions {
     }
 
     boolean hasEnded(ConsoleState state) {
-      return outcome(state).filter(it -> !isRepeated || it instanceof Outcome.Ok).isPresent();
+      return outcome(state).filter(it -> !isRepeated() || it instanceof Outcome.Ok).isPresent();
     }
   }
 
   /** Schedules a part's steps. Those of the previous part have finished or were dropped. */
   void enqueue(int number, List<Step> steps) {
     part = number;
+    failure = null;
+    obstacle = null;
     roles = new StepExecutor.ResolvedRoles(List.of());
     schedule(steps);
   }
@@ -78,7 +97,7 @@ final class DemoActions {
     Step step = steps.getFirst();
     scheduler.scheduleWhen(
         TimeUnit.MILLISECONDS.toNanos(step.atMs()),
-        waitedMs -> isReady(step.action()),
+        waitedMs -> isReady(step, waitedMs),
         () -> {
           execute(step);
           schedule(steps.subList(1, steps.size()));
@@ -88,6 +107,11 @@ final class DemoActions {
   /** Whether all commands have finished. */
   boolean isDone() {
     return scheduler.isEmpty() && pending.isEmpty();
+  }
+
+  /** Why a step of this part has failed or cannot go on; null if all is well. */
+  @Nullable Text problem() {
+    return failure == null ? obstacle : failure;
   }
 
   /** Drops the remaining actions and stops waiting after a timeout. */
@@ -100,6 +124,7 @@ final class DemoActions {
   List<Command> next(ConsoleState current, long passedMs) {
     state = current;
     due.clear();
+    pending.forEach(this::noteOutcome);
     pending.removeIf(command -> command.hasEnded(state));
     pending.replaceAll(this::repeatIfDue);
     scheduler.runDue(TimeUnit.MILLISECONDS.toNanos(passedMs));
@@ -111,15 +136,46 @@ final class DemoActions {
       return last;
     }
     due.add(last.command);
-    return new PendingCommand(last.command, state.nowMicros(), true);
+    return new PendingCommand(last.step, last.command, state.nowMicros(), last.tries + 1);
   }
 
-  private boolean isReady(StepAction action) {
-    if (!pending.isEmpty() || !createExecutor().isReady(action)) {
+  private void noteOutcome(PendingCommand given) {
+    Outcome outcome = given.outcome(state).orElse(null);
+    if (outcome instanceof Outcome.Fail fail && !given.isRepeated()) {
+      fail(given.step, fail.reason(), Phrases.toText(fail.explanation()));
+    } else if (outcome instanceof Outcome.Fail fail
+        && given.tries * REPEAT_MICROS >= PATIENCE_MS * 1_000) {
+      obstacle =
+          Text.of(PresentMsg.STEP_WAITS, given.step.word(), Phrases.toText(fail.explanation()));
+    } else if (outcome instanceof Outcome.Ok) {
+      obstacle = null;
+    }
+  }
+
+  private void fail(Step step, FailReason reason, Object why) {
+    if (failure == null
+        && step.expect() == Step.Expectation.OK
+        && reason != FailReason.NOTHING_TO_DO) {
+      failure = Text.of(PresentMsg.STEP_FAILED, step.word(), why);
+    }
+  }
+
+  private boolean isReady(Step step, long waitedMs) {
+    if (!pending.isEmpty()) {
       return false;
     }
-    return !state.areFaultsLocked()
-        || commandsFor(action).stream().noneMatch(NemesisCommand.Inject.class::isInstance);
+    PresentMsg lack = null;
+    if (!createExecutor().isReady(step.action())) {
+      lack = PresentMsg.STEP_NO_LEADER;
+    } else if (state.areFaultsLocked()
+        && commandsFor(step.action()).stream().anyMatch(NemesisCommand.Inject.class::isInstance)) {
+      lack = PresentMsg.STEP_LOCKED;
+    }
+    obstacle =
+        lack == null || waitedMs < PATIENCE_MS
+            ? null
+            : Text.of(PresentMsg.STEP_WAITS, step.word(), lack);
+    return lack == null;
   }
 
   private List<Command> commandsFor(StepAction action) {
@@ -127,14 +183,22 @@ final class DemoActions {
   }
 
   private void execute(Step step) {
-    for (Command command : commandsFor(step.action())) {
-      // A command that the console refuses leaves no fact, so its end would be awaited in vain.
-      if (!isNoOp(command, state) && CommandService.isPossible(command, state)) {
-        // A busy machine may refuse a write on which the later parts depend.
-        boolean isRepeated = step.expect() == Step.Expectation.OK && command instanceof ClientWrite;
-        due.add(command);
-        pending.add(new PendingCommand(command, state.nowMicros(), isRepeated));
-      }
+    List<Command> commands = commandsFor(step.action());
+    if (commands.isEmpty()
+        && !step.action().targets().stream().allMatch(StepExecutor::selectsByState)) {
+      fail(step, FailReason.WRONG_STATE, PresentMsg.STEP_NO_NODE);
+    }
+    commands.stream().filter(each -> !isNoOp(each, state)).forEach(each -> give(step, each));
+  }
+
+  /** A command that the console refuses leaves no fact, so its end would be awaited in vain. */
+  private void give(Step step, Command command) {
+    Availability.Refusal refusal = CommandService.checkWithAllRights(command, state).refusal();
+    if (refusal == null) {
+      due.add(command);
+      pending.add(new PendingCommand(step, command, state.nowMicros(), 1));
+    } else {
+      fail(step, refusal.reason(), refusal.text());
     }
   }
 
@@ -167,6 +231,12 @@ final class DemoActions {
         case QUARANTINED -> feed(executor, new Fact.NodeQuarantined(node.node(), Phrase.EMPTY));
         case NEW, STARTING, REMOVED -> {}
       }
+    }
+    for (FaultView fault : state.faults()) {
+      feed(
+          executor,
+          new Fact.FaultChanged(
+              fault.id(), fault.kind(), fault.targets(), fault.phase(), null, null, Phrase.EMPTY));
     }
     NodeId leader = state.service().leader();
     if (leader != null) {

@@ -1,14 +1,17 @@
 package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.format.Mistakes;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.cluster.scenario.Fields;
+import io.lifeboat.cluster.scenario.ClusterFields;
 import io.lifeboat.cluster.scenario.Located;
-import io.lifeboat.cluster.scenario.ScenarioParser;
+import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.cluster.scenario.StepKinds;
@@ -17,7 +20,6 @@ import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.demo.Demo.Condition;
 import io.lifeboat.console.application.training.demo.Demo.Part;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,10 +28,6 @@ import java.util.regex.Pattern;
 public final class DemoParser {
   public static final int MAX_KIB = 256;
 
-  private static final List<String> FIELDS =
-      List.of("id", "title", "minutes", "algorithm", "nodes", "parts");
-  private static final List<String> PART =
-      List.of("say", "show", "do", "until", "atMostMs", "restMs", "again");
   private static final Pattern UNKNOWN_PLACEHOLDER =
       Pattern.compile("\\{(?!(leader|lost|damaged|term)\\})\\p{Alpha}+\\}");
   private static final int MAX_PARTS = 100;
@@ -39,25 +37,69 @@ public final class DemoParser {
   private static final long MAX_MS = 120_000;
   private static final long HOUR_MS = 3_600_000;
 
+  private static final Property<Shape.Obj> SAY = BilingualText.property("say", MAX_CAPTION_CHARS);
+  private static final Property<Shape.ListOf> STEPS =
+      Property.list(
+              "do",
+              StepKinds.TIMED.without("stage-step", "revert"),
+              1,
+              MAX_STEPS,
+              FileError.LIST_FROM_TO.of(1, MAX_STEPS, FileError.STEPS.of()))
+          .optional();
+  private static final Property<Shape.Words<Condition>> UNTIL =
+      Property.constant("until", Condition.NOTHING);
+  private static final Property<Shape.Whole> AT_MOST =
+      Property.whole("atMostMs", 0, MAX_MS, 60_000);
+  private static final Property<Shape.Whole> REST = Property.whole("restMs", 1_000, MAX_MS, 15_000);
+  private static final Property<Shape.Words<Demo.ReplayPoint>> AGAIN =
+      Property.constant("again", Demo.ReplayPoint.class).optional();
+  private static final Shape.Obj PART =
+      Shape.Obj.of(
+          FileError.A_PART.of(), SAY, StagePicture.FIELD, STEPS, UNTIL, AT_MOST, REST, AGAIN);
+
+  private static final Property<Shape.Text> ID =
+      Property.text("id", FileError.A_NAME.of(), 60).optional();
+  private static final Property<Shape.Obj> TITLE = BilingualText.property("title", MAX_TITLE_CHARS);
+  private static final Property<Shape.Whole> MINUTES = Property.whole("minutes", 1, 60).optional();
+  private static final Property<Shape.ListOf> PARTS =
+      Property.list(
+          "parts",
+          PART,
+          1,
+          MAX_PARTS,
+          FileError.LIST_FROM_TO.of(1, MAX_PARTS, FileError.PARTS.of()));
+
+  public static final Shape.Obj SHAPE =
+      Shape.Obj.of(
+          FileError.A_DEMONSTRATION.of(),
+          ID,
+          TITLE,
+          MINUTES,
+          ClusterFields.ALGORITHM,
+          ClusterFields.NODES,
+          PARTS);
+
   private DemoParser() {}
 
   public static Demo parse(String file, String text) throws BadScenarioException {
-    Fields fields =
-        new Fields(file, Located.parse(file, text), FileError.A_DEMONSTRATION.of(), FIELDS);
-    int nodes =
-        (int) fields.wholeNumber("nodes", 1, ClusterConfig.MAX_SIZE, ClusterConfig.DEFAULT_SIZE);
-    Algorithm algorithm = ScenarioParser.algorithm(fields);
-    List<Part> parts = new ArrayList<>();
-    for (Located part :
-        fields.list(
-            "parts", FileError.LIST_FROM_TO.of(1, MAX_PARTS, FileError.PARTS.of()), 1, MAX_PARTS)) {
-      parts.add(parsePart(file, new Fields(file, part, FileError.A_PART.of(), PART), nodes));
-    }
+    Located document = Located.parse(file, text);
+    return ObjectReader.strictly(file, mistakes -> read(document, mistakes));
+  }
+
+  /** Reads as much as possible. After a mistake, the result must not be shown. */
+  public static Demo read(Located document, Mistakes mistakes) {
+    ObjectReader file = ObjectReader.of(document, SHAPE, mistakes);
+    int nodes = (int) file.wholeNumber(ClusterFields.NODES);
+    Algorithm algorithm = file.word(ClusterFields.ALGORITHM);
+    List<Part> parts =
+        file.list(PARTS).stream()
+            .map(part -> readPart(ObjectReader.of(part, PART, mistakes), nodes))
+            .toList();
     long ms = parts.stream().mapToLong(part -> part.lastStepMs() + part.restMs()).sum();
     return new Demo(
-        fields.has("id") ? fields.text("id", FileError.A_NAME.of(), 60) : file,
-        BilingualText.read(file, fields, "title", MAX_TITLE_CHARS),
-        (int) fields.wholeNumber("minutes", 1, 60, Math.max(1, Math.round(ms / 60_000.0))),
+        file.has(ID) ? file.text(ID) : mistakes.file(),
+        BilingualText.read(file, TITLE),
+        (int) file.wholeNumberOr(MINUTES, Math.max(1, Math.round(ms / 60_000.0))),
         parts,
         seed ->
             ClusterConfig.defaults(seed)
@@ -69,32 +111,29 @@ public final class DemoParser {
         false);
   }
 
-  private static Part parsePart(String file, Fields part, int nodes) throws BadScenarioException {
-    List<Step> steps = new ArrayList<>();
-    if (part.has("do")) {
-      StepKinds.Context context = new StepKinds.Context(nodes, HOUR_MS, WorkloadSettings.DEFAULT);
-      for (Located each :
-          part.list("do", FileError.LIST_OF.of(FileError.STEPS.of()), 1, MAX_STEPS)) {
-        Step step = StepKinds.read(file, each, context);
-        if (step.action() instanceof StepAction.Revert) {
-          throw part.problem(part.place("do"), FileError.UNKNOWN_WORD.of(step.word(), "do"));
-        }
-        steps.add(step);
+  private static Part readPart(ObjectReader part, int nodes) {
+    StepKinds.Context context = new StepKinds.Context(nodes, HOUR_MS, WorkloadSettings.DEFAULT);
+    List<Step> steps = StepKinds.readAll(part.list(STEPS), context, part.mistakes());
+    for (Step step : steps) {
+      if (step.action() instanceof StepAction.Revert) {
+        part.report(part.place(STEPS), FileError.UNKNOWN_WORD.of(step.word(), STEPS.name()));
       }
     }
-    BilingualText say = BilingualText.read(file, part, "say", MAX_CAPTION_CHARS);
+    BilingualText say = BilingualText.read(part, SAY);
     Matcher unknown = UNKNOWN_PLACEHOLDER.matcher(say.english() + " " + say.chinese());
     if (unknown.find()) {
-      throw part.problem(part.place("say"), FileError.UNKNOWN_WORD.of(unknown.group(), "say"));
+      part.report(part.place(SAY), FileError.UNKNOWN_WORD.of(unknown.group(), SAY.name()));
     }
-    return new Part(
-        say,
-        StagePicture.read(part),
-        steps,
-        part.has("until") ? part.constant("until", Condition.class) : Condition.NOTHING,
-        part.wholeNumber("atMostMs", 0, MAX_MS, 60_000),
-        part.wholeNumber("restMs", 1_000, MAX_MS, 15_000),
-        part.has("again") ? part.constant("again", Demo.ReplayPoint.class) : null,
-        false);
+    return part.locate(
+        new Part(
+            say,
+            StagePicture.read(part),
+            steps,
+            part.word(UNTIL),
+            part.wholeNumber(AT_MOST),
+            part.wholeNumber(REST),
+            part.has(AGAIN) ? part.word(AGAIN) : null,
+            false),
+        part.place());
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo.Part;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,11 @@ public final class DemoRun {
     return missed;
   }
 
+  /** Why a step of the running part has failed or cannot go on; null if all is well. */
+  public @Nullable Text problem() {
+    return actions.problem();
+  }
+
   public boolean isPaused() {
     return paused;
   }
@@ -132,6 +138,10 @@ public final class DemoRun {
       back--;
     } else {
       asked = at >= 0;
+      if (isWaiting() && problem() != null) {
+        missed = true; // The speaker has read why, and what the part waits for may never happen.
+        actions.abort();
+      }
     }
   }
 

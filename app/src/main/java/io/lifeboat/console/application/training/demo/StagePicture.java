@@ -1,8 +1,11 @@
 package io.lifeboat.console.application.training.demo;
 
-import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.cluster.scenario.Fields;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
+import io.lifeboat.cluster.scenario.ObjectReader;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** What the stage shows. */
 public enum StagePicture {
@@ -12,6 +15,9 @@ public enum StagePicture {
   REPLICAS("replicas", "detection", "files", "backups", "lab"),
   TRAFFIC("traffic", "degradation", "decisions", "details");
 
+  public static final Property<Shape.Words<StagePicture>> FIELD =
+      Property.of("show", words()).optional();
+
   /** Its name in files, followed by the names of the pages that older files show. */
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
   private final List<String> names;
@@ -20,14 +26,16 @@ public enum StagePicture {
     this.names = List.of(names);
   }
 
-  /** Reads the optional field {@code show}. */
-  public static StagePicture read(Fields part) throws BadScenarioException {
-    if (!part.has("show")) {
-      return RING;
+  private static Shape.Words<StagePicture> words() {
+    Map<String, StagePicture> pictures = new LinkedHashMap<>();
+    for (StagePicture picture : values()) {
+      picture.names.forEach(name -> pictures.put(name, picture));
     }
-    List<StagePicture> all = List.of(values());
-    String name = part.word("show", all.stream().flatMap(each -> each.names.stream()).toList());
-    return all.stream().filter(each -> each.names.contains(name)).findFirst().orElseThrow();
+    return new Shape.Words<>(pictures, RING);
+  }
+
+  public static StagePicture read(ObjectReader part) {
+    return part.word(FIELD);
   }
 
   /** The next of the three pictures. */

@@ -12,7 +12,6 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepScheduler;
-import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
@@ -22,7 +21,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +36,9 @@ final class DrillDirector {
   /** How long a step waits for a leader. */
   private static final long MAX_WAIT_MS = 8_000;
 
+  /** How long a step without a time waits for the commands before it. */
+  private static final long MAX_FOLLOW_MS = 60_000;
+
   /** A task whose cue has not occurred this long after everything else has ended is never given. */
   static final long UNCUED_MICROS = 15_000_000;
 
@@ -46,6 +49,8 @@ final class DrillDirector {
   private final List<RunningMalfunction> malfunctions = new ArrayList<>();
   private final Set<String> given = new HashSet<>();
   private final Set<NodeId> broken = new HashSet<>();
+  private final Set<CommandId> preparing = new HashSet<>();
+  private long nowMicros;
   private int stepsLeft;
   private long nextHandoverMicros;
   private @Nullable Long quietSince;
@@ -97,13 +102,15 @@ final class DrillDirector {
       return stepsDone >= index
           && (unanswered.isEmpty()
               || index == 0
-              || steps.get(index - 1).atMs() == steps.get(index).atMs());
+              || (steps.get(index - 1).atMs() == steps.get(index).atMs()
+                  && !steps.get(index).followsPrevious()));
     }
   }
 
   void accept(FactRecord record) {
     executor.accept(record);
     if (record.fact() instanceof Fact.CommandCompleted(CommandId id, Outcome outcome)) {
+      preparing.remove(id);
       for (RunningMalfunction each : malfunctions) {
         each.unanswered.remove(id);
         isFaultMissing |= outcome instanceof Outcome.Fail && id.equals(each.cause);
@@ -113,6 +120,7 @@ final class DrillDirector {
 
   /** Carries out everything that is due. */
   void runDue(long nowMicros) {
+    this.nowMicros = nowMicros;
     scheduler.runDue(TimeUnit.MICROSECONDS.toNanos(nowMicros));
   }
 
@@ -140,12 +148,16 @@ final class DrillDirector {
   /** Plans the preparation. */
   void schedulePreparation(long fromMicros) {
     StepExecutor.ResolvedRoles roles = new StepExecutor.ResolvedRoles(Set.of());
-    for (Step step : drill.preparation()) {
-      scheduleStep(
-          fromMicros + step.atMs() * MICROS_PER_MS,
-          () -> executor.isReady(step.action()),
-          () -> executor.commandsFor(step.action(), roles).commands().forEach(submitter::submit));
-    }
+    List<Step> steps = drill.preparation();
+    new Agenda(
+            steps,
+            index -> !steps.get(index).followsPrevious() || preparing.isEmpty(),
+            step ->
+                executor
+                    .commandsFor(step.action(), roles)
+                    .commands()
+                    .forEach(command -> preparing.add(submitter.submit(command))))
+        .schedule(fromMicros);
   }
 
   /** The time of the agenda at a moment of the fact clock. */
@@ -159,27 +171,46 @@ final class DrillDirector {
     for (Malfunction malfunction : drawn) {
       RunningMalfunction running = new RunningMalfunction(malfunction);
       malfunctions.add(running);
-      for (int i = 0; i < malfunction.steps().size(); i++) {
-        int index = i;
-        Step step = malfunction.steps().get(i);
-        scheduleStep(
-            fromMicros + step.atMs() * MICROS_PER_MS,
-            () -> running.isTurnOf(index) && executor.isReady(step.action()),
-            () -> injectFault(running, step));
-      }
+      new Agenda(malfunction.steps(), running::isTurnOf, step -> injectFault(running, step))
+          .schedule(fromMicros);
     }
   }
 
-  /** A step waits for a leader or an earlier command, but other steps do not wait for it. */
-  private void scheduleStep(long atMicros, BooleanSupplier isReady, Runnable action) {
-    stepsLeft++;
-    scheduler.scheduleWhen(
-        TimeUnit.MICROSECONDS.toNanos(atMicros),
-        waitedMs -> isReady.getAsBoolean() || waitedMs >= MAX_WAIT_MS,
-        () -> {
-          stepsLeft--;
-          action.run();
-        });
+  /** Plans one list of steps. A step waits for a leader or an earlier command, but not for long. */
+  private final class Agenda {
+    private final List<Step> steps;
+    private final IntPredicate isTurnOf;
+    private final Consumer<Step> action;
+
+    Agenda(List<Step> steps, IntPredicate isTurnOf, Consumer<Step> action) {
+      this.steps = steps;
+      this.isTurnOf = isTurnOf;
+      this.action = action;
+    }
+
+    void schedule(long fromMicros) {
+      stepsLeft += steps.size();
+      for (int i = 0; i < steps.size(); i++) {
+        if (i == 0 || !steps.get(i).followsPrevious()) {
+          schedule(i, fromMicros + steps.get(i).atMs() * MICROS_PER_MS, MAX_WAIT_MS);
+        }
+      }
+    }
+
+    private void schedule(int index, long atMicros, long maxWaitMs) {
+      Step step = steps.get(index);
+      scheduler.scheduleWhen(
+          TimeUnit.MICROSECONDS.toNanos(atMicros),
+          waitedMs ->
+              (isTurnOf.test(index) && executor.isReady(step.action())) || waitedMs >= maxWaitMs,
+          () -> {
+            stepsLeft--;
+            action.accept(step);
+            if (index + 1 < steps.size() && steps.get(index + 1).followsPrevious()) {
+              schedule(index + 1, nowMicros, MAX_FOLLOW_MS);
+            }
+          });
+    }
   }
 
   private void injectFault(RunningMalfunction running, Step step) {
@@ -210,17 +241,10 @@ final class DrillDirector {
       running.unanswered.add(id);
       if (running.cause == null
           && step.expect() == Step.Expectation.OK
-          && causes(command, running)) {
+          && running.malfunction.isCausedBy(command)) {
         running.cause = id;
       }
     }
-  }
-
-  private static boolean causes(Command command, RunningMalfunction running) {
-    MalfunctionKind meant = running.malfunction.kind();
-    return MalfunctionKind.of(command, null)
-        .map(kind -> kind.family() == meant.family() || meant == MalfunctionKind.SLOW_CLIENT)
-        .orElse(meant == MalfunctionKind.BAD_WRITE);
   }
 
   // Tasks, repairs and the end

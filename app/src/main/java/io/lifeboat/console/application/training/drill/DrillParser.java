@@ -1,17 +1,16 @@
 package io.lifeboat.console.application.training.drill;
 
-import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.cluster.scenario.Fields;
+import io.lifeboat.cluster.scenario.ClusterFields;
 import io.lifeboat.cluster.scenario.JsonText;
 import io.lifeboat.cluster.scenario.Located;
-import io.lifeboat.cluster.scenario.ScenarioParser;
+import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepKinds;
 import io.lifeboat.cluster.text.FileError;
-import io.lifeboat.cluster.text.Phrase;
-import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.drill.Drill.ExpectedAction;
 import io.lifeboat.console.application.training.drill.Drill.InitialCluster;
@@ -24,14 +23,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads drill files strictly. An error is reported with file, line, column and what was expected.
- * The format is documented in docs/reference/drill-files.md.
+ * Reads drill files strictly. An error is reported with file, line, column and what was expected;
+ * further errors are its suppressed exceptions. The format is documented in
+ * docs/reference/drill-files.md.
  */
 public final class DrillParser {
-  static final int MAX_KIB = 256;
+  public static final int MAX_KIB = 256;
   static final int MAX_MARGIN = 4;
   public static final int MAX_TEXT_CHARS = BilingualText.MAX_CHARS;
   public static final int MAX_POINTS = 100;
@@ -39,55 +38,115 @@ public final class DrillParser {
 
   public static final long LEAST_TIME_MS = 10_000;
   private static final long PREPARATION_MS = 60_000;
-  private static final int MAX_STEPS = 50;
+  static final int MAX_STEPS = 50;
   public static final int MAX_MALFUNCTIONS = 20;
   private static final int MAX_ACTIONS = 30;
   public static final int MAX_SECTION = 200;
   public static final int MAX_HINTS = 5;
+  public static final int USUAL_HINT_COST = 2;
   public static final long LEAST_TASK_MS = 1_000;
 
-  private static final List<String> FIELDS =
+  public static final Property<Shape.Name> ID = Property.of("id", new Shape.Name());
+  private static final Property<Shape.Words<Difficulty>> GRADE =
+      Property.constant("grade", Difficulty.class);
+  public static final Property<Shape.Obj> TITLE = BilingualText.property("title", MAX_TEXT_CHARS);
+  private static final Property<Shape.Obj> STORY = BilingualText.property("story", MAX_TEXT_CHARS);
+  public static final Property<Shape.Obj> COMPLAINT =
+      BilingualText.property("complaint", MAX_TEXT_CHARS).optional();
+  private static final Property<Shape.Words<Concealment>> CONCEAL =
+      Property.constant("conceal", Concealment.NOTHING);
+  public static final Property<Shape.Obj> CLUSTER =
+      Property.of("cluster", Shape.Obj.of(FileError.DRILL_CLUSTER.of()).with(ClusterFields.ALL));
+  public static final Property<Shape.ListOf> PREPARATION =
+      MalfunctionReader.steps("preparation", 0);
+  public static final Property<Shape.ListOf> MALFUNCTIONS = MalfunctionReader.MALFUNCTIONS;
+
+  private static final Property<Shape.Whole> TOLERATES =
+      Property.whole("tolerates", 0, MAX_MARGIN).optional();
+  private static final Property<Shape.Words<Goals.Loss>> LOSS =
+      Property.constant("loss", Goals.Loss.NONE);
+  private static final Property<Shape.Obj> CHECKLIST =
+      Property.of("checklist", Shape.Obj.of(FileError.CHECKLIST.of(), TOLERATES, LOSS)).optional();
+
+  private static final Property<Shape.Words<String>> COMMAND =
+      Property.word("do", CommandNames.ALL);
+  private static final Property<Shape.Words<String>> ON =
+      Property.word("on", List.of("broken", "anywhere")).optional();
+  private static final Shape.Obj ACTION = Shape.Obj.of(FileError.AN_ACTION.of(), COMMAND, ON);
+  private static final Property<Shape.ListOf> ACTIONS =
+      upTo("actions", ACTION, MAX_ACTIONS, FileError.ACTIONS);
+
+  private static final Property<Shape.Whole> TIME =
+      Property.whole("timeMs", LEAST_TIME_MS, MAX_TIME_MS);
+  private static final Property<Shape.Flag> ABORT = Property.flag("abortWhenDataAtRisk", true);
+  private static final Property<Shape.Obj> LIMITS =
+      Property.of("limits", Shape.Obj.of(FileError.LIMITS.of(), TIME, ABORT));
+
+  /** In the order of the components of {@link Penalties}. */
+  private static final List<Property<Shape.Whole>> PENALTY_POINTS =
       List.of(
-          "id",
-          "grade",
-          "title",
-          "story",
-          "complaint",
-          "conceal",
-          "cluster",
-          "preparation",
-          "malfunctions",
-          "tasks",
-          "checklist",
-          "actions",
-          "limits",
-          "penalties",
-          "passPercent",
-          "cure",
-          "rule",
+          points("unnecessaryAction", Drill.USUAL_PENALTIES.unnecessaryAction()),
+          points("mostForActions", Drill.USUAL_PENALTIES.mostForActions()),
+          points("wrongDiagnosis", Drill.USUAL_PENALTIES.wrongDiagnosis()),
+          points("mostForDiagnoses", Drill.USUAL_PENALTIES.mostForDiagnoses()),
+          points("quorumEndangered", Drill.USUAL_PENALTIES.quorumEndangered()),
+          points("safetyLever", Drill.USUAL_PENALTIES.safetyLever()));
+
+  private static final Property<Shape.Obj> PENALTIES =
+      Property.of("penalties", Shape.Obj.of(FileError.PENALTIES.of()).with(PENALTY_POINTS))
+          .optional();
+  private static final Property<Shape.Whole> PASS =
+      Property.whole("passPercent", 1, 100, Drill.USUAL_PASS_PERCENT);
+
+  private static final Property<Shape.Text> SECTION =
+      Property.text("section", FileError.A_SECTION.of("\"Raft §5.2\""), MAX_SECTION).optional();
+  private static final Property<Shape.Obj> RULE =
+      Property.of("rule", BilingualText.shape(FileError.RULE.of(), MAX_TEXT_CHARS, SECTION));
+  private static final Property<Shape.ListOf> SOLUTION =
+      upTo(
           "solution",
-          "incident");
+          new Shape.Text(FileError.A_TEXT.of(), MAX_TEXT_CHARS),
+          MAX_STEPS,
+          FileError.COMMAND_LINES);
 
-  private static final List<String> CLUSTER =
-      List.of(
-          "nodes",
-          "algorithm",
-          "engine",
-          "processes",
-          "electionTimeoutMs",
-          "heartbeatMs",
-          "flushOnCommit",
-          "segmentKb",
-          "workload",
-          "tolerance",
-          "policy");
+  /** Playing a drill needs neither of these two, so other parsers describe and read them. */
+  public static final Property<Shape.Null> CURE = Property.of("cure", new Shape.Null()).optional();
 
-  private final String file;
-  private final String text;
+  public static final Property<Shape.Null> INCIDENT =
+      Property.of("incident", new Shape.Null()).optional();
 
-  private DrillParser(String file, String text) {
-    this.file = file;
-    this.text = text;
+  public static final Shape.Obj SHAPE =
+      Shape.Obj.of(
+          FileError.A_DRILL.of(),
+          ID,
+          GRADE,
+          TITLE,
+          STORY,
+          COMPLAINT,
+          CONCEAL,
+          CLUSTER,
+          PREPARATION,
+          MALFUNCTIONS,
+          TaskReader.TASKS,
+          CHECKLIST,
+          ACTIONS,
+          LIMITS,
+          PENALTIES,
+          PASS,
+          CURE,
+          RULE,
+          SOLUTION,
+          INCIDENT);
+
+  private DrillParser() {}
+
+  private static Property<Shape.Whole> points(String name, int usual) {
+    return Property.whole(name, 0, MAX_POINTS, usual);
+  }
+
+  /** An optional list. */
+  public static Property<Shape.ListOf> upTo(String name, Shape item, int most, FileError items) {
+    return Property.list(name, item, 0, most, FileError.LIST_AT_MOST.of(most, items.of()));
   }
 
   /**
@@ -116,205 +175,105 @@ public final class DrillParser {
    * @param file the name in error messages
    */
   public static Drill parse(String file, String text) throws BadScenarioException {
-    return new DrillParser(file, text).parseDrill(Located.parse(file, text));
+    Located document = Located.parse(file, text);
+    return ObjectReader.strictly(
+        file, mistakes -> read(text, ObjectReader.of(document, SHAPE, mistakes)));
   }
 
-  private Drill parseDrill(Located document) throws BadScenarioException {
-    Fields fields = new Fields(file, document, FileError.A_DRILL.of(), FIELDS);
-    String id = fields.name("id");
-    Difficulty grade = fields.constant("grade", Difficulty.class);
-    BilingualText title = BilingualText.read(file, fields, "title", MAX_TEXT_CHARS);
-    BilingualText story = BilingualText.read(file, fields, "story", MAX_TEXT_CHARS);
-    if (fields.has("complaint")) {
-      BilingualText.read(file, fields, "complaint", MAX_TEXT_CHARS);
+  /** Reads as much as possible. After a mistake, the result must not be played. */
+  public static Drill read(String text, ObjectReader file) {
+    String id = file.name(ID);
+    Difficulty grade = file.word(GRADE);
+    BilingualText title = BilingualText.read(file, TITLE);
+    BilingualText story = BilingualText.read(file, STORY);
+    if (file.has(COMPLAINT)) {
+      BilingualText.read(file, COMPLAINT);
     }
-    InitialCluster beginning = parseInitialCluster(fields);
-    Limits limits = parseLimits(fields);
+    InitialCluster beginning = readCluster(file.object(CLUSTER));
+    Limits limits = readLimits(file.object(LIMITS));
     List<Step> preparation =
-        parseSteps(
-            fields,
-            "preparation",
-            0,
-            new StepKinds.Context(beginning.nodes(), PREPARATION_MS, beginning.workload()));
-    List<MalfunctionPool> malfunctions = parseMalfunctions(fields, beginning, limits);
-    List<DrillTask> tasks = new TaskReader(file, malfunctions, limits).read(fields);
+        StepKinds.readAll(
+            file.list(PREPARATION),
+            new StepKinds.Context(beginning.nodes(), PREPARATION_MS, beginning.workload()),
+            file.mistakes());
+    List<MalfunctionPool> malfunctions = new MalfunctionReader(beginning, limits).read(file);
+    List<DrillTask> tasks = new TaskReader(malfunctions, limits).read(file);
     return new Drill(
         id,
         text,
         grade,
         title,
         story,
-        fields.has("conceal") ? fields.constant("conceal", Concealment.class) : Concealment.NOTHING,
+        file.word(CONCEAL),
         beginning,
         preparation,
         malfunctions,
         tasks,
-        parseGoals(fields),
-        parseActions(fields),
+        file.has(CHECKLIST) ? readGoals(file.object(CHECKLIST)) : null,
+        readActions(file),
         limits,
-        parsePenalties(fields),
-        (int) fields.wholeNumber("passPercent", 1, 100, Drill.USUAL_PASS_PERCENT),
-        fields.has("incident"),
-        parseRule(fields),
-        parseSolution(fields));
+        readPenalties(file.object(PENALTIES)),
+        (int) file.wholeNumber(PASS),
+        file.has(INCIDENT),
+        readRule(file.object(RULE)),
+        readSolution(file));
   }
 
-  private InitialCluster parseInitialCluster(Fields fields) throws BadScenarioException {
-    Fields cluster = fields.object("cluster", FileError.DRILL_CLUSTER.of(), CLUSTER);
-    int electionTimeoutMs = ScenarioParser.electionTimeoutMs(cluster);
-    WorkloadSettings workload = ScenarioParser.workload(file, cluster);
+  private static InitialCluster readCluster(ObjectReader cluster) {
+    int electionTimeoutMs = (int) cluster.wholeNumber(ClusterFields.ELECTION_TIMEOUT);
+    WorkloadSettings workload = ClusterFields.workload(cluster);
     return new InitialCluster(
-        ScenarioParser.nodes(cluster),
+        (int) cluster.wholeNumber(ClusterFields.NODES),
         electionTimeoutMs,
-        ScenarioParser.heartbeatMs(cluster, electionTimeoutMs),
-        cluster.yesOrNo("flushOnCommit", false),
-        ScenarioParser.segmentKb(cluster),
+        ClusterFields.heartbeatMs(cluster, electionTimeoutMs),
+        cluster.yesOrNo(ClusterFields.FLUSH),
+        (int) cluster.wholeNumber(ClusterFields.SEGMENT),
         workload,
-        cluster.has("tolerance")
-            ? cluster.constant("tolerance", ToleranceLevel.class)
-            : ToleranceLevel.LOW,
-        cluster.has("policy") ? cluster.policy("policy") : null,
-        ScenarioParser.engine(cluster),
-        ScenarioParser.hosting(cluster));
+        cluster.word(ClusterFields.TOLERANCE),
+        cluster.policy(ClusterFields.POLICY),
+        ClusterFields.engine(cluster),
+        ClusterFields.hosting(cluster));
   }
 
-  private List<Step> parseSteps(Fields fields, String field, int least, StepKinds.Context context)
-      throws BadScenarioException {
-    List<Step> steps = new ArrayList<>();
-    if (least == 0 && !fields.has(field)) {
-      return steps;
-    }
-    var expected = FileError.LIST_FROM_TO.of(least, MAX_STEPS, FileError.STEPS.of());
-    for (Located step : fields.list(field, expected, least, MAX_STEPS)) {
-      steps.add(StepKinds.read(file, step, context));
-    }
-    return steps;
-  }
-
-  // Malfunctions
-
-  private List<MalfunctionPool> parseMalfunctions(
-      Fields fields, InitialCluster beginning, Limits limits) throws BadScenarioException {
-    List<MalfunctionPool> draws = new ArrayList<>();
-    var expected = FileError.LIST_FROM_TO.of(1, MAX_MALFUNCTIONS, FileError.MALFUNCTIONS.of());
-    for (Located each : fields.list("malfunctions", expected, 1, MAX_MALFUNCTIONS)) {
-      if (Fields.open(file, each, FileError.A_MALFUNCTION.of()).has("of")) {
-        Fields draw = new Fields(file, each, FileError.A_DRAW.of(), List.of("draw", "of"));
-        List<Malfunction> set = new ArrayList<>();
-        for (Located one :
-            draw.list(
-                "of",
-                FileError.LIST_AT_LEAST.of(2, FileError.MALFUNCTIONS.of()),
-                2,
-                MAX_MALFUNCTIONS)) {
-          set.add(parseMalfunction(one, beginning, limits));
-        }
-        draws.add(new MalfunctionPool((int) draw.wholeNumber("draw", 1, set.size(), 1), set));
-      } else {
-        draws.add(MalfunctionPool.always(parseMalfunction(each, beginning, limits)));
-      }
-    }
-    return draws;
-  }
-
-  private Malfunction parseMalfunction(Located value, InitialCluster beginning, Limits limits)
-      throws BadScenarioException {
-    Fields fields =
-        new Fields(
-            file, value, FileError.A_MALFUNCTION.of(), List.of("kind", "steps", "repairedAfterMs"));
-    MalfunctionKind kind = fields.constant("kind", MalfunctionKind.class);
-    StepKinds.Context context =
-        new StepKinds.Context(beginning.nodes(), limits.timeMs(), beginning.workload());
-    return new Malfunction(
-        kind,
-        parseSteps(fields, "steps", 1, context),
-        fields.wholeNumber("repairedAfterMs", 0, limits.timeMs(), 0));
-  }
-
-  // Scoring
-
-  private static @Nullable Goals parseGoals(Fields fields) throws BadScenarioException {
-    if (!fields.has("checklist")) {
-      return null;
-    }
-    Fields list =
-        fields.object("checklist", FileError.CHECKLIST.of(), List.of("tolerates", "loss"));
+  private static Goals readGoals(ObjectReader checklist) {
     return new Goals(
-        list.has("tolerates") ? (Integer) (int) list.wholeNumber("tolerates", 0, MAX_MARGIN) : null,
-        list.has("loss") ? list.constant("loss", Goals.Loss.class) : Goals.Loss.NONE);
+        checklist.has(TOLERATES) ? (Integer) (int) checklist.wholeNumber(TOLERATES) : null,
+        checklist.word(LOSS));
   }
 
-  private List<ExpectedAction> parseActions(Fields fields) throws BadScenarioException {
-    List<ExpectedAction> needed = new ArrayList<>();
-    if (!fields.has("actions")) {
-      return needed;
-    }
-    var expected = FileError.LIST_AT_MOST.of(MAX_ACTIONS, FileError.ACTIONS.of());
-    for (Located each : fields.list("actions", expected, 0, MAX_ACTIONS)) {
-      Fields action = new Fields(file, each, FileError.AN_ACTION.of(), List.of("do", "on"));
-      needed.add(
-          new ExpectedAction(
-              action.word("do", CommandNames.ALL),
-              action.has("on")
-                  && action.word("on", List.of("broken", "anywhere")).equals("anywhere")));
-    }
-    return needed;
+  private static List<ExpectedAction> readActions(ObjectReader file) {
+    return file.list(ACTIONS).stream()
+        .map(each -> ObjectReader.of(each, ACTION, file.mistakes()))
+        .map(
+            action ->
+                new ExpectedAction(
+                    action.word(COMMAND), action.has(ON) && action.word(ON).equals("anywhere")))
+        .toList();
   }
 
-  private Limits parseLimits(Fields fields) throws BadScenarioException {
-    Fields limits =
-        fields.object("limits", FileError.LIMITS.of(), List.of("timeMs", "abortWhenDataAtRisk"));
-    return new Limits(
-        limits.wholeNumber("timeMs", LEAST_TIME_MS, MAX_TIME_MS),
-        limits.yesOrNo("abortWhenDataAtRisk", true));
+  private static Limits readLimits(ObjectReader limits) {
+    return new Limits(limits.wholeNumber(TIME), limits.yesOrNo(ABORT));
   }
 
-  private Penalties parsePenalties(Fields fields) throws BadScenarioException {
-    Penalties usual = Drill.USUAL_PENALTIES;
-    if (!fields.has("penalties")) {
-      return usual;
-    }
-    Fields given =
-        fields.object(
-            "penalties",
-            FileError.PENALTIES.of(),
-            List.of(
-                "unnecessaryAction",
-                "mostForActions",
-                "wrongDiagnosis",
-                "mostForDiagnoses",
-                "quorumEndangered",
-                "safetyLever"));
-    return new Penalties(
-        parsePoints(given, "unnecessaryAction", usual.unnecessaryAction()),
-        parsePoints(given, "mostForActions", usual.mostForActions()),
-        parsePoints(given, "wrongDiagnosis", usual.wrongDiagnosis()),
-        parsePoints(given, "mostForDiagnoses", usual.mostForDiagnoses()),
-        parsePoints(given, "quorumEndangered", usual.quorumEndangered()),
-        parsePoints(given, "safetyLever", usual.safetyLever()));
+  private static Penalties readPenalties(ObjectReader given) {
+    int[] points =
+        PENALTY_POINTS.stream().mapToInt(each -> (int) given.wholeNumber(each)).toArray();
+    return new Penalties(points[0], points[1], points[2], points[3], points[4], points[5]);
   }
 
-  private static int parsePoints(Fields fields, String field, int otherwise)
-      throws BadScenarioException {
-    return (int) fields.wholeNumber(field, 0, MAX_POINTS, otherwise);
+  private static Rule readRule(ObjectReader rule) {
+    return new Rule(BilingualText.read(rule), rule.has(SECTION) ? rule.text(SECTION) : "");
   }
 
-  private Rule parseRule(Fields fields) throws BadScenarioException {
-    Fields rule = fields.object("rule", FileError.RULE.of(), BilingualText.fields("section"));
-    return new Rule(
-        BilingualText.read(rule, MAX_TEXT_CHARS),
-        rule.text("section", FileError.A_SECTION.of("\"Raft §5.2\""), MAX_SECTION));
-  }
-
-  private static List<String> parseSolution(Fields fields) throws BadScenarioException {
+  private static List<String> readSolution(ObjectReader file) {
     List<String> lines = new ArrayList<>();
-    if (fields.has("solution")) {
-      Phrase expected = FileError.LIST_AT_MOST.of(MAX_STEPS, FileError.COMMAND_LINES.of());
-      for (Located line : fields.list("solution", expected, 0, MAX_STEPS)) {
-        if (!(line instanceof Located.Text text) || text.text().length() > MAX_TEXT_CHARS) {
-          throw fields.wrong("solution", expected, line, line.place());
-        }
+    for (Located line : file.list(SOLUTION)) {
+      if (line instanceof Located.Text text && text.text().length() <= MAX_TEXT_CHARS) {
         lines.add(text.text());
+      } else {
+        file.report(
+            line.place(),
+            FileError.MUST_BE.of(SOLUTION.name(), SOLUTION.shape().expected(), line.describe()));
       }
     }
     return lines;

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import java.util.List;
@@ -15,6 +16,13 @@ import java.util.List;
 public record Malfunction(MalfunctionKind kind, List<Step> steps, long repairedAfterMs) {
   public Malfunction {
     steps = List.copyOf(steps);
+  }
+
+  /** Whether the command can be what the trainee must find. */
+  public boolean isCausedBy(Command command) {
+    return MalfunctionKind.of(command, null)
+        .map(caused -> caused.family() == kind.family() || kind == MalfunctionKind.SLOW_CLIENT)
+        .orElse(kind == MalfunctionKind.BAD_WRITE);
   }
 
   /** When it starts, in milliseconds after the start of the drill. */

@@ -168,7 +168,8 @@ public final class StepExecutor {
     return own.isEmpty() ? found : found.stream().filter(own::contains).toList();
   }
 
-  private static boolean selectsByState(Target target) {
+  /** Whether the target is every node in some state, which may rightly be none. */
+  public static boolean selectsByState(Target target) {
     return target.selectors().stream().allMatch(STATES::contains);
   }
 

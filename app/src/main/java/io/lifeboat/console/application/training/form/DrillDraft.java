@@ -37,6 +37,7 @@ public final class DrillDraft {
   private static final long GAP_MS = 10_000;
 
   private final ObjectNode source;
+  private final String comments;
   private final TextEntry title;
   private final TextEntry story;
   private final TextEntry lesson;
@@ -51,11 +52,12 @@ public final class DrillDraft {
    * @param text a valid drill, or a draft from {@link RecordingToDrillConverter}
    */
   public DrillDraft(String text) {
-    source = JsonMappers.INDENTED.readTree(text).asObject();
+    source = LongForm.of(text);
+    comments = LongForm.comments(text);
     title = new TextEntry(source.path("title"));
     story = new TextEntry(source.path("story"));
     lesson = new TextEntry(source.path("rule"));
-    reference = new TextEntry(source.at("/rule/section"), DrillParser.MAX_SECTION);
+    reference = TextEntry.optional(source.at("/rule/section"), DrillParser.MAX_SECTION);
     String grade = KeywordMatcher.normalize(source.path("grade").asString());
     difficulty = Difficulty.valueOf(grade.toUpperCase(Locale.ROOT));
     timeLimit =
@@ -202,7 +204,7 @@ public final class DrillDraft {
 
   // The file
 
-  /** The drill as JSON, with everything that was entered, valid or not. */
+  /** The drill as JSON, with everything that was entered, valid or not. Comments come first. */
   public String text() {
     ObjectNode drill = source.deepCopy();
     if (title.isChanged() || BuiltInDrills.ALL.contains(source.path("id").asString())) {
@@ -218,6 +220,6 @@ public final class DrillDraft {
     timeLimit.write(drill.withObjectProperty("limits"), "timeMs");
     lesson.writeInto(drill.withObjectProperty("rule"));
     reference.write(drill.withObjectProperty("rule"), "section");
-    return JsonMappers.INDENTED.writeValueAsString(drill);
+    return comments + JsonMappers.INDENTED.writeValueAsString(drill);
   }
 }

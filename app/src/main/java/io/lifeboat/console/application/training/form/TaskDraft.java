@@ -22,7 +22,6 @@ public final class TaskDraft extends DraftPart {
   private static final String AFTER = "after";
   private static final String MALFUNCTION = "malfunction";
   private static final List<String> TRIGGERS = List.of(AT, BROKEN, "alarms", AFTER);
-  private static final int HINT_COST = 2;
   private static final double MS_PER_SECOND = 1e3;
 
   private final DrillDraft drill;
@@ -89,7 +88,11 @@ public final class TaskDraft extends DraftPart {
 
   public HintDraft addHint() {
     HintDraft hint =
-        new HintDraft(source.objectNode().put("cost", HINT_COST).put(BilingualText.PLAIN, ""));
+        new HintDraft(
+            source
+                .objectNode()
+                .put("cost", DrillParser.USUAL_HINT_COST)
+                .put(BilingualText.PLAIN, ""));
     hints.add(hint);
     return hint;
   }

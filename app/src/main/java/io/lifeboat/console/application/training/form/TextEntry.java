@@ -14,6 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class TextEntry implements FormField {
   private final BilingualText original;
   private final int mostChars;
+  private boolean isOptional;
   private @Nullable String changed;
 
   /**
@@ -30,6 +31,13 @@ public final class TextEntry implements FormField {
     this(source, DrillParser.MAX_TEXT_CHARS);
   }
 
+  /** A text that is left out of the file if it is blank. */
+  static TextEntry optional(JsonNode source, int mostChars) {
+    TextEntry entry = new TextEntry(source, mostChars);
+    entry.isOptional = true;
+    return entry;
+  }
+
   @Override
   public String value(Language language) {
     return changed == null ? original.in(language) : changed;
@@ -44,7 +52,7 @@ public final class TextEntry implements FormField {
   public @Nullable Text mistake() {
     String text = value(Language.ENGLISH);
     if (text.isBlank()) {
-      return Text.of(DrillFormMsg.TEXT_MISSING);
+      return isOptional ? null : Text.of(DrillFormMsg.TEXT_MISSING);
     }
     if (text.length() > mostChars) {
       return Text.of(DrillFormMsg.TEXT_TOO_LONG, mostChars);
@@ -59,7 +67,9 @@ public final class TextEntry implements FormField {
 
   /** Writes a change as the value of a field. */
   void write(ObjectNode parent, String name) {
-    if (changed != null) {
+    if (changed != null && isOptional && changed.isBlank()) {
+      parent.remove(name);
+    } else if (changed != null) {
       parent.put(name, changed);
     }
   }

@@ -21,14 +21,16 @@ public final class DemoFiles {
   private DemoFiles() {}
 
   /** Reads a file that is either a demonstration or an incident. */
-  public static Demo load(Path path) throws IOException, BadScenarioException {
-    String file = path.toString();
+  public static Demo parse(String file, String text) throws BadScenarioException {
+    return Located.parse(file, text) instanceof Located.Obj object
+            && object.fields().containsKey(IncidentParser.SECTION)
+        ? IncidentParser.parse(file, DrillParser.parse(file, text)).orElseThrow().demo()
+        : DemoParser.parse(file, text);
+  }
+
+  private static Demo load(Path path) throws IOException, BadScenarioException {
     try (InputStream in = Files.newInputStream(path)) {
-      String text = JsonText.read(file, in, DemoParser.MAX_KIB);
-      return Located.parse(file, text) instanceof Located.Obj object
-              && object.fields().containsKey(IncidentParser.SECTION)
-          ? IncidentParser.parse(file, DrillParser.parse(file, text)).orElseThrow().demo()
-          : DemoParser.parse(file, text);
+      return parse(path.toString(), JsonText.read(path.toString(), in, DemoParser.MAX_KIB));
     }
   }
 

@@ -30,7 +30,8 @@ final class IncidentDemo {
   record Caption(long atMs, BilingualText words, StagePicture picture, boolean inRealTime) {}
 
   static Demo of(Drill drill, Scenario scenario, List<Caption> captions) {
-    long endMs = Math.max(scenario.durationMs(), captions.getLast().atMs()) + 1;
+    long endMs =
+        Math.max(scenario.durationMs(), captions.isEmpty() ? 0 : captions.getLast().atMs()) + 1;
     long spareMs =
         Math.max(0, MINUTES * 60_000 - LESSON_MS - endMs)
             / Math.max(1, captions.stream().filter(each -> !each.inRealTime()).count());

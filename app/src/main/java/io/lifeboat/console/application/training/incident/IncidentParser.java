@@ -1,21 +1,18 @@
 package io.lifeboat.console.application.training.incident;
 
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.cluster.scenario.Fields;
-import io.lifeboat.cluster.scenario.JsonText;
 import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.scenario.Scenario;
+import io.lifeboat.cluster.scenario.ScenarioFormat;
 import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.text.FileError;
-import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.demo.StagePicture;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillParser;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -30,24 +27,62 @@ import org.slf4j.LoggerFactory;
 public final class IncidentParser {
   private static final Logger log = LoggerFactory.getLogger(IncidentParser.class);
 
-  static final String SECTION = "incident";
-  private static final List<String> FIELDS =
-      List.of(
-          "system",
-          "date",
-          "source",
-          "saw",
-          "cause",
-          "did",
-          "differs",
-          "times",
-          "cure",
-          "durationMs",
-          "checks",
-          "captions");
+  static final String SECTION = DrillParser.INCIDENT.name();
   private static final int MAX_CHARS = DrillParser.MAX_TEXT_CHARS;
   private static final int MAX_CAPTIONS = 20;
   private static final long MOST_SECONDS = Duration.ofDays(365).toSeconds();
+
+  private static final Property<Shape.Obj> SYSTEM = BilingualText.property("system", MAX_CHARS);
+  private static final Property<Shape.Text> DATE =
+      Property.text("date", FileError.A_DATE.of(), MAX_CHARS);
+  private static final Property<Shape.Text> TITLE =
+      Property.text("title", FileError.A_NAME.of(), MAX_CHARS);
+  private static final Property<Shape.Text> URL =
+      Property.text("url", FileError.A_SOURCE.of(), MAX_CHARS);
+  private static final Property<Shape.Obj> SOURCE =
+      Property.of("source", Shape.Obj.of(FileError.A_SOURCE.of(), TITLE, URL));
+  private static final Property<Shape.Obj> SAW = BilingualText.property("saw", MAX_CHARS);
+  private static final Property<Shape.Obj> CAUSE = BilingualText.property("cause", MAX_CHARS);
+  private static final Property<Shape.Obj> DID = BilingualText.property("did", MAX_CHARS);
+  private static final Property<Shape.Obj> DIFFERS = BilingualText.property("differs", MAX_CHARS);
+  private static final Property<Shape.Whole> DIAGNOSED =
+      Property.whole("diagnosedSeconds", 1, MOST_SECONDS).optional();
+  private static final Property<Shape.Whole> RESTORED =
+      Property.whole("restoredSeconds", 1, MOST_SECONDS).optional();
+  private static final Property<Shape.Obj> TIMES =
+      Property.of("times", Shape.Obj.of(FileError.ORIGINAL_TIMES.of(), DIAGNOSED, RESTORED))
+          .optional();
+  private static final Property<Shape.Whole> AT =
+      Property.whole("atMs", 0, DrillParser.MAX_TIME_MS);
+  private static final Property<Shape.Flag> REAL_TIME = Property.flag("inRealTime", false);
+  private static final Shape.Obj CAPTION =
+      BilingualText.shape(FileError.A_PART.of(), MAX_CHARS, AT, StagePicture.FIELD, REAL_TIME);
+  private static final Property<Shape.ListOf> CAPTIONS =
+      Property.list(
+          "captions",
+          CAPTION,
+          1,
+          MAX_CAPTIONS,
+          FileError.LIST_FROM_TO.of(1, MAX_CAPTIONS, FileError.PARTS.of()));
+
+  public static final Property<Shape.Obj> INCIDENT =
+      Property.of(
+              SECTION,
+              Shape.Obj.of(
+                  FileError.AN_INCIDENT.of(),
+                  SYSTEM,
+                  DATE,
+                  SOURCE,
+                  SAW,
+                  CAUSE,
+                  DID,
+                  DIFFERS,
+                  TIMES,
+                  IncidentTimeline.CURE,
+                  IncidentTimeline.DURATION,
+                  ScenarioFormat.CHECKS,
+                  CAPTIONS))
+          .optional();
 
   private IncidentParser() {}
 
@@ -63,88 +98,75 @@ public final class IncidentParser {
 
   /** Empty for an ordinary drill. */
   public static Optional<Incident> parse(String file, Drill drill) throws BadScenarioException {
-    Fields document = Fields.open(file, Located.parse(file, drill.text()), FileError.A_DRILL.of());
-    if (!document.has(SECTION)) {
+    if (!drill.isIncident()) {
       return Optional.empty();
     }
-    Fields incident = document.object(SECTION, FileError.AN_INCIDENT.of(), FIELDS);
-    Fields source = incident.object("source", FileError.A_SOURCE.of(), List.of("title", "url"));
-    IncidentTimeline timeline = new IncidentTimeline(file, drill, document, incident);
-    Scenario scenario = timeline.scenario();
+    Located document = Located.parse(file, drill.text());
     return Optional.of(
-        new Incident(
-            drill,
-            scenario,
-            IncidentDemo.of(drill, scenario, captions(file, incident, timeline.startMs())),
-            BilingualText.read(file, incident, "system", MAX_CHARS),
-            date(incident),
-            new Incident.Source(
-                source.text("title", FileError.A_NAME.of(), MAX_CHARS),
-                source.text("url", FileError.A_SOURCE.of(), MAX_CHARS)),
-            BilingualText.read(file, incident, "saw", MAX_CHARS),
-            BilingualText.read(file, incident, "cause", MAX_CHARS),
-            BilingualText.read(file, incident, "did", MAX_CHARS),
-            BilingualText.read(file, incident, "differs", MAX_CHARS),
-            time(incident, "diagnosedSeconds"),
-            time(incident, "restoredSeconds")));
+        ObjectReader.strictly(
+            file, mistakes -> read(drill, ObjectReader.of(document, DrillParser.SHAPE, mistakes))));
+  }
+
+  /** Reads as much as possible. After a mistake, the result must not be used. */
+  public static Incident read(Drill drill, ObjectReader file) {
+    ObjectReader incident = file.object(INCIDENT);
+    ObjectReader source = incident.object(SOURCE);
+    IncidentTimeline timeline = new IncidentTimeline(drill, file, incident);
+    Scenario scenario = timeline.scenario();
+    ObjectReader times = incident.object(TIMES);
+    return new Incident(
+        drill,
+        scenario,
+        IncidentDemo.of(drill, scenario, captions(incident, timeline.startMs())),
+        BilingualText.read(incident, SYSTEM),
+        date(incident),
+        new Incident.Source(source.text(TITLE), source.text(URL)),
+        BilingualText.read(incident, SAW),
+        BilingualText.read(incident, CAUSE),
+        BilingualText.read(incident, DID),
+        BilingualText.read(incident, DIFFERS),
+        time(times, DIAGNOSED),
+        time(times, RESTORED));
   }
 
   /** Reads a file that is either a scenario or an incident. */
-  public static Scenario loadScenario(Path path) throws IOException, BadScenarioException {
-    String file = path.toString();
-    String text;
-    try (InputStream in = Files.newInputStream(path)) {
-      text = JsonText.read(file, in, ScenarioParser.MAX_KIB);
-    }
+  public static Scenario parseScenario(String file, String text) throws BadScenarioException {
     Located document = Located.parse(file, text);
     return document instanceof Located.Obj object && object.fields().containsKey(SECTION)
         ? parse(file, DrillParser.parse(file, text)).orElseThrow().scenario()
         : ScenarioParser.parse(file, document);
   }
 
-  private static LocalDate date(Fields incident) throws BadScenarioException {
+  private static LocalDate date(ObjectReader incident) {
     try {
-      return LocalDate.parse(incident.text("date", FileError.A_DATE.of(), MAX_CHARS).strip());
+      return LocalDate.parse(incident.text(DATE).strip());
     } catch (DateTimeParseException e) {
-      BadScenarioException bad =
-          incident.problem(
-              incident.place("date"), FileError.FIELD_IS.of("date", FileError.A_DATE.of()));
-      bad.initCause(e);
-      throw bad;
+      if (incident.has(DATE)) {
+        incident.report(
+            incident.place(DATE), FileError.FIELD_IS.of(DATE.name(), DATE.shape().expected()));
+      }
+      return LocalDate.EPOCH;
     }
   }
 
-  private static @Nullable Duration time(Fields incident, String name) throws BadScenarioException {
-    if (!incident.has("times")) {
-      return null;
-    }
-    Fields times =
-        incident.object(
-            "times", FileError.ORIGINAL_TIMES.of(), List.of("diagnosedSeconds", "restoredSeconds"));
-    return times.has(name) ? Duration.ofSeconds(times.wholeNumber(name, 1, MOST_SECONDS)) : null;
+  private static @Nullable Duration time(ObjectReader times, Property<Shape.Whole> seconds) {
+    return times.has(seconds) ? Duration.ofSeconds(times.wholeNumber(seconds)) : null;
   }
 
   /** The first caption also covers the preparation. */
-  private static List<IncidentDemo.Caption> captions(String file, Fields incident, long startMs)
-      throws BadScenarioException {
+  private static List<IncidentDemo.Caption> captions(ObjectReader incident, long startMs) {
     List<IncidentDemo.Caption> captions = new ArrayList<>();
-    Phrase expected = FileError.LIST_FROM_TO.of(1, MAX_CAPTIONS, FileError.PARTS.of());
     long earliest = 0;
-    for (Located each : incident.list("captions", expected, 1, MAX_CAPTIONS)) {
-      Fields caption =
-          new Fields(
-              file,
-              each,
-              FileError.A_PART.of(),
-              BilingualText.fields("atMs", "show", "inRealTime"));
-      long atMs = caption.wholeNumber("atMs", earliest, DrillParser.MAX_TIME_MS);
-      earliest = atMs + 1;
+    for (Located each : incident.list(CAPTIONS)) {
+      ObjectReader caption = ObjectReader.of(each, CAPTION, incident.mistakes());
+      long atMs = caption.wholeNumber(AT, earliest, DrillParser.MAX_TIME_MS);
+      earliest = caption.isValid() ? atMs + 1 : earliest;
       captions.add(
           new IncidentDemo.Caption(
               captions.isEmpty() ? 0 : startMs + atMs,
-              BilingualText.read(caption, MAX_CHARS),
+              BilingualText.read(caption),
               StagePicture.read(caption),
-              caption.yesOrNo("inRealTime", false)));
+              caption.yesOrNo(REAL_TIME)));
     }
     return captions;
   }

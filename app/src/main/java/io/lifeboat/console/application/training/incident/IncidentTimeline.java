@@ -1,11 +1,15 @@
 package io.lifeboat.console.application.training.incident;
 
-import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.scenario.Fields;
 import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.scenario.Scenario;
-import io.lifeboat.cluster.scenario.ScenarioParser;
+import io.lifeboat.cluster.scenario.ScenarioFormat;
+import io.lifeboat.cluster.scenario.StepKinds;
 import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillParser;
 import java.math.BigDecimal;
@@ -20,19 +24,24 @@ import java.util.Map;
  * the cure. Every value keeps its place in the file, for error messages.
  */
 final class IncidentTimeline {
-  private static final String AT = "atMs";
   private static final long REST_MS = 2_000;
-  private static final int MAX_ITEMS = 100;
+  private static final int MAX_STEPS = 100;
 
-  private final String file;
+  static final Property<Shape.ListOf> CURE =
+      Property.of(
+          "cure",
+          DrillParser.upTo("cure", StepKinds.IN_SCENARIO, MAX_STEPS, FileError.STEPS).shape());
+  static final Property<Shape.Whole> DURATION =
+      Property.whole("durationMs", 1, DrillParser.MAX_TIME_MS);
+
   private final Drill drill;
-  private final Fields document;
-  private final Fields incident;
+  private final ObjectReader document;
+  private final ObjectReader incident;
+  private final List<TimedStep> steps = new ArrayList<>();
 
-  private record TimedStep(long atMs, Located.Obj step) {}
+  private record TimedStep(long atMs, Located step) {}
 
-  IncidentTimeline(String file, Drill drill, Fields document, Fields incident) {
-    this.file = file;
+  IncidentTimeline(Drill drill, ObjectReader document, ObjectReader incident) {
     this.drill = drill;
     this.document = document;
     this.incident = incident;
@@ -43,50 +52,80 @@ final class IncidentTimeline {
     return drill.preparation().isEmpty() ? 0 : drill.preparation().getLast().atMs() + REST_MS;
   }
 
-  Scenario scenario() throws BadScenarioException {
-    List<TimedStep> steps = new ArrayList<>();
-    if (document.has("preparation")) {
-      addSteps(steps, document, "preparation", 0);
+  Scenario scenario() {
+    addSteps(document.list(DrillParser.PREPARATION), 0);
+    for (Located malfunction : document.list(DrillParser.MALFUNCTIONS)) {
+      addSteps(stepsOf(malfunction), startMs());
     }
-    for (Located malfunction : list(document, "malfunctions")) {
-      addSteps(
-          steps, Fields.open(file, malfunction, FileError.A_MALFUNCTION.of()), "steps", startMs());
-    }
-    addSteps(steps, incident, "cure", startMs());
+    addSteps(incident.list(CURE), startMs());
     steps.sort(Comparator.comparingLong(TimedStep::atMs));
-
-    Located.Obj scenario = (Located.Obj) document.value("cluster", FileError.AN_OBJECT.of());
-    long durationMs = incident.wholeNumber("durationMs", 1, DrillParser.MAX_TIME_MS);
-    scenario = with(scenario, "name", document.value("id", FileError.A_NAME.of()));
-    scenario = with(scenario, "durationMs", number(incident, "durationMs", startMs() + durationMs));
-    scenario = with(scenario, "checks", incident.value("checks", FileError.SOME_CHECKS.of()));
-    List<Located> ordered = steps.stream().<Located>map(TimedStep::step).toList();
-    return ScenarioParser.parse(
-        file, with(scenario, "steps", new Located.Arr(incident.place(), ordered)));
+    Located.Place place = incident.place();
+    Located.Obj scenario =
+        document.value(DrillParser.CLUSTER).orElse(null) instanceof Located.Obj cluster
+            ? cluster
+            : new Located.Obj(place, Map.of());
+    long durationMs = startMs() + incident.wholeNumber(DURATION);
+    List<Located> ordered = steps.stream().map(TimedStep::step).toList();
+    List<Located> checks = incident.list(ScenarioFormat.CHECKS);
+    scenario =
+        with(
+            scenario,
+            ScenarioFormat.NAME,
+            new Located.Text(document.place(DrillParser.ID), drill.id()));
+    scenario =
+        with(scenario, ScenarioFormat.DURATION, number(incident.place(DURATION), durationMs));
+    scenario =
+        with(
+            scenario,
+            ScenarioFormat.CHECKS,
+            new Located.Arr(incident.place(ScenarioFormat.CHECKS), checks));
+    scenario = with(scenario, ScenarioFormat.STEPS, new Located.Arr(place, ordered));
+    return ScenarioFormat.read(scenario, incident.mistakes());
   }
 
-  private void addSteps(List<TimedStep> steps, Fields owner, String field, long offsetMs)
-      throws BadScenarioException {
-    for (Located each : list(owner, field)) {
-      Fields step = Fields.open(file, each, FileError.A_STEP.of());
-      long atMs = offsetMs + step.wholeNumber(AT, 0, DrillParser.MAX_TIME_MS);
-      steps.add(new TimedStep(atMs, with((Located.Obj) each, AT, number(step, AT, atMs))));
+  /** A draw has no steps of its own, and an incident cannot have one. */
+  private List<Located> stepsOf(Located malfunction) {
+    Phrase expected = FileError.LIST_AT_MOST.of(MAX_STEPS, FileError.STEPS.of());
+    return document.attempt(
+        _ ->
+            Fields.open(document.mistakes().file(), malfunction, FileError.A_MALFUNCTION.of())
+                .list("steps", expected, 0, MAX_STEPS),
+        List.of());
+  }
+
+  /** A step without a valid time stays after the one before it, and as it is written. */
+  private void addSteps(List<Located> section, long offsetMs) {
+    long atMs = offsetMs;
+    for (Located each : section) {
+      Located step = each;
+      if (each instanceof Located.Obj object) {
+        Located.Field time = object.fields().get(StepKinds.AT.name());
+        if (time == null && each.equals(section.getFirst())) {
+          step = with(object, StepKinds.AT, number(each.place(), atMs));
+        } else if (time != null
+            && time.value() instanceof Located.Num(Located.Place at, BigDecimal ms)
+            && isTime(ms)) {
+          atMs = offsetMs + ms.longValue();
+          step = with(object, StepKinds.AT, number(at, atMs));
+        }
+      }
+      steps.add(new TimedStep(atMs, step));
     }
   }
 
-  private static List<Located> list(Fields owner, String field) throws BadScenarioException {
-    return owner.list(
-        field, FileError.LIST_AT_MOST.of(MAX_ITEMS, FileError.STEPS.of()), 0, MAX_ITEMS);
+  private static boolean isTime(BigDecimal ms) {
+    return ms.signum() >= 0
+        && ms.doubleValue() <= DrillParser.MAX_TIME_MS
+        && ms.stripTrailingZeros().scale() <= 0;
   }
 
-  private static Located number(Fields owner, String field, long value)
-      throws BadScenarioException {
-    return new Located.Num(owner.place(field), BigDecimal.valueOf(value));
+  private static Located number(Located.Place place, long value) {
+    return new Located.Num(place, BigDecimal.valueOf(value));
   }
 
-  private static Located.Obj with(Located.Obj object, String name, Located value) {
+  private static Located.Obj with(Located.Obj object, Property<?> property, Located value) {
     Map<String, Located.Field> fields = new LinkedHashMap<>(object.fields());
-    fields.put(name, new Located.Field(value.place(), value));
+    fields.put(property.name(), new Located.Field(value.place(), value));
     return new Located.Obj(object.place(), fields);
   }
 }

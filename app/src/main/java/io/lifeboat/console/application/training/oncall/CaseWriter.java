@@ -1,9 +1,8 @@
 package io.lifeboat.console.application.training.oncall;
 
 import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.cluster.scenario.Fields;
 import io.lifeboat.cluster.scenario.Located;
-import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.OnCallMsg;
@@ -26,24 +25,29 @@ import tools.jackson.databind.node.ObjectNode;
 final class CaseWriter {
 
   private static final Pattern NODE = Pattern.compile("\\bn([1-9])\\b");
-  private static final String COMPLAINT = "complaint";
   private static final int MAX_DELAY_MS = 12_000;
 
   private CaseWriter() {}
 
   static boolean hasComplaint(Drill source) {
-    return JsonMappers.ONE_LINE.readTree(source.text()).has(COMPLAINT);
+    return JsonMappers.tree(source.text()).has(DrillParser.COMPLAINT.name());
   }
 
   static Drill write(Drill source, long seed) {
     SplittableRandom random = new SplittableRandom(seed).split().split();
     String text = permuteNodes(source, random);
-    ObjectNode file = (ObjectNode) JsonMappers.ONE_LINE.readTree(text);
+    ObjectNode file = (ObjectNode) JsonMappers.tree(text);
     delay(file, random.nextInt(MAX_DELAY_MS));
     String id = source.idOnCall();
     try {
-      Fields fields = Fields.open(id, Located.parse(id, text), FileError.A_DRILL.of());
-      BilingualText complaint = BilingualText.read(id, fields, COMPLAINT, BilingualText.MAX_CHARS);
+      Located document = Located.parse(id, text);
+      BilingualText complaint =
+          ObjectReader.strictly(
+              id,
+              mistakes ->
+                  BilingualText.read(
+                      ObjectReader.of(document, DrillParser.SHAPE, mistakes),
+                      DrillParser.COMPLAINT));
       file.put("id", id).put("conceal", "cause");
       file.set("title", BilingualText.of(Text.of(OnCallMsg.REVEALED, source.title())).toJson());
       file.set(

@@ -15,12 +15,6 @@ import java.util.Optional;
 public final class DrillCompatibility {
   private DrillCompatibility() {}
 
-  /** A problem that the option {@code --processes} does not solve either. */
-  public static Optional<Text> findProblem(Drill drill, List<CureStep> cure) {
-    return findProblem(drill, cure, drill.beginning().hosting())
-        .flatMap(_ -> findProblem(drill, cure, Hosting.PROCESSES));
-  }
-
   public static Optional<Text> findProblem(Drill drill, List<CureStep> cure, Hosting hosting) {
     List<Section> sections = new ArrayList<>();
     sections.add(new Section("preparation", drill.preparation()));

@@ -48,7 +48,7 @@ final class PlayedDemo implements AutoCloseable {
    * How a part went.
    *
    * @param waitedMs until what it does was done, and what it waits for had come
-   * @param missed whether that did not come in time
+   * @param missed whether that did not come in time, or a step failed
    */
   record Played(int number, long waitedMs, long tookMs, boolean missed) {}
 
@@ -126,7 +126,7 @@ final class PlayedDemo implements AutoCloseable {
     if (run.isWaiting()) {
       waitedMs = (now - sinceNanos) / NANOS_PER_MS;
     }
-    missed |= run.hasTimedOut();
+    missed |= run.hasTimedOut() || (!run.isWaiting() && run.problem() != null);
     for (Command command : next) {
       Submission submission = commands.submit(command, Actor.OPERATOR);
       given.add(

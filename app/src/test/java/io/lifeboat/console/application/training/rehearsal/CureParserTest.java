@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Step;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CureParserTest {
   private static List<CureStep> parse(String step) throws BadScenarioException {
     String text = DrillRun.text().replaceFirst("\"cure\": .*", "\"cure\": [{" + step + "}],");
-    return CureParser.parseOwn("mine", DrillParser.parse("mine", text));
+    return CureParser.parse("mine", DrillParser.parse("mine", text)).orElseThrow();
   }
 
   @Test
@@ -27,7 +28,7 @@ class CureParserTest {
     for (Drill drill : EveryDrillRehearsedTest.shipped()) {
       assertThat(
               DrillCompatibility.findProblem(
-                  drill, CureParser.parse(drill.id(), drill).orElseThrow()))
+                  drill, CureParser.parse(drill.id(), drill).orElseThrow(), Hosting.PROCESSES))
           .isEmpty();
     }
   }

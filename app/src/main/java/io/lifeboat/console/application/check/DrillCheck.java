@@ -1,0 +1,116 @@
+package io.lifeboat.console.application.check;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.scenario.ClusterFields;
+import io.lifeboat.cluster.scenario.Step;
+import io.lifeboat.cluster.scenario.StepAction;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.text.CheckMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillTask;
+import io.lifeboat.console.application.training.drill.Malfunction;
+import io.lifeboat.console.application.training.drill.Standard;
+import io.lifeboat.console.application.training.rehearsal.CureStep;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds what would keep a drill from starting or from being passed, whatever is drawn. */
+final class DrillCheck {
+  private final Drill drill;
+  private final Drill.InitialCluster cluster;
+  private final FileCheck file;
+  private final Diagnostics diagnostics;
+
+  DrillCheck(Drill drill, FileCheck file, Diagnostics diagnostics) {
+    this.drill = drill;
+    this.cluster = drill.beginning();
+    this.file = file;
+    this.diagnostics = diagnostics;
+  }
+
+  void check(List<CureStep> cure) {
+    List<Malfunction> malfunctions =
+        drill.malfunctions().stream().flatMap(pool -> pool.of().stream()).toList();
+    List<Step> steps = new ArrayList<>(drill.preparation());
+    malfunctions.forEach(each -> steps.addAll(each.steps()));
+
+    file.checkLevel(cluster.engine(), cluster.tolerance(), diagnostics);
+    checkPolicy(steps);
+    // The option --processes may still supply the processes, and a trainee the certificates.
+    StepCheck prepared = new StepCheck(cluster.engine(), Placement.PROCESSES, highestLevel(steps));
+    prepared.check(drill.preparation(), CheckMsg.STEP_CANNOT_RUN, diagnostics);
+    for (Malfunction malfunction : malfunctions) {
+      prepared.copy().check(malfunction.steps(), CheckMsg.STEP_CANNOT_RUN, diagnostics);
+      checkKind(malfunction);
+    }
+    new StepCheck(cluster.engine(), Placement.PROCESSES, ToleranceLevel.HIGH)
+        .check(cure.stream().map(CureStep::step).toList(), CheckMsg.STEP_CANNOT_RUN, diagnostics);
+    steps.forEach(this::checkStep);
+    drill.tasks().forEach(this::checkTask);
+  }
+
+  /** High if the drill lets the trainee change the level, or if any of its steps sets that. */
+  private ToleranceLevel highestLevel(List<Step> steps) {
+    boolean maySecure =
+        drill.actions().stream()
+                .anyMatch(each -> each.command().equals(CommandKind.SET_TOLERANCE.word()))
+            || steps.stream()
+                .flatMap(step -> step.action().sampleCommand().stream())
+                .anyMatch(new SwitchCommand.SetTolerance(ToleranceLevel.HIGH)::equals);
+    return maySecure ? ToleranceLevel.HIGH : cluster.tolerance();
+  }
+
+  /** A low level that the file states is meant, because the trainee may raise it. */
+  private void checkPolicy(List<Step> steps) {
+    String policy = cluster.policy();
+    if (policy == null) {
+      return;
+    }
+    if (BuiltInPolicies.find(policy).isEmpty()) {
+      Text words = Text.of(CheckMsg.POLICY_NOT_SHIPPED, policy);
+      diagnostics.add(new Diagnostic(file.positionOf(ClusterFields.POLICY), true, words));
+    } else if (!file.has(ClusterFields.TOLERANCE)
+        && !StepCheck.everDegrades(cluster.tolerance(), steps)) {
+      file.warnOfIgnoredPolicy(cluster.tolerance(), diagnostics);
+    }
+  }
+
+  private void checkStep(Step step) {
+    if (step.notOfferedBy(cluster.engine(), cluster.hosting().placement()).isPresent()) {
+      diagnostics.warning(step, Text.of(CheckMsg.NEEDS_PROCESSES, step.word()));
+    } else if (step.action() instanceof StepAction.Revert) {
+      diagnostics.warning(step, Text.of(CheckMsg.REVERT_IN_DRILL));
+    }
+  }
+
+  private void checkKind(Malfunction malfunction) {
+    List<Command> commands =
+        malfunction.steps().stream()
+            .flatMap(step -> step.action().sampleCommand().stream())
+            .toList();
+    if (commands.stream().noneMatch(malfunction::isCausedBy)) {
+      commands.stream()
+          .flatMap(command -> MalfunctionKind.of(command, null).stream())
+          .findFirst()
+          .map(caused -> Text.of(CheckMsg.OTHER_KIND, malfunction.kind().word(), caused.word()))
+          .ifPresent(words -> diagnostics.warning(malfunction, words));
+    }
+  }
+
+  private void checkTask(DrillTask task) {
+    Standard standard = task.standard();
+    boolean needsExternalStore =
+        standard instanceof Standard.KeyHas
+            || standard instanceof Standard.KeyNames
+            || standard instanceof Standard.HasSpace;
+    if (needsExternalStore && !cluster.engine().isExternal()) {
+      diagnostics.warning(task, Text.of(CheckMsg.STANDARD_NEEDS_ENGINE, cluster.engine().word()));
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.lifeboat.console.application.check;
+
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.scenario.StepKinds;
+import io.lifeboat.cluster.text.JsonMappers;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/** One step of each kind, with only its required fields, and files around it. */
+final class SampleSteps {
+  private SampleSteps() {}
+
+  /** The kinds that all three kinds of file have. */
+  static List<String> words() {
+    return StepKinds.TIMED.kinds().keySet().stream()
+        .filter(word -> !word.equals("revert"))
+        .toList();
+  }
+
+  static String step(String word) {
+    ObjectNode step = JsonMappers.ONE_LINE.createObjectNode();
+    for (Property<?> field : StepKinds.TIMED.kinds().get(word).properties()) {
+      if (field.isRequired()) {
+        step.putPOJO(field.name(), valueOf(field));
+      }
+    }
+    return switch (word) {
+      case "add-node" -> step.put("node", "n6").toString();
+      case "disturb-links" -> step.put("delayMs", 5).toString();
+      default -> step.toString();
+    };
+  }
+
+  private static Object valueOf(Property<?> field) {
+    return switch (field.shape()) {
+      case Shape.Whole number -> Math.max(1, number.least());
+      case Shape.Flag _ -> true;
+      case Shape.ListOf _ -> List.of("n1", "rest");
+      case Shape.AnyOf _ -> field.name().equals("to") ? "n3" : "n2";
+      case Shape.Words<?> words ->
+          field.name().equals("with") ? "n6" : words.meanings().keySet().iterator().next();
+      default -> "x";
+    };
+  }
+
+  static String file(FileKind kind, EngineKind engine, String steps) {
+    return switch (kind) {
+      case SCENARIO ->
+          """
+          {"name": "s", "engine": "%s", "tolerance": "medium", "durationMs": 9000,
+           "steps": [%s], "checks": [{"name": "linearizable"}]}
+          """
+              .formatted(engine.word(), steps);
+      case DRILL ->
+          """
+          {"id": "d", "grade": "basic", "title": "T", "story": "S", "rule": "R",
+           "cluster": {"engine": "%s", "tolerance": "medium"}, "limits": {"timeMs": 60000},
+           "preparation": [%s],
+           "malfunctions": [{"kind": "node-killed", "steps": [{"do": "rearm"}]}],
+           "tasks": [{"id": "t", "cue": "C", "standard": {"do": "keep-data"}, "points": 1,
+                      "met": "M", "notMet": "N"}]}
+          """
+              .formatted(engine.word(), steps);
+      case DEMONSTRATION ->
+          """
+          {"title": "T", "algorithm": "%s", "parts": [{"say": "S", "do": [%s]}]}
+          """
+              .formatted(engine.algorithm().word(), steps);
+    };
+  }
+}

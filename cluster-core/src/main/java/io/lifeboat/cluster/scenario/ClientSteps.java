@@ -1,0 +1,108 @@
+package io.lifeboat.cluster.scenario;
+
+import io.lifeboat.cluster.command.Arguments;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.RetryMode;
+import io.lifeboat.cluster.scenario.StepKinds.Context;
+import io.lifeboat.cluster.scenario.StepKinds.Kind;
+import io.lifeboat.cluster.text.FileError;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Steps that read, write, or change the load. */
+final class ClientSteps {
+  static final int MAX_KEY_CHARS = 256;
+  private static final int MAX_VALUE_CHARS = 65_536;
+
+  private static final Property<Shape.Text> KEY =
+      Property.text("key", FileError.TEXT_OF.of(1, MAX_KEY_CHARS), MAX_KEY_CHARS);
+  private static final Property<Shape.Text> VALUE =
+      Property.text("value", FileError.TEXT_OF.of(1, MAX_VALUE_CHARS), MAX_VALUE_CHARS);
+  private static final Property<Shape.Text> EXPECTED_TEXT =
+      Property.text(
+          "expectValue", FileError.TEXT_OR_NOTHING.of(1, MAX_VALUE_CHARS), MAX_VALUE_CHARS);
+  private static final Property<Shape.AnyOf> EXPECTED =
+      Property.of(EXPECTED_TEXT.name(), Shape.AnyOf.of(EXPECTED_TEXT.shape(), new Shape.Null()))
+          .optional();
+  private static final Property<Shape.Words<RequestPriority>> PRIORITY =
+      Property.constant("priority", RequestPriority.class).optional();
+  private static final Property<Shape.Words<RetryMode>> RETRIES =
+      Property.constant("retries", RetryMode.class).optional();
+
+  static final Kind WORKLOAD = Kind.fixed(ClusterFields.OF_WORKLOAD, ClientSteps::parseWorkload);
+  static final Kind WRITE = Kind.fixed(List.of(KEY, VALUE, PRIORITY), ClientSteps::parseWrite);
+  static final Kind READ =
+      Kind.fixed(
+          List.of(KEY, EXPECTED, PRIORITY),
+          (step, _) -> new OperatorCommand.ClientRead(step.text(KEY), parsePriority(step)));
+  static final Kind LOCAL_READ =
+      Kind.fixed(
+          List.of(StepFields.NODE, KEY, EXPECTED),
+          (step, context) ->
+              new OperatorCommand.LocalRead(
+                  context.readNode(step, StepFields.NODE), step.text(KEY)));
+  static final Kind OVERLOAD = overloadKind();
+  static final Kind BURST = burstKind();
+
+  private ClientSteps() {}
+
+  /** The factor comes first, because a step in a terminal may leave out the names of its fields. */
+  private static Kind overloadKind() {
+    Kind described =
+        DescribedSteps.of(
+            CommandKind.OVERLOAD, RETRIES, step -> step.has(RETRIES) ? step.word(RETRIES) : null);
+    return new Kind(
+        parametersAnd(CommandKind.OVERLOAD, RETRIES, StepFields.DURATION), described.reader());
+  }
+
+  /** An endless burst would keep the load from stopping. */
+  private static Kind burstKind() {
+    Property<?> duration = Property.of(Arguments.DURATION, StepFields.DURATION.shape());
+    Kind described = DescribedSteps.of(CommandKind.LOAD_BURST);
+    return new Kind(parametersAnd(CommandKind.LOAD_BURST, duration), described.reader())
+        .checking(
+            (step, _) ->
+                step.attempt(
+                    it -> it.value(duration.name(), FileError.NUMBER_FOR_BURST.of()),
+                    new Located.Null(step.place())));
+  }
+
+  private static List<Property<?>> parametersAnd(CommandKind kind, Property<?>... others) {
+    return Stream.concat(
+            DescribedSteps.parameterFields(kind.description()).stream(), Stream.of(others))
+        .toList();
+  }
+
+  private static Command parseWorkload(ObjectReader step, Context context) {
+    context.workload = ClusterFields.workload(step, context.workload);
+    return new OperatorCommand.SetWorkload(context.workload);
+  }
+
+  private static Command parseWrite(ObjectReader step, Context context) {
+    String value = step.text(VALUE);
+    return new OperatorCommand.ClientWrite(step.text(KEY), value, parsePriority(step));
+  }
+
+  private static @Nullable RequestPriority parsePriority(ObjectReader step) {
+    return step.has(PRIORITY) ? step.word(PRIORITY) : null;
+  }
+
+  static Step.@Nullable ExpectedValue parseExpectedValue(
+      ObjectReader step, Step.Expectation expectation) {
+    if (!step.has(EXPECTED)) {
+      return null;
+    }
+    if (expectation == Step.Expectation.FAIL) {
+      step.report(step.place(EXPECTED), FileError.REFUSED_READ.of(), Fields.anyOf(List.of("ok")));
+    }
+    return step.value(EXPECTED).orElseThrow() instanceof Located.Null
+        ? new Step.ExpectedValue(null)
+        : new Step.ExpectedValue(step.text(EXPECTED_TEXT));
+  }
+}

@@ -1,0 +1,143 @@
+package io.lifeboat.cluster.scenario;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.RequestMix;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.FileError;
+import java.util.List;
+
+/**
+ * The fields that describe the cluster of a scenario, a drill or a demonstration. Like {@link
+ * ObjectReader}, it is not part of the supported Java interface.
+ */
+public final class ClusterFields {
+  private static final Property<Shape.Flag> ENABLED = Property.flag("enabled").optional();
+  private static final Property<Shape.Whole> RATE =
+      Property.whole("operationsPerSecond", 1, WorkloadSettings.MAX_RATE).optional();
+  private static final Property<Shape.Whole> WRITES = percent("writePercent");
+  private static final Property<Shape.Whole> KEYS = Property.whole("keys", 1, 100_000).optional();
+  private static final Property<Shape.Whole> VALUE_BYTES =
+      Property.whole("valueBytes", 16, 65_536).optional();
+  private static final Property<Shape.Whole> CRITICAL = percent("criticalPercent");
+  private static final Property<Shape.Whole> BATCH = percent("batchPercent");
+  private static final Property<Shape.Whole> SCANS = percent("scanPercent");
+  private static final Property<Shape.Whole> LOCAL = percent("localPercent");
+  static final List<Property<?>> OF_WORKLOAD =
+      List.of(ENABLED, RATE, WRITES, KEYS, VALUE_BYTES, CRITICAL, BATCH, SCANS, LOCAL);
+
+  public static final Property<Shape.Whole> NODES =
+      Property.whole("nodes", 1, ClusterConfig.MAX_SIZE, ClusterConfig.DEFAULT_SIZE);
+  public static final Property<Shape.Words<Algorithm>> ALGORITHM =
+      Property.constant("algorithm", Algorithm.RAFT);
+  public static final Property<Shape.Words<EngineKind>> ENGINE =
+      Property.constant("engine", EngineKind.class).optional();
+  public static final Property<Shape.Flag> PROCESSES = Property.flag("processes", false);
+  public static final Property<Shape.Whole> ELECTION_TIMEOUT =
+      Property.whole(
+          "electionTimeoutMs",
+          ClusterConfig.MIN_ELECTION_TIMEOUT_MS,
+          ClusterConfig.MAX_ELECTION_TIMEOUT_MS,
+          ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS);
+  private static final Property<Shape.Whole> HEARTBEAT =
+      Property.whole(
+              "heartbeatMs",
+              ClusterConfig.MIN_HEARTBEAT_MS,
+              ClusterConfig.MAX_ELECTION_TIMEOUT_MS / 2)
+          .optional();
+  public static final Property<Shape.Flag> FLUSH = Property.flag("flushOnCommit", false);
+  public static final Property<Shape.Whole> SEGMENT =
+      Property.whole(
+          "segmentKb",
+          ClusterConfig.MIN_SEGMENT_KB,
+          ClusterConfig.MAX_SEGMENT_KB,
+          ClusterConfig.DEFAULT_SEGMENT_KB);
+  private static final Property<Shape.Obj> WORKLOAD =
+      Property.of("workload", Shape.Obj.of(FileError.A_WORKLOAD.of()).with(OF_WORKLOAD)).optional();
+  public static final Property<Shape.Words<ToleranceLevel>> TOLERANCE =
+      Property.constant("tolerance", ToleranceLevel.LOW);
+  public static final Property<Shape.PolicyFile> POLICY =
+      Property.of("policy", new Shape.PolicyFile()).optional();
+
+  public static final List<Property<?>> ALL =
+      List.of(
+          NODES,
+          ALGORITHM,
+          ENGINE,
+          PROCESSES,
+          ELECTION_TIMEOUT,
+          HEARTBEAT,
+          FLUSH,
+          SEGMENT,
+          WORKLOAD,
+          TOLERANCE,
+          POLICY);
+
+  private ClusterFields() {}
+
+  private static Property<Shape.Whole> percent(String name) {
+    return Property.whole(name, 0, 100).optional();
+  }
+
+  public static int heartbeatMs(ObjectReader cluster, int electionTimeoutMs) {
+    return cluster.has(HEARTBEAT)
+        ? (int) cluster.wholeNumberUpTo(HEARTBEAT, electionTimeoutMs / 2)
+        : electionTimeoutMs / ClusterConfig.HEARTBEATS_PER_TIMEOUT;
+  }
+
+  /** The usual engine of the algorithm if the file names none. */
+  public static EngineKind engine(ObjectReader cluster) {
+    if (!cluster.has(ENGINE)) {
+      return EngineKind.of(cluster.word(ALGORITHM));
+    }
+    EngineKind engine = cluster.word(ENGINE);
+    if (cluster.has(ALGORITHM) && cluster.word(ALGORITHM) != engine.algorithm()) {
+      cluster.report(
+          cluster.place(ENGINE),
+          FileError.ENGINE_RUNS.of(engine.word(), engine.algorithm().word()));
+    }
+    return engine;
+  }
+
+  public static Hosting hosting(ObjectReader cluster) {
+    return cluster.yesOrNo(PROCESSES) ? Hosting.PROCESSES : Hosting.THREADS;
+  }
+
+  public static WorkloadSettings workload(ObjectReader cluster) {
+    return workload(cluster.object(WORKLOAD), WorkloadSettings.DEFAULT);
+  }
+
+  /** A workload in which missing fields keep their earlier values. */
+  static WorkloadSettings workload(ObjectReader fields, WorkloadSettings before) {
+    return new WorkloadSettings(
+        fields.has(ENABLED) ? fields.yesOrNo(ENABLED) : before.enabled(),
+        (int) fields.wholeNumberOr(RATE, before.operationsPerSecond()),
+        (int) fields.wholeNumberOr(WRITES, before.writePercent()),
+        (int) fields.wholeNumberOr(KEYS, before.keys()),
+        (int) fields.wholeNumberOr(VALUE_BYTES, before.valueBytes()),
+        mix(fields, before.classes()));
+  }
+
+  private static RequestMix mix(ObjectReader fields, RequestMix before) {
+    int critical = share(fields, CRITICAL, before.criticalPercent(), 0);
+    int batch = share(fields, BATCH, before.batchPercent(), critical);
+    int scan = share(fields, SCANS, before.scanPercent(), 0);
+    int local = share(fields, LOCAL, before.localPercent(), scan);
+    return new RequestMix(critical, batch, scan, local);
+  }
+
+  private static int share(
+      ObjectReader fields, Property<Shape.Whole> field, int before, int other) {
+    int percent = (int) fields.wholeNumberOr(field, before);
+    if (percent + other <= 100) {
+      return percent;
+    }
+    fields.report(fields.place(field), FileError.MORE_THAN_ALL.of());
+    return 0;
+  }
+}
