@@ -4,18 +4,18 @@ import com.google.common.base.Utf8;
 import com.google.common.primitives.Bytes;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
 import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.GzipInput;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Reads complete lines of a history from any position, even while it is being written. Thread-safe.
+ * Reads complete lines of a history from any position, even while it is being written. A history in
+ * gzip is read as it was when it was opened, and positions count its unpacked bytes. Thread-safe.
  */
 public final class HistoryTape implements Closeable {
   private static final byte[] FACT = ascii("{\"sequence\":");
@@ -25,16 +25,19 @@ public final class HistoryTape implements Closeable {
   private static final int PIECE = 1 << 20;
 
   private final String name;
-  private final FileChannel file;
+  private final HistoryBytes file;
   private final HistoryHeader header;
   private final long begin;
 
-  private HistoryTape(String name, FileChannel file) throws IOException {
+  private HistoryTape(String name, HistoryBytes file) throws IOException {
     this.name = name;
     this.file = file;
     byte[] first = read(0, MAX_HEADER_BYTES);
     int start = TextFile.bomLength(first);
     int end = indexOfBreak(first, start);
+    if (end < 0 && first.length < MAX_HEADER_BYTES && file.end() == GzipInput.End.CUT_SHORT) {
+      throw damaged(1, 1, FileError.GZIP_CUT_SHORT.of());
+    }
     if (end >= 0 && !Utf8.isWellFormed(first, start, end - start)) {
       throw damaged(1, 1, FileError.LINE_NOT_UTF_8.of());
     }
@@ -59,13 +62,19 @@ public final class HistoryTape implements Closeable {
    * Opens a history and reads its header.
    *
    * @throws HistoryDamagedException when it is not a history of a known version
+   * @throws IOException also when it is compressed, and larger than {@link
+   *     HistoryWriter#DEFAULT_MAX_BYTES} when unpacked
    */
   public static HistoryTape open(Path file) throws IOException {
-    FileChannel channel = HistoryText.open(file);
+    return open(file, HistoryWriter.DEFAULT_MAX_BYTES);
+  }
+
+  static HistoryTape open(Path file, long mostUnpacked) throws IOException {
+    HistoryBytes bytes = HistoryText.open(file, mostUnpacked);
     try {
-      return new HistoryTape(String.valueOf(file.getFileName()), channel);
+      return new HistoryTape(String.valueOf(file.getFileName()), bytes);
     } catch (IOException e) {
-      channel.close();
+      bytes.close();
       throw e;
     }
   }
@@ -86,16 +95,7 @@ public final class HistoryTape implements Closeable {
 
   /** Reads at most this many bytes from a position. */
   public byte[] read(long from, int most) throws IOException {
-    ByteBuffer buffer = ByteBuffer.allocate(Math.clamp(file.size() - from, 0, most));
-    while (buffer.hasRemaining()) {
-      int got = file.read(buffer, from + buffer.position());
-      if (got < 0) {
-        break;
-      }
-    }
-    return buffer.hasRemaining()
-        ? Arrays.copyOf(buffer.array(), buffer.position())
-        : buffer.array();
+    return file.read(from, most);
   }
 
   /**
@@ -116,6 +116,9 @@ public final class HistoryTape implements Closeable {
         throw damaged(line, LONGEST_LINE, FileError.LINE_TOO_LONG.of());
       }
       if (bytes.length < wanted) {
+        if (file.end() == GzipInput.End.DAMAGED) {
+          throw damaged(line, 1, FileError.GZIP_DAMAGED.of());
+        }
         return terminateClosingLine(bytes);
       }
 
@@ -214,7 +217,9 @@ public final class HistoryTape implements Closeable {
 
   /** An exception for damage in this history. */
   public HistoryDamagedException damaged(long line, int column, Phrase message) {
-    return new HistoryDamagedException(name, new Damage(line, column, message));
+    // Damaged compressed data unpacks to nonsense, and a message about that would hide the cause.
+    Phrase cause = file.end() == GzipInput.End.DAMAGED ? FileError.GZIP_DAMAGED.of() : message;
+    return new HistoryDamagedException(name, new Damage(line, column, cause));
   }
 
   /** The same for a message that has no translation. */

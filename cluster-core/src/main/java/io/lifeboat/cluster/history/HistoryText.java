@@ -1,24 +1,25 @@
 package io.lifeboat.cluster.history;
 
+import io.lifeboat.cluster.text.Gzip;
+import io.lifeboat.cluster.text.GzipInput;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.Reader;
 import java.io.Writer;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises histories that other programs saved: in UTF-16, with fields in another order, with
- * spaces, with other line ends, or without the last line break.
+ * Recognises histories that other programs saved: in gzip, in UTF-16, with fields in another order,
+ * with spaces, with other line ends, or without the last line break.
  */
 final class HistoryText {
   private static final Pattern HEADER =
@@ -36,23 +37,27 @@ final class HistoryText {
   /**
    * The file in UTF-8 with line feeds. A file in UTF-16, or with only carriage returns between its
    * lines, is converted to a temporary file, which is deleted when it is closed.
+   *
+   * @param mostUnpacked the limit for the content of a compressed file
    */
-  static FileChannel open(Path file) throws IOException {
-    FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
+  static HistoryBytes open(Path file, long mostUnpacked) throws IOException {
+    HistoryBytes bytes = new HistoryBytes.OfFile(FileChannel.open(file, StandardOpenOption.READ));
     try {
-      ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
-      int got = channel.read(head, 0);
-      Charset saved = got < 4 ? null : TextFile.detectUtf16(head.array());
-      String start = new String(head.array(), saved == null ? StandardCharsets.ISO_8859_1 : saved);
+      if (Gzip.isCompressed(bytes.read(0, 2))) {
+        bytes = new UnpackedBytes(bytes, mostUnpacked);
+      }
+      byte[] head = bytes.read(0, HEAD_BYTES);
+      Charset saved = TextFile.detectUtf16(head);
+      String start = new String(head, saved == null ? StandardCharsets.ISO_8859_1 : saved);
       boolean onlyReturns = ONLY_RETURNS.matcher(start).lookingAt();
       if (saved == null && !onlyReturns) {
-        return channel;
+        return bytes;
       }
-      try (channel) {
-        return copyAsUtf8(channel, saved, onlyReturns);
+      try (HistoryBytes original = bytes) {
+        return copyAsUtf8(original, saved, onlyReturns);
       }
     } catch (IOException e) {
-      channel.close();
+      bytes.close();
       throw e;
     }
   }
@@ -60,18 +65,17 @@ final class HistoryText {
   /**
    * @param utf16 the encoding, or null to copy the bytes
    */
-  private static FileChannel copyAsUtf8(
-      FileChannel from, @Nullable Charset utf16, boolean onlyReturns) throws IOException {
-    FileChannel copy =
-        FileChannel.open(
-            Files.createTempFile("lifeboat-converted-", ".jsonl"),
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.DELETE_ON_CLOSE);
+  private static HistoryBytes copyAsUtf8(
+      HistoryBytes from, @Nullable Charset utf16, boolean onlyReturns) throws IOException {
+    FileChannel copy = HistoryBytes.temporaryFile();
     try {
       Charset read = utf16 == null ? StandardCharsets.ISO_8859_1 : utf16;
       Charset written = utf16 == null ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8;
-      Reader in = Channels.newReader(from, read.newDecoder(), -1);
+      // Compressed data may stop inside a character, which the tape reports with its cause.
+      Reader in =
+          from.end() == GzipInput.End.WHOLE
+              ? new InputStreamReader(from.stream(), read.newDecoder())
+              : new InputStreamReader(from.stream(), read);
       Writer out = new OutputStreamWriter(Channels.newOutputStream(copy), written);
       char[] piece = new char[HEAD_BYTES];
       for (int got = in.read(piece); got >= 0; got = in.read(piece)) {
@@ -79,7 +83,7 @@ final class HistoryText {
         out.write(onlyReturns ? text.replace('\r', '\n') : text);
       }
       out.flush();
-      return copy.position(0);
+      return new HistoryBytes.OfFile(copy, from.end());
     } catch (IOException e) {
       copy.close();
       throw e;

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.history;
 import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.text.Gzip;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,13 +21,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps facts as lines of JSON in a file, on a separate thread. Data handed to the operating system
- * survives a crash of this process up to the last full line.
+ * survives a crash of this process up to the last full line. A file whose name ends in {@code .gz}
+ * is written in gzip, and limits apply to its unpacked size.
  *
  * <p>Events are lost last. If the disk is too slow, levels and client operations are dropped from
  * the queue first, and the gap is noted in the file. If space is short, they are left out, see
@@ -40,6 +43,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryWriter.class);
   private static final int QUEUE_CAPACITY = 16_384;
   private static final int BATCH = 1_024;
+  private static final int GZIP_BUFFER_BYTES = 64 * 1024;
 
   /** How long an event waits for others, to be written with them. */
   private static final long GATHERING_NANOS = 100_000_000L;
@@ -120,6 +124,9 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
       throws IOException {
     OutputStream out = Files.newOutputStream(file);
     try {
+      if (Gzip.isAskedFor(file.toString())) {
+        out = new GZIPOutputStream(out, GZIP_BUFFER_BYTES, /* syncFlush= */ true);
+      }
       HistoryWriter writer = new HistoryWriter(file, out, maxBytes, queueCapacity, clock, cleaned);
       writer.thread.start();
       return writer;
@@ -240,6 +247,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
       }
     }
     text.writeTo(out);
+    out.flush();
   }
 
   private void append(ByteArrayOutputStream text, FactRecord record, long missing) {
@@ -297,6 +305,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
 
   private void write(byte[] line) throws IOException {
     out.write(line);
+    out.flush();
     bytes += line.length;
   }
 

@@ -1,6 +1,8 @@
 package io.lifeboat.console.application.files;
 
 import io.lifeboat.cluster.history.HistoryDamagedException;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.TextTooLongException;
@@ -21,6 +23,8 @@ public final class FileErrorText {
     return switch (e) {
       case HistoryDamagedException damaged -> of(damaged.damage().phrase());
       case NotTextException _, TextTooLongException _ -> of(Phrase.of(e));
+      case ExplainedIOException explained when explained.phrase().template() instanceof FileError ->
+          of(explained.phrase());
       case NoSuchFileException _ -> Text.of(RecordingMsg.REASON_MISSING);
       case AccessDeniedException _ -> Text.of(RecordingMsg.REASON_DENIED);
       case FileAlreadyExistsException _ -> Text.of(RecordingMsg.REASON_EXISTS);

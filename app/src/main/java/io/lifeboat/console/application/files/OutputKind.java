@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.files;
 
+import io.lifeboat.cluster.text.Gzip;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,7 +74,7 @@ public enum OutputKind {
 
   /** Whether a regular file starts like one of this kind. */
   public boolean matches(Path file) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = this == RECORDING ? Gzip.open(file) : Files.newInputStream(file)) {
       String head = decodeHead(in.readNBytes(HEAD_BYTES));
       return start.matcher(head).lookingAt() && (this != JSON_REPORT || mayBeReport(head));
     }

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.scenario.RepeatedReport;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioReport;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
+import io.lifeboat.cluster.text.Gzip;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -89,8 +90,9 @@ final class RepeatedRun {
   /** {@code facts.jsonl} becomes {@code facts-7.jsonl} for the run with seed 7. */
   static String withSeedSuffix(String file, long seed) {
     int name = Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1;
-    int dot = file.lastIndexOf('.');
-    int end = dot > name ? dot : file.length();
+    String plain = Gzip.withoutSuffix(file);
+    int dot = plain.lastIndexOf('.');
+    int end = dot > name ? dot : plain.length();
     return file.substring(0, end) + "-" + seed + file.substring(end);
   }
 

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.cluster.text.Gzip;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -163,6 +164,20 @@ class RepeatedRunTest {
       assertThat(HistoryReader.read(directory.resolve(name)).isComplete()).isTrue();
     }
     assertThat(RepeatedRun.withSeedSuffix("a.b/facts", 3)).isEqualTo("a.b/facts-3");
+    assertThat(RepeatedRun.withSeedSuffix("a.b/facts.gz", 3)).isEqualTo("a.b/facts-3.gz");
+  }
+
+  @Test
+  void compressesHistoryOfEachRunAndReplacesEarlierOnes() throws IOException {
+    String history = directory.resolve("facts.lifeboat.gz").toString();
+
+    int first = execute("--seed", "7", "--repeat", "2", "--history", history);
+
+    assertThat(execute("--seed", "7", "--repeat", "2", "--history", history)).isEqualTo(first);
+    for (String name : List.of("facts-7.lifeboat.gz", "facts-8.lifeboat.gz")) {
+      assertThat(Gzip.isCompressed(directory.resolve(name))).isTrue();
+      assertThat(HistoryReader.read(directory.resolve(name)).isComplete()).isTrue();
+    }
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -311,12 +312,20 @@ public final class RecordingIndex implements AutoCloseable {
     boolean more = true;
     while (!closing) {
       while (more && ahead.size() < AHEAD) {
-        byte[] bytes = tape.lines(read, PIECE, count + 2L);
-        more = bytes.length > 0;
-        if (more) {
-          long offset = read;
-          ahead.add(parser.submit(() -> parse(offset, bytes)));
-          read += bytes.length;
+        long offset = read;
+        try {
+          byte[] bytes = tape.lines(offset, PIECE, count + 2L);
+          more = bytes.length > 0;
+          if (more) {
+            ahead.add(parser.submit(() -> parse(offset, bytes)));
+            read += bytes.length;
+          }
+        } catch (HistoryDamagedException e) {
+          // The pieces before the damage are still to be folded.
+          more = false;
+          ahead.add(
+              CompletableFuture.completedFuture(
+                  new ParsedChunk(offset, new byte[0], List.of(), List.of(), e)));
         }
       }
       Future<ParsedChunk> next = ahead.poll();

@@ -32,6 +32,32 @@ class RecordingIndexTest {
   @TempDir Path folder;
 
   @Test
+  void showsEverythingBeforeDamageInCompressedData() throws IOException {
+    List<FactRecord> facts = RecordedRuns.killed(700);
+    Path file = RecordedRuns.write(folder.resolve("a.lifeboat.gz"), facts);
+    byte[] packed = Files.readAllBytes(file);
+    packed[packed.length - 6] ^= 1;
+    Files.write(file, packed);
+
+    try (RecordingIndex index = opened(file)) {
+      assertThat(index.progress().lines()).isEqualTo(facts.size() + 1);
+      assertThat(index.progress().damage().message()).contains("gzip");
+    }
+  }
+
+  @Test
+  void seeksBackwardsInCompressedRecording() throws IOException {
+    List<FactRecord> facts = RecordedRuns.killed(700);
+    try (RecordingIndex plain = opened(RecordedRuns.write(folder.resolve("a"), facts));
+        RecordingIndex packed = opened(RecordedRuns.write(folder.resolve("a.gz"), facts))) {
+      assertThat(packed.blockCount()).isEqualTo(plain.blockCount()).isGreaterThan(4);
+      for (int block = packed.blockCount() - 1; block >= 0; block--) {
+        assertThat(packed.lines(block)).isEqualTo(plain.lines(block));
+      }
+    }
+  }
+
+  @Test
   void stateAtAnyLineEqualsFoldOfPrecedingFacts() throws IOException {
     List<FactRecord> facts = RecordedRuns.killed(700);
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);
