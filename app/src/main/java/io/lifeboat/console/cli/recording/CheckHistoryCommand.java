@@ -83,6 +83,7 @@ public final class CheckHistoryCommand extends BaseCommand {
       @Nullable Verdict verdict,
       @Nullable Long operations,
       @Nullable Integer keys,
+      @Nullable Boolean cutShort,
       @Nullable String sentence,
       @Nullable HistoryConflict conflict,
       @Nullable ReachedLimit limit,
@@ -131,7 +132,7 @@ public final class CheckHistoryCommand extends BaseCommand {
       } catch (OutOfMemoryError e) {
         // Uncaught, this would exit with code 1, which means "not linearizable".
         String why = messages.get(LinearizabilityMsg.OUT_OF_MEMORY, name);
-        files.add(new File(name, Verdict.NOT_KNOWN, null, null, why, null, null, null));
+        files.add(new File(name, Verdict.NOT_KNOWN, null, null, null, why, null, null, null));
         UserErrorPrinter.print(terminal, why);
       }
     }
@@ -153,7 +154,7 @@ public final class CheckHistoryCommand extends BaseCommand {
   }
 
   private static File errorEntry(String name, ParseError mistake) {
-    return new File(name, null, null, null, null, null, null, mistake);
+    return new File(name, null, null, null, null, null, null, null, mistake);
   }
 
   private File resultEntry(CheckedHistory one) {
@@ -164,6 +165,7 @@ public final class CheckHistoryCommand extends BaseCommand {
         result.verdict(),
         result.operations(),
         result.keys(),
+        one.history().isCutShort() ? true : null,
         conflict == null ? null : messages.format(one.formatter().describe(conflict)),
         conflict,
         result.limit(),
@@ -179,6 +181,9 @@ public final class CheckHistoryCommand extends BaseCommand {
             + " ("
             + messages.get(LinearizabilityMsg.COUNTS, result.operations(), result.keys())
             + ")");
+    if (one.history().isCutShort()) {
+      console.println("  " + messages.get(LinearizabilityMsg.CUT_SHORT));
+    }
     HistoryConflict conflict = result.conflict();
     if (conflict != null) {
       console.println(

@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param timed whether times are in microseconds; if not, they only number calls and responses
  * @param faults the faults during the same period, when the file contains them
  * @param isMissing whether later operations are missing
+ * @param isCutShort whether it is a recording that stops before the end of its run
  */
 public record ClientHistory(
     List<ClientOperation> operations,
     StartingValue start,
     boolean timed,
     List<FaultBand> faults,
-    boolean isMissing) {
+    boolean isMissing,
+    boolean isCutShort) {
   public ClientHistory {
     operations = List.copyOf(operations);
     faults = List.copyOf(faults);

@@ -103,7 +103,7 @@ final class EventPairs {
       pairs.addInitialWrites(initial);
     }
     return new ClientHistory(
-        pairs.operations, StartingValue.ABSENT, pairs.timed, pairs.faults, false);
+        pairs.operations, StartingValue.ABSENT, pairs.timed, pairs.faults, false, false);
   }
 
   /** The first value of each key counts as a write that ends before all other operations. */

@@ -1,9 +1,14 @@
 package io.lifeboat.console.application.recording.linearizability;
 
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Gzip;
+import io.lifeboat.cluster.text.GzipInput;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Text;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +29,7 @@ public final class HistoryFile {
   private HistoryFile() {}
 
   /**
-   * Reads a Lifeboat recording, operations in EDN or JSON, or Jepsen's log.
+   * Reads a Lifeboat recording, operations in EDN or JSON, or Jepsen's log. Each may be in gzip.
    *
    * @throws HistoryFormatException with the position, if the file contains anything else
    */
@@ -38,11 +43,29 @@ public final class HistoryFile {
       throw new HistoryFormatException(
           1, 1, Text.of(LinearizabilityMsg.MISTAKE_TOO_LARGE, MAX_BYTES / 1024 / 1024));
     }
-    return parse(Files.readAllBytes(file), options);
+    byte[] bytes = Files.readAllBytes(file);
+    return parse(Gzip.isCompressed(bytes) ? unpack(bytes) : bytes, options);
+  }
+
+  /** Measures first, so that a file above the limit takes no memory. */
+  private static byte[] unpack(byte[] packed) throws IOException {
+    try (GzipInput measured = new GzipInput(new ByteArrayInputStream(packed));
+        GzipInput in = new GzipInput(new ByteArrayInputStream(packed))) {
+      long size = measured.measure(MAX_BYTES);
+      return switch (measured.end()) {
+        case CUT_SHORT -> throw new ExplainedIOException(FileError.GZIP_CUT_SHORT.of());
+        case DAMAGED -> throw new ExplainedIOException(FileError.GZIP_DAMAGED.of());
+        case WHOLE -> {
+          byte[] bytes = new byte[(int) size];
+          in.readNBytes(bytes, 0, bytes.length);
+          yield bytes;
+        }
+      };
+    }
   }
 
   private static boolean hasRecordingHeader(Path file) throws IOException {
-    try (var in = Files.newInputStream(file)) {
+    try (var in = Gzip.open(file)) {
       byte[] start = in.readNBytes(HEAD_BYTES);
       Charset charset =
           Objects.requireNonNullElse(TextFile.detectUtf16(start), StandardCharsets.UTF_8);

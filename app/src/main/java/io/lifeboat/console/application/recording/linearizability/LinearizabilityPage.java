@@ -19,6 +19,7 @@ public final class LinearizabilityPage {
       String name,
       Text verdict,
       Text counts,
+      @Nullable Text cutShort,
       @Nullable ConflictHtml conflict,
       @Nullable Text reason) {}
 
@@ -40,6 +41,7 @@ public final class LinearizabilityPage {
         checked.name(),
         ConflictFormatter.verdict(result.verdict()),
         Text.of(LinearizabilityMsg.COUNTS, result.operations(), result.keys()),
+        checked.history().isCutShort() ? Text.of(LinearizabilityMsg.CUT_SHORT) : null,
         conflict == null
             ? null
             : ConflictHtml.of(conflict, checked.history().faults(), checked.formatter(), messages),

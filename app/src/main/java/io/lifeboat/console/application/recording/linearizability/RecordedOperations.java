@@ -3,7 +3,9 @@ package io.lifeboat.console.application.recording.linearizability;
 import io.lifeboat.cluster.checker.linearizability.StartingValue;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException;
+import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.cluster.model.ClientOperation;
@@ -32,6 +34,7 @@ final class RecordedOperations {
   private long facts;
   private long completeUntil = Long.MIN_VALUE;
   private boolean isMissing;
+  private boolean isCutShort;
 
   private RecordedOperations() {}
 
@@ -42,6 +45,9 @@ final class RecordedOperations {
         recorded.accept(fact);
       }
       recorded.isMissing |= reader.notes().stream().anyMatch(note -> note.note().isLackOfSpace());
+      recorded.isCutShort =
+          reader.end() != History.End.CLOSED
+              || reader.notes().stream().anyMatch(note -> note.note() == HistoryNote.Kind.FULL);
     } catch (HistoryDamagedException e) {
       HistoryFormatException mistake =
           new HistoryFormatException(
@@ -60,7 +66,8 @@ final class RecordedOperations {
         StartingValue.ABSENT,
         true,
         recorded.faults,
-        recorded.isMissing);
+        recorded.isMissing,
+        recorded.isCutShort);
   }
 
   private void accept(FactRecord record) {
