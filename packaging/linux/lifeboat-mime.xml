@@ -5,6 +5,7 @@
     <comment xml:lang="zh_CN">Lifeboat 录像</comment>
     <generic-icon name="lifeboat"/>
     <glob pattern="*.lifeboat"/>
+    <glob pattern="*.lifeboat.gz"/>
   </mime-type>
   <mime-type type="application/x-lifeboat-drill">
     <comment>Lifeboat drill</comment>

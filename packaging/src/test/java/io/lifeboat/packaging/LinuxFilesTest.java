@@ -44,7 +44,7 @@ class LinuxFilesTest {
 
     assertThat(desktopEntry().get("MimeType").split(";")).containsExactlyElementsOf(types);
     assertThat(attributes(info, "glob", "pattern"))
-        .containsExactly("*.lifeboat", "*.drill.json", "*.lifeboat-drill");
+        .containsExactly("*.lifeboat", "*.lifeboat.gz", "*.drill.json", "*.lifeboat-drill");
     assertThat(attributes(info, "comment", "xml:lang")).containsExactly("", "zh_CN", "", "zh_CN");
   }
 

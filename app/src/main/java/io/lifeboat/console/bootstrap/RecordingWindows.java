@@ -3,6 +3,7 @@ package io.lifeboat.console.bootstrap;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.policy.ConsolePolicies;
 import io.lifeboat.console.application.policy.PolicyController;
+import io.lifeboat.console.application.recording.RecordingLock;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.recording.archive.RecordingsController;
 import io.lifeboat.console.application.recording.replay.RecordedCluster;
@@ -96,6 +97,7 @@ public final class RecordingWindows implements AutoCloseable {
         .name("open-recording")
         .start(
             () -> {
+              RecordingLock lock = recordings.lock(file);
               try {
                 ReplayPlayer player =
                     ReplayPlayer.of(
@@ -108,8 +110,9 @@ public final class RecordingWindows implements AutoCloseable {
                 } else {
                   player.seekToFirstLeader();
                 }
-                FxThread.later(() -> show(player, preferences, trainee));
+                FxThread.later(() -> show(player, lock, preferences, trainee));
               } catch (IOException e) {
+                lock.close();
                 log.warn("{} cannot be opened", file.getFileName(), e);
                 FxThread.later(() -> refused.accept(file, e));
               }
@@ -131,7 +134,8 @@ public final class RecordingWindows implements AutoCloseable {
         i18n, createController(), files, file -> open(file, preferences.get()));
   }
 
-  private void show(ReplayPlayer player, Preferences preferences, @Nullable String trainee) {
+  private void show(
+      ReplayPlayer player, RecordingLock lock, Preferences preferences, @Nullable String trainee) {
     I18n i18n = new I18n(preferences.language());
     Appearance look =
         new Appearance(WindowPreferences.theme(preferences.theme()), preferences.textScale());
@@ -186,6 +190,7 @@ public final class RecordingWindows implements AutoCloseable {
               desk.close();
               comparisons.close();
               player.close();
+              lock.close();
             });
     opened.add(one);
     stage.setOnCloseRequest(e -> close(one));
@@ -229,7 +234,7 @@ public final class RecordingWindows implements AutoCloseable {
 
   private void exportReport(
       RecordingsController desk, Path file, ReportFormat format, Stage owner, I18n i18n) {
-    String name = String.valueOf(file.getFileName()).replace(Recordings.SUFFIX, "");
+    String name = Recordings.stem(file);
     files
         .save(owner, i18n.text(RecordingMsg.REPORT), format.suffix(), name + format.suffix())
         .ifPresent(to -> desk.writeReport(file, format, i18n.language(), to));

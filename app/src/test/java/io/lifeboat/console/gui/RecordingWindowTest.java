@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.recording.RecordingLocks;
 import io.lifeboat.console.application.recording.RecordingSummary;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.recording.SideNotes;
@@ -11,6 +12,7 @@ import io.lifeboat.console.application.recording.replay.Landmark.Kind;
 import io.lifeboat.console.application.recording.replay.RecordedRuns;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.ThemeChoice;
+import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.drill.DrillRecordings;
 import io.lifeboat.console.bootstrap.RecordingWindows;
 import io.lifeboat.console.bootstrap.RecordingWindows.OpenWindow;
@@ -456,6 +458,54 @@ class RecordingWindowTest extends GuiTest {
 
     click("recording-open");
     await("another window", () -> windows.openWindows().size() == 2);
+  }
+
+  @Test
+  void exportsOneCompressedFileWithNotesByKeyboard() throws Exception {
+    SideNotes.NONE.withTitle("The night shift").save(file);
+    press(KeyCode.SHORTCUT, KeyCode.O);
+    await("the list", () -> isThere("recordings-table"));
+    await("the row", () -> table().getItems().size() == 1);
+    Path copy = Files.createDirectory(folder.resolve("sent")).resolve("copy.lifeboat.gz");
+    files.next = copy;
+
+    for (int i = 0; i < 100 && !onFx(() -> find("recording-export").isFocused()); i++) {
+      press(KeyCode.TAB);
+    }
+    press(KeyCode.SPACE);
+
+    await("the copy", () -> textOf("recordings-note").startsWith("Saved " + copy));
+    assertThat(files.suggested).isEqualTo("night-shift.lifeboat.gz");
+    assertThat(copy.getParent().toFile().list()).hasSize(1);
+    onFx(
+        () -> {
+          opened.stage().setWidth(1_280);
+          opened.stage().setHeight(640);
+          return null;
+        });
+    await("the small window", () -> table().getVisibleLeafColumns().size() == 7);
+    shot("recordings-exported");
+    onFx(
+        () -> {
+          opened.i18n().languageProperty().set(Language.CHINESE);
+          return null;
+        });
+    await("Chinese", () -> textOf("recordings-note").startsWith("已保存"));
+    shot("recordings-exported-zh");
+
+    click("recording-open-file");
+    await("another window", () -> windows.openWindows().size() == 2);
+    assertThat(windows.openWindows().getLast().player().notes().title())
+        .isEqualTo("The night shift");
+  }
+
+  @Test
+  void cleanupLeavesReplayedRecordingAlone() throws Exception {
+    assertThat(RecordingLocks.isInUse(file)).isTrue();
+
+    closeThem();
+
+    assertThat(RecordingLocks.isInUse(file)).isFalse();
   }
 
   @SuppressWarnings("unchecked")

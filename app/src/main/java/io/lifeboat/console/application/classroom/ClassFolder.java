@@ -110,7 +110,7 @@ public record ClassFolder(Path path) {
 
   /** Released versions saved no seats, but the name of each recording starts with its seat. */
   public Summary summary() {
-    List<String> recordings = names(path).filter(name -> name.endsWith(Recordings.SUFFIX)).toList();
+    List<String> recordings = names(path).filter(Recordings::hasSuffix).toList();
     long seats =
         Math.max(
             names(state()).filter(name -> name.matches("seat-\\d+\\.json")).count(),

@@ -36,7 +36,7 @@ public final class ClassResults {
     Path classFolder = folder.path();
     Path copy = Files.createDirectories(parent.resolve(classFolder.getFileName()));
     try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(classFolder, "*" + Recordings.SUFFIX)) {
+        Files.newDirectoryStream(classFolder, file -> Recordings.hasSuffix(file.toString()))) {
       for (Path file : files) {
         Files.copy(file, copy.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }
@@ -50,7 +50,7 @@ public final class ClassResults {
       Path recording = copy.resolve(attempt.file());
       Optional<String> debrief = debrief(recording, messages);
       if (debrief.isPresent()) {
-        String name = String.valueOf(recording.getFileName()).replace(Recordings.SUFFIX, "");
+        String name = Recordings.stem(recording);
         Files.writeString(debriefs.resolve(name + ReportFormat.HTML.suffix()), debrief.get());
       }
     }

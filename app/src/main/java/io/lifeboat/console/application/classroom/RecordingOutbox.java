@@ -1,6 +1,9 @@
 package io.lifeboat.console.application.classroom;
 
 import io.lifeboat.cluster.datadir.DurableFile;
+import io.lifeboat.cluster.history.HistoryWriter;
+import io.lifeboat.cluster.text.Gzip;
+import io.lifeboat.cluster.text.GzipInput;
 import io.lifeboat.cluster.text.JsonMappers;
 import java.io.File;
 import java.io.IOException;
@@ -36,6 +39,8 @@ final class RecordingOutbox {
 
   /** How much of each recording the instructor has, as far as it is known. */
   private final Map<Entry, Long> stored = new HashMap<>();
+
+  private final Map<Entry, Long> unpackedLengths = new HashMap<>();
 
   private Saved saved;
 
@@ -124,21 +129,39 @@ final class RecordingOutbox {
   ClassMessage.@Nullable Chunk next() {
     for (Entry entry : saved.recordings()) {
       long offset = stored.getOrDefault(entry, 0L);
-      if (offset >= 0 && offset < new File(entry.file()).length()) {
-        try (InputStream in = Files.newInputStream(Path.of(entry.file()))) {
-          in.skipNBytes(offset);
-          return new ClassMessage.Chunk(
-              run(entry),
-              entry.round(),
-              offset,
-              Base64.getEncoder().encodeToString(in.readNBytes(ClassMessage.Chunk.MAX_BYTES)));
-        } catch (IOException e) {
-          log.warn("A recording cannot be sent to the instructor", e);
-          stored.put(entry, ClassMessage.Orders.NO_MORE);
+      try {
+        if (offset >= 0 && offset < length(entry)) {
+          return chunk(entry, offset);
         }
+      } catch (IOException e) {
+        log.warn("A recording cannot be sent to the instructor", e);
+        stored.put(entry, ClassMessage.Orders.NO_MORE);
       }
     }
     return null;
+  }
+
+  /** Offsets count unpacked bytes, because the recording may be compressed between two pieces. */
+  private long length(Entry entry) throws IOException {
+    Path recording = Path.of(entry.file());
+    long bytes = recording.toFile().length();
+    if (!unpackedLengths.containsKey(entry) && Gzip.isCompressed(recording)) {
+      try (GzipInput in = new GzipInput(Files.newInputStream(recording))) {
+        unpackedLengths.put(entry, in.measure(HistoryWriter.DEFAULT_MAX_BYTES));
+      }
+    }
+    return unpackedLengths.getOrDefault(entry, bytes);
+  }
+
+  private static ClassMessage.Chunk chunk(Entry entry, long offset) throws IOException {
+    try (InputStream in = Gzip.open(Path.of(entry.file()))) {
+      in.skipNBytes(offset);
+      return new ClassMessage.Chunk(
+          run(entry),
+          entry.round(),
+          offset,
+          Base64.getEncoder().encodeToString(in.readNBytes(ClassMessage.Chunk.MAX_BYTES)));
+    }
   }
 
   /** The folder stays on this machine. */

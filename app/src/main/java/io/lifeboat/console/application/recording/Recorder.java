@@ -6,6 +6,7 @@ import io.lifeboat.cluster.history.HistoryWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,18 +17,23 @@ public final class Recorder implements AutoCloseable {
   private final Path file;
   private final HistoryWriter writer;
   private final AutoCloseable subscription;
+  private final RecordingLock lock;
 
-  private Recorder(Path file, HistoryWriter writer, AutoCloseable subscription) {
+  private Recorder(
+      Path file, HistoryWriter writer, AutoCloseable subscription, RecordingLock lock) {
     this.file = file;
     this.writer = writer;
     this.subscription = subscription;
+    this.lock = lock;
   }
 
   /** Records this cluster. Call this before it starts. */
-  static Recorder of(Cluster cluster, Path file, long mostBytes) throws IOException {
+  static Recorder of(
+      Cluster cluster, Path file, long mostBytes, Function<Path, RecordingLock> locks)
+      throws IOException {
     Redaction redaction = Redaction.of(cluster.config().dataDirectory());
     HistoryWriter writer = HistoryWriter.open(file, mostBytes, redaction);
-    return new Recorder(file, writer, cluster.subscribe(writer));
+    return new Recorder(file, writer, cluster.subscribe(writer), locks.apply(file));
   }
 
   /** The file. Events are written to it within a second, if the disk is fast enough. */
@@ -55,5 +61,6 @@ public final class Recorder implements AutoCloseable {
       log.warn("The cluster did not end the subscription of the recording", e);
     }
     writer.close();
+    lock.close();
   }
 }

@@ -1,6 +1,8 @@
 package io.lifeboat.console.application.recording;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Gzip;
 import io.lifeboat.cluster.text.JsonErrors;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.NotTextException;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -25,7 +28,8 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Notes about a recording, in a file next to it. The recording itself never changes.
+ * Notes about a recording, in a file next to it. The recording itself never changes. A compressed
+ * copy carries the notes that it was exported with, which apply until there is such a file.
  *
  * @param lifeboatNotes the version of the format; this is version {@value #VERSION}
  * @param title may be empty
@@ -38,7 +42,7 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
   private static final Logger log = LoggerFactory.getLogger(SideNotes.class);
   private static final String SUFFIX = ".notes.json";
   private static final int MAX_NOTES = 10_000;
-  private static final int MAX_BYTES = 16 * 1024 * 1024;
+  private static final int MAX_BYTES = Gzip.MAX_ATTACHMENT_BYTES;
 
   private static final JsonMapper MAPPER =
       JsonMappers.strict(MAX_BYTES).enable(SerializationFeature.INDENT_OUTPUT).build();
@@ -56,24 +60,31 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
 
   /** The file for the notes of this recording. */
   public static Path fileFor(Path recording) {
-    return recording.resolveSibling(recording.getFileName() + SUFFIX);
+    String name = String.valueOf(recording.getFileName());
+    Path own = recording.resolveSibling(name + SUFFIX);
+    // The program gzip renames a recording, but not its notes.
+    Path earlier = recording.resolveSibling(Gzip.withoutSuffix(name) + SUFFIX);
+    boolean renamed =
+        Files.exists(earlier)
+            && !Files.exists(own)
+            && !Files.exists(recording.resolveSibling(Gzip.withoutSuffix(name)));
+    return renamed ? earlier : own;
   }
 
   /**
-   * The notes of this recording; empty when there is no file.
+   * The notes of this recording; empty when it has none.
    *
    * @throws IOException when the file cannot be read or contains anything else
    */
   public static SideNotes of(Path recording) throws IOException {
     Path file = fileFor(recording);
     try {
-      SideNotes read = MAPPER.readValue(TextFile.read(file, MAX_BYTES), SideNotes.class);
+      String text = readText(recording, file);
+      SideNotes read = text == null ? NONE : MAPPER.readValue(text, SideNotes.class);
       if (read == null || read.lifeboatNotes != VERSION) {
         throw new IOException(file.getFileName() + " is of a version that is not known here");
       }
       return read;
-    } catch (NoSuchFileException e) {
-      return NONE;
     } catch (JacksonException e) {
       throw new IOException(file.getFileName() + ": " + JsonErrors.describe(e), e);
     } catch (NotTextException | TextTooLongException e) {
@@ -81,16 +92,35 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
     }
   }
 
+  private static @Nullable String readText(Path recording, Path file) throws IOException {
+    try {
+      return TextFile.read(file, MAX_BYTES);
+    } catch (NoSuchFileException _) {
+      byte[] attached = Gzip.attachment(recording);
+      return attached.length == 0 ? null : TextFile.decode(attached);
+    }
+  }
+
+  /** The notes as a compressed copy carries them. */
+  byte[] toAttachment() {
+    return isEmpty() ? new byte[0] : MAPPER.writeValueAsBytes(this);
+  }
+
+  @JsonIgnore
+  boolean isEmpty() {
+    return title.isEmpty() && notes.isEmpty();
+  }
+
   /**
-   * Replaces the whole file, or deletes it when there are no notes. An unreadable file is renamed
-   * first.
+   * Replaces the whole file, or deletes it when there are no notes, and none in the recording to
+   * hide. An unreadable file is renamed first.
    */
   public void save(Path recording) throws IOException {
     Path file = fileFor(recording);
-    if (!isReadable(recording)) {
+    if (Files.exists(file) && !isReadable(recording)) {
       log.warn("{} cannot be read and is now {}", file, RejectedFile.moveAside(file));
     }
-    if (title.isEmpty() && notes.isEmpty()) {
+    if (isEmpty() && Gzip.attachment(recording).length == 0) {
       Files.deleteIfExists(file);
       return;
     }

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.console.application.files.ReadingStopped;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
@@ -80,6 +81,9 @@ public final class SummaryReader {
       skim.readAll(tape);
     } catch (HistoryDamagedException e) {
       damage = e.damage();
+      skim.end = History.End.DAMAGED;
+    } catch (ExplainedIOException e) {
+      damage = new Damage(1, 1, e.phrase());
       skim.end = History.End.DAMAGED;
     }
     Instant written = Files.getLastModifiedTime(file).toInstant();

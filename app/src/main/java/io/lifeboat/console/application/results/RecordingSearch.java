@@ -112,7 +112,7 @@ final class RecordingSearch extends SimpleFileVisitor<Path> {
       return next();
     }
     String name = String.valueOf(file.getFileName()).strip().toLowerCase(Locale.ROOT);
-    boolean expected = file.equals(input) || name.endsWith(Recordings.SUFFIX);
+    boolean expected = file.equals(input) || Recordings.hasSuffix(name);
     if (attributes.isDirectory()) {
       refuse(file, Text.of(ResultMsg.REASON_TOO_DEEP, MAX_DEPTH));
     } else if (expected && attributes.isOther()) {

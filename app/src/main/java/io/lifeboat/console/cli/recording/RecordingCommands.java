@@ -39,6 +39,11 @@ public final class RecordingCommands extends BaseCommand {
   }
 
   @Override
+  protected List<BaseCommand> subcommands() {
+    return List.of(new ExportCommand(context));
+  }
+
+  @Override
   protected int run() throws UserErrorException {
     Path folder =
         asked == null ? UserDirectories.ofCurrentUser().recordings() : PathArgument.of(asked);

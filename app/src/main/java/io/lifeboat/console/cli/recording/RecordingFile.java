@@ -82,7 +82,7 @@ public final class RecordingFile {
 
   private static boolean isRecording(Path file) {
     try {
-      return file.toString().endsWith(Recordings.SUFFIX)
+      return Recordings.hasSuffix(file.toString())
           || (Files.isRegularFile(file) && OutputKind.RECORDING.matches(file));
     } catch (IOException e) {
       log.debug("{} cannot be read", file, e);
@@ -99,7 +99,7 @@ public final class RecordingFile {
     Path path = PathArgument.of(name);
     Path own = ownFolder.resolve(path);
     boolean isOwn = path.getNameCount() == 1 && Files.isRegularFile(own);
-    return PathArgument.find(name, List.of(Recordings.SUFFIX))
+    return PathArgument.find(name, Recordings.SUFFIXES)
         .or(() -> isOwn ? Optional.of(own) : Optional.empty());
   }
 

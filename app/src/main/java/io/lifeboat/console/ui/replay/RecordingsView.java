@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.replay;
 
+import io.lifeboat.cluster.text.Gzip;
+import io.lifeboat.console.application.recording.RecordingExport;
 import io.lifeboat.console.application.recording.RecordingSummary;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.recording.archive.RecordingsController;
@@ -18,6 +20,7 @@ import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
 import java.nio.file.Path;
 import java.time.format.FormatStyle;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -181,7 +184,8 @@ public final class RecordingsView extends BorderPane {
   }
 
   private void openFile() {
-    List<String> suffixes = List.of(Recordings.SUFFIX, FilePicker.ANY_SUFFIX);
+    List<String> suffixes = new ArrayList<>(Recordings.SUFFIXES);
+    suffixes.add(FilePicker.ANY_SUFFIX);
     files.open(getScene().getWindow(), i18n.text(RecordingMsg.FILES), suffixes).ifPresent(open);
   }
 
@@ -205,7 +209,11 @@ public final class RecordingsView extends BorderPane {
 
   private void export(RecordingSummary one) {
     files
-        .save(getScene().getWindow(), i18n.text(RecordingMsg.FILES), Recordings.SUFFIX, one.name())
+        .save(
+            getScene().getWindow(),
+            i18n.text(RecordingMsg.FILES),
+            Gzip.SUFFIX,
+            RecordingExport.suggestName(one.file()))
         .ifPresent(to -> desk.export(one.file(), to));
   }
 
@@ -217,7 +225,7 @@ public final class RecordingsView extends BorderPane {
                     getScene().getWindow(),
                     i18n.text(RecordingMsg.REPORT),
                     format.suffix(),
-                    one.name().replace(Recordings.SUFFIX, "") + format.suffix())
+                    Recordings.stem(one.file()) + format.suffix())
                 .ifPresent(to -> desk.writeReport(one.file(), format, i18n.language(), to)));
   }
 

@@ -9,12 +9,15 @@ import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.text.Gzip;
 import io.lifeboat.console.application.FakeCluster;
 import io.lifeboat.console.application.recording.SideNotes.SideNote;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillRecordings;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -113,7 +116,7 @@ class RecordingsTest {
     recordings.setTitle(titled, "The night shift");
     Path oldest = old("2026-01-03_00-00-00_1", plain);
     Path later = old("2026-01-04_00-00-00_1", plain);
-    long used = Files.size(oldest) + Files.size(later);
+    long used = compressedSize(oldest) + compressedSize(later);
     Recordings small =
         new Recordings(
             folder, used - 1, 10_000, InstantSource.fixed(NOON.plusSeconds(99_999)), Runnable::run);
@@ -171,7 +174,7 @@ class RecordingsTest {
         Files.write(folder.resolve("2020-01-01_00-00-00_1.lifeboat"), Files.readAllBytes(own));
     Files.setLastModifiedTime(copy, FileTime.from(Instant.parse("2020-01-01T00:00:00Z")));
     Recordings small =
-        new Recordings(folder, Files.size(copy), 10_000, InstantSource.system(), Runnable::run);
+        new Recordings(folder, compressedSize(copy), 10_000, InstantSource.system(), Runnable::run);
     List<Text> warnings = new ArrayList<>();
 
     small.startRecording(new FakeCluster(), warnings::add).close();
@@ -264,11 +267,11 @@ class RecordingsTest {
     SideNotes.NONE.plus(new SideNote(5_000, "look here", true)).save(file);
     Path copy = folder.resolve("elsewhere.lifeboat");
 
-    recordings.export(file, copy);
+    RecordingExport.write(file, copy);
 
     assertThat(copy).hasSameBinaryContentAs(file);
     assertThat(SideNotes.of(copy).notes()).containsExactly(new SideNote(5_000, "look here", true));
-    assertThatThrownBy(() -> recordings.export(file, copy))
+    assertThatThrownBy(() -> RecordingExport.write(file, copy))
         .isInstanceOf(FileAlreadyExistsException.class);
 
     recordings.delete(copy);
@@ -308,6 +311,12 @@ class RecordingsTest {
     assertThat(redaction.apply("{\"detail\":\"there is no backup /mnt/kims/b1\"}"))
         .isEqualTo("{\"detail\":\"there is no backup ‹elsewhere›/b1\"}");
     assertThat(redaction.apply("{\"name\":\"n1/n2\"}")).isEqualTo("{\"name\":\"n1/n2\"}");
+  }
+
+  static long compressedSize(Path file) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    Gzip.write(new ByteArrayInputStream(Files.readAllBytes(file)), new byte[0], out);
+    return out.size();
   }
 
   private static Facts run() {

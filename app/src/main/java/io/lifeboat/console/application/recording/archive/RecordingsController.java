@@ -2,6 +2,7 @@ package io.lifeboat.console.application.recording.archive;
 
 import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.files.OutputKind;
+import io.lifeboat.console.application.recording.RecordingExport;
 import io.lifeboat.console.application.recording.RecordingSummary;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.recording.report.ReportFormat;
@@ -106,11 +107,9 @@ public final class RecordingsController {
   }
 
   public void export(Path recording, Path to) {
-    runInBackground(
-        () -> {
-          recordings.export(recording, to);
-          return Text.of(RecordingMsg.EXPORTED, to.toString());
-        });
+    note = Text.of(RecordingMsg.BEING_EXPORTED);
+    onChange.run();
+    runInBackground(() -> RecordingExport.write(recording, to));
   }
 
   /** Writes a report about a recording. */
