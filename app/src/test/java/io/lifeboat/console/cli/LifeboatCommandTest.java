@@ -49,6 +49,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 @Timeout(300)
 class LifeboatCommandTest {
+  private static final String REST_OF_SCENARIO =
+      "\"durationMs\": 100, \"checks\": [{\"name\": \"repaired\"}]}";
+
   private static final RunLimits SHORT =
       new RunLimits(1_000, 1_000, 1_000, 1_000, 0, 0, 1_000, 1_000);
 
@@ -261,7 +264,7 @@ class LifeboatCommandTest {
 
   @Test
   void reportsInvalidScenarioWithFileLineAndColumn() throws IOException {
-    Files.writeString(scenario, "{\n  \"name\": 7\n}\n");
+    Files.writeString(scenario, "{\n  \"name\": 7,\n" + REST_OF_SCENARIO);
 
     assertThat(execute("run", scenario.toString())).isEqualTo(2);
     assertThat(err.toString())
@@ -283,7 +286,7 @@ class LifeboatCommandTest {
       assertThat(execute(arguments.toArray(String[]::new))).isEqualTo(2);
       assertThat(err.toString()).contains("xxx…").hasLineCount(1).hasSizeLessThan(2_000);
     }
-    Files.writeString(scenario, "{\"name\": \"" + longWord + "\"}");
+    Files.writeString(scenario, "{\"name\": \"" + longWord + "\"," + REST_OF_SCENARIO);
     err.getBuffer().setLength(0);
     assertThat(execute("run", scenario.toString())).isEqualTo(2);
     assertThat(err.toString()).contains(":1:10: ", "xxx…").hasSizeLessThan(500);

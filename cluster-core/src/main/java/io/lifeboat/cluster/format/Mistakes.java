@@ -5,7 +5,6 @@ import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,7 +17,7 @@ public final class Mistakes {
 
   private final String file;
   private final List<Mistake> mistakes = new ArrayList<>();
-  private final Map<Object, Position> positions = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Position> positions = new IdentityHashMap<>();
   private int reports;
 
   /** Line and column, both counted from 1. */

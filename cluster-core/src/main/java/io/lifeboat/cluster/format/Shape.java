@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Shape {
 
   /**
+   * A whole number.
+   *
    * @param most {@code Long.MAX_VALUE} without a limit
    */
   record Whole(long least, long most, @Nullable Long usual) implements Shape {}
@@ -77,6 +79,8 @@ public sealed interface Shape {
   record WordList<T>(Words<T> words) implements Shape {}
 
   /**
+   * A list of values of one shape.
+   *
    * @param expected describes it in an error message
    */
   record ListOf(Shape item, int least, int most, Phrase expected) implements Shape {}

@@ -249,9 +249,10 @@ public final class ObjectReader {
 
   public boolean yesOrNo(Property<Shape.Flag> property) {
     Boolean usual = property.shape().usual();
-    return usual != null && !has(property)
-        ? usual
-        : attempt(it -> it.yesOrNo(property.name()), false);
+    if (usual != null && !has(property)) {
+      return usual;
+    }
+    return attempt(it -> it.yesOrNo(property.name()), false);
   }
 
   public String text(Property<Shape.Text> property) {
@@ -296,6 +297,8 @@ public final class ObjectReader {
   }
 
   /**
+   * Like {@link #words(Property)}, with other words for a mistake.
+   *
    * @param error describes an unknown word
    */
   public <T> List<T> words(Property<Shape.WordList<T>> property, Function<String, Phrase> error) {

@@ -1,6 +1,5 @@
 package io.lifeboat.cluster.scenario;
 
-
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;

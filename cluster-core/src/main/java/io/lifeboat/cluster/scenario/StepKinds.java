@@ -158,8 +158,7 @@ public final class StepKinds {
     List<Step> steps = new ArrayList<>();
     for (Located value : values) {
       ObjectReader.of(value, context.canWait ? IN_SCENARIO : TIMED, mistakes)
-          .ifPresent(step -> steps.add(read(step, context)));
-      context.steps++;
+          .ifPresentOrElse(step -> steps.add(read(step, context)), () -> context.steps++);
     }
     return steps;
   }
@@ -171,6 +170,7 @@ public final class StepKinds {
       context.atMs = parseStartTime(step, context);
     }
     StepAction action = ScenarioParser.lookUp(KINDS, step.tag()).reader.apply(step, context);
+    context.steps++;
     Step.Expectation expectation = step.word(EXPECT);
     Step.ExpectedValue value = ClientSteps.parseExpectedValue(step, expectation);
     return step.locate(

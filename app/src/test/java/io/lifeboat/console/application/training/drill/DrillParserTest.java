@@ -138,7 +138,7 @@ class DrillParserTest {
           "timeMs": 60000         | "timeMs": 1         | 24:24 | "timeMs" must be a whole number from 10000
           "durationMs": 5000      | "durationMs": 59500 | 12:84 | the fault would outlast the scenario
           "id": "said"            | "id": "seen"        | 19:12 | task "seen" is there twice
-          , "section": "Raft §5.2" | '' | 25:11 | missing field "section"
+          "section": "Raft §5.2"  | "section": 52       | 25:50 | "section" must be
           """)
   void reportsErrorWithLocation(String was, String is, String place, String words) {
     String wrong = SOUND.replaceFirst(java.util.regex.Pattern.quote(was), is);
