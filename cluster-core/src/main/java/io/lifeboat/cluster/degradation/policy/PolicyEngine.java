@@ -18,6 +18,13 @@ public interface PolicyEngine {
    */
   List<PolicyFault> check(PolicySource source);
 
+  /** The faults with their columns, and the warnings. An engine need not know either. */
+  default PolicyReview review(PolicySource source) {
+    return new PolicyReview(
+        check(source).stream().map(fault -> LocatedFault.atStartOfLine(source, fault)).toList(),
+        List.of());
+  }
+
   /** Loads a policy. The caller closes it. */
   Policy load(PolicySource source) throws PolicyFaultException;
 }

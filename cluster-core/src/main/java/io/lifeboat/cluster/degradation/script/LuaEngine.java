@@ -3,6 +3,7 @@ package io.lifeboat.cluster.degradation.script;
 import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
+import io.lifeboat.cluster.degradation.policy.PolicyReview;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import java.util.List;
@@ -11,16 +12,24 @@ import java.util.List;
 final class LuaEngine implements PolicyEngine {
   @Override
   public List<PolicyFault> check(PolicySource source) {
-    try (Policy policy = load(source)) {
-      return DryRun.findFaults(policy);
+    return review(source).faults();
+  }
+
+  @Override
+  public PolicyReview review(PolicySource source) {
+    LuaDeviations deviations = new LuaDeviations();
+    try (Policy policy = LuaPolicy.of(source, deviations)) {
+      ReviewBuilder review = new ReviewBuilder(source, LuaUsages.find(source));
+      DryRun.findFaults(policy).forEach(review::addFault);
+      deviations.warnings(source).forEach(review::addWarning);
+      return review.build();
     } catch (PolicyFaultException e) {
-      return List.of(e.fault());
+      return PolicyReview.of(source, e);
     }
   }
 
   @Override
   public Policy load(PolicySource source) throws PolicyFaultException {
-    SourceRules.check(source);
-    return LuaPolicy.of(source);
+    return LuaPolicy.of(source, LuaGuard.Observer.NONE);
   }
 }

@@ -11,6 +11,7 @@ import org.luaj.vm2.LuaClosure;
 import org.luaj.vm2.LuaFunction;
 import org.luaj.vm2.LuaString;
 import org.luaj.vm2.LuaValue;
+import org.luaj.vm2.Prototype;
 import org.luaj.vm2.Varargs;
 import org.luaj.vm2.lib.DebugLib;
 
@@ -38,10 +39,18 @@ final class LuaGuard extends DebugLib {
 
   private static final int NUMBER_LENGTH = 32;
 
+  /** Sees each instruction before it runs. */
+  interface Observer {
+    Observer NONE = (function, pc, registers) -> {};
+
+    void onInstruction(Prototype function, int pc, LuaValue[] registers);
+  }
+
   private final LuaClosure[] functions = new LuaClosure[MAX_DEPTH];
   private final LuaValue[][] registers = new LuaValue[MAX_DEPTH][];
   private final TimeMeter time;
   private final long allocationEnd;
+  private Observer observer = Observer.NONE;
   private long instructions;
   private int depth;
   private @Nullable LimitExceededError stopped;
@@ -58,6 +67,10 @@ final class LuaGuard extends DebugLib {
   LuaGuard(TimeMeter time) {
     this.time = time;
     allocationEnd = AllocatedBytes.ofThisThread() + MAX_BYTES;
+  }
+
+  void setObserver(Observer observer) {
+    this.observer = observer;
   }
 
   /**
@@ -101,8 +114,9 @@ final class LuaGuard extends DebugLib {
     int instruction = function.p.code[pc];
     int operation = Lua.GET_OPCODE(instruction);
     if (operation == Lua.OP_CONCAT) {
-      checkStringLength(instruction);
+      prepareConcatenation(instruction);
     }
+    observer.onInstruction(function.p, pc, registers[Math.max(0, depth - 1)]);
     if (stopped != null
         || (instructions & GLANCE) == 0
         || operation == Lua.OP_CALL
@@ -126,12 +140,13 @@ final class LuaGuard extends DebugLib {
 
   /**
    * Checks the length of a concatenation before it runs, because one instruction can join 250
-   * strings.
+   * strings. Also formats its numbers as Lua does; the operands are always temporary registers.
    */
-  private void checkStringLength(int instruction) {
+  private void prepareConcatenation(int instruction) {
     LuaValue[] stack = registers[depth - 1];
     long length = 0;
     for (int i = Lua.GETARG_B(instruction); i <= Lua.GETARG_C(instruction); i++) {
+      stack[i] = LuaNumbers.formatIfNumber(stack[i]);
       length += stack[i] instanceof LuaString text ? text.m_length : NUMBER_LENGTH;
     }
     if (length > MAX_TEXT) {

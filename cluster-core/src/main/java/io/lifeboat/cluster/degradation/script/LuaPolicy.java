@@ -7,8 +7,6 @@ import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.Treatment;
-import java.io.IOException;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.luaj.vm2.Globals;
@@ -16,49 +14,28 @@ import org.luaj.vm2.LuaClosure;
 import org.luaj.vm2.LuaError;
 import org.luaj.vm2.LuaValue;
 import org.luaj.vm2.Prototype;
-import org.luaj.vm2.compiler.LuaC;
 
 /**
  * A policy in Lua. It is compiled once. Each decision runs it from the first line with new globals,
  * so no decision depends on an earlier one and memory cannot fill up.
  */
 final class LuaPolicy implements Policy {
-  private static final String CHUNK = "policy";
-  private static final Pattern AT_LINE =
-      Pattern.compile("^@?policy:(\\d+):? (.*)$", Pattern.DOTALL);
   private static final Pattern BEFORE_LINE = Pattern.compile("^@?policy:(?:\\d+:?|\\?) ");
 
   private final PolicySource source;
   private final Prototype compiled;
+  private final LuaGuard.Observer observer;
   private volatile boolean closed;
 
-  private LuaPolicy(PolicySource source, Prototype compiled) {
+  private LuaPolicy(PolicySource source, Prototype compiled, LuaGuard.Observer observer) {
     this.source = source;
     this.compiled = compiled;
+    this.observer = observer;
   }
 
-  static LuaPolicy of(PolicySource source) throws PolicyFaultException {
-    // The compiler needs no globals. These only keep it from looking for any.
-    Globals globals = LuaLibrary.globals(new LuaGuard());
-    LuaC.install(globals);
-    SourceStream text = new SourceStream(source, CHUNK);
-    try {
-      return new LuaPolicy(source, globals.compilePrototype(text, "@" + CHUNK));
-    } catch (NumberFormatException e) {
-      throw fault(source, text.line(), PolicyFault.Kind.SYNTAX, "malformed number", e);
-    } catch (LuaError e) {
-      Matcher atLine = AT_LINE.matcher(String.valueOf(e.getMessage()));
-      throw atLine.matches()
-          ? fault(
-              source,
-              Integer.parseInt(atLine.group(1)),
-              PolicyFault.Kind.SYNTAX,
-              atLine.group(2),
-              e)
-          : fault(source, 0, PolicyFault.Kind.SYNTAX, String.valueOf(e.getMessage()), e);
-    } catch (IOException | RuntimeException | StackOverflowError e) {
-      throw fault(source, 0, PolicyFault.Kind.SYNTAX, "cannot be compiled (" + e + ")", e);
-    }
+  static LuaPolicy of(PolicySource source, LuaGuard.Observer observer) throws PolicyFaultException {
+    SourceRules.check(source);
+    return new LuaPolicy(source, LuaCompiler.compile(source), observer);
   }
 
   @Override
@@ -72,6 +49,7 @@ final class LuaPolicy implements Policy {
       throw fault(source, 0, PolicyFault.Kind.ENGINE, "the policy is closed", null);
     }
     LuaGuard guard = new LuaGuard();
+    guard.setObserver(observer);
     LuaValue verdict = run(guard, request, health);
     if (verdict.type() != LuaValue.TSTRING) {
       throw badVerdict(guard, "decide returned " + describe(verdict));
@@ -118,12 +96,13 @@ final class LuaPolicy implements Policy {
    * more precisely.
    */
   private static String errorMessage(LuaError e) {
-    LuaValue thrown = e.getMessageObject();
-    if (thrown != null && !thrown.isstring()) {
-      return "error with " + describe(thrown);
+    LuaValue thrown = LuaErrors.valueOf(e);
+    if (thrown.isnil()) {
+      return "error without a value";
     }
-    String words = BEFORE_LINE.matcher(String.valueOf(e.getMessage())).replaceFirst("").strip();
-    return words.equals("null") ? "error without a value" : words;
+    return thrown.isstring()
+        ? BEFORE_LINE.matcher(thrown.tojstring()).replaceFirst("")
+        : "error with " + describe(thrown);
   }
 
   private static String describe(LuaValue value) {

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.degradation.script;
 import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
+import io.lifeboat.cluster.degradation.policy.PolicyReview;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.degradation.policy.SampleHealth;
 import io.lifeboat.cluster.model.PolicyFault;
@@ -16,20 +17,27 @@ import org.graalvm.polyglot.Value;
 record PythonEngine(PythonRuntime runtime) implements PolicyEngine {
   @Override
   public List<PolicyFault> check(PolicySource source) {
+    return review(source).faults();
+  }
+
+  @Override
+  public PolicyReview review(PolicySource source) {
     try {
       SourceRules.check(source);
       runtime.requireNotQuarantined(source);
       PythonHost host = runtime.checkerHost(source);
       PythonHost.OpenResult opened = open(source, host);
+      ReviewBuilder review = new ReviewBuilder(source, host.findUsages(source));
+      opened.faults().forEach(review::addError);
       Value decide = opened.decide();
-      if (decide == null) {
-        return opened.faults();
+      if (decide != null) {
+        try (PythonPolicy policy = new PythonPolicy(source, runtime, host, decide, false)) {
+          DryRun.findFaults(policy).forEach(review::addFault);
+        }
       }
-      try (PythonPolicy policy = new PythonPolicy(source, runtime, host, decide, false)) {
-        return DryRun.findFaults(policy);
-      }
+      return review.build();
     } catch (PolicyFaultException e) {
-      return List.of(e.fault());
+      return PolicyReview.of(source, e);
     }
   }
 
@@ -42,7 +50,7 @@ record PythonEngine(PythonRuntime runtime) implements PolicyEngine {
       PythonHost.OpenResult opened = open(source, host);
       Value decide = opened.decide();
       if (decide == null) {
-        throw new PolicyFaultException(opened.faults().getFirst());
+        throw new PolicyFaultException(opened.faults().getFirst().fault());
       }
       PythonPolicy policy = new PythonPolicy(source, runtime, host, decide, true);
       warmUp(policy);

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.degradation.script;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.lifeboat.cluster.degradation.policy.LocatedFault;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyFault;
@@ -60,6 +61,8 @@ final class PythonHost implements AutoCloseable {
   private volatile @Nullable Context context;
   private @Nullable Value open;
   private @Nullable Value ask;
+  private @Nullable Value inspect;
+  private @Nullable Value usageFinder;
   private volatile boolean abandoned;
 
   /**
@@ -90,6 +93,7 @@ final class PythonHost implements AutoCloseable {
     Value gate = run(source, Budget.STARTING, this::createGate);
     open = gate.getArrayElement(0);
     ask = gate.getArrayElement(1);
+    inspect = gate.getArrayElement(2);
   }
 
   private Value createGate() throws IOException {
@@ -103,7 +107,11 @@ final class PythonHost implements AutoCloseable {
             .in(InputStream.nullInputStream())
             .build();
     context = created;
-    return evaluate(Source.newBuilder(LANGUAGE, PythonHost.class.getResource("gate.py")).build());
+    return evaluateResource("gate.py");
+  }
+
+  private Value evaluateResource(String name) throws IOException {
+    return evaluate(Source.newBuilder(LANGUAGE, PythonHost.class.getResource(name)).build());
   }
 
   /** Runs trusted code, such as the gate itself, on the host's thread without checking it. */
@@ -112,7 +120,7 @@ final class PythonHost implements AutoCloseable {
   }
 
   /** The faults that the gate found, or the function to call. */
-  record OpenResult(List<PolicyFault> faults, @Nullable Value decide) {
+  record OpenResult(List<LocatedFault> faults, @Nullable Value decide) {
     OpenResult {
       faults = List.copyOf(faults);
     }
@@ -127,13 +135,27 @@ final class PythonHost implements AutoCloseable {
         Budget.LOADING,
         () -> {
           Value answer = opener.execute(source.text());
-          List<PolicyFault> faults = new ArrayList<>();
+          List<LocatedFault> faults = new ArrayList<>();
           Value found = answer.getArrayElement(0);
           for (long i = 0; i < found.getArraySize(); i++) {
-            faults.add(fault(source, found.getArrayElement(i)));
+            faults.add(PythonValues.locatedFault(source, found.getArrayElement(i)));
           }
           return new OpenResult(faults, faults.isEmpty() ? answer.getArrayElement(1) : null);
         });
+  }
+
+  /** The usages in a policy, even in one that the gate refuses. */
+  synchronized List<Usage> findUsages(PolicySource source) throws PolicyFaultException {
+    start(source);
+    if (usageFinder == null) {
+      usageFinder = run(source, Budget.STARTING, () -> evaluateResource("usages.py"));
+    }
+    Value inspector = Objects.requireNonNull(inspect);
+    Value finder = usageFinder;
+    return run(
+        source,
+        Budget.LOADING,
+        () -> PythonValues.usages(inspector.execute(source.text(), finder)));
   }
 
   /** The text that a policy returns. */
@@ -171,17 +193,7 @@ final class PythonHost implements AutoCloseable {
     if (answer.isString()) {
       return answer.asString();
     }
-    throw new PolicyFaultException(fault(source, answer));
-  }
-
-  private static PolicyFault fault(PolicySource source, Value value) {
-    PolicyFault.Kind kind = PolicyFault.Kind.valueOf(value.getArrayElement(1).asString());
-    String words = value.getArrayElement(2).asString();
-    return PolicyFault.of(
-        source,
-        value.getArrayElement(0).asInt(),
-        kind,
-        kind == PolicyFault.Kind.BAD_VERDICT ? VerdictParser.invalidVerdictMessage(words) : words);
+    throw new PolicyFaultException(PythonValues.fault(source, answer));
   }
 
   /**

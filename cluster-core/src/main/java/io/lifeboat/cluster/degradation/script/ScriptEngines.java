@@ -3,6 +3,7 @@ package io.lifeboat.cluster.degradation.script;
 import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
+import io.lifeboat.cluster.degradation.policy.PolicyReview;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import java.util.List;
@@ -23,6 +24,11 @@ public final class ScriptEngines implements PolicyEngine {
   @Override
   public List<PolicyFault> check(PolicySource source) {
     return of(source).check(source);
+  }
+
+  @Override
+  public PolicyReview review(PolicySource source) {
+    return of(source).review(source);
   }
 
   @Override

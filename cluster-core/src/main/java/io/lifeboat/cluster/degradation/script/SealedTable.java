@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.degradation.script;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.luaj.vm2.LuaError;
 import org.luaj.vm2.LuaTable;
 import org.luaj.vm2.LuaValue;
@@ -23,6 +25,10 @@ class SealedTable extends LuaTable {
 
   final void seal() {
     sealed = true;
+  }
+
+  final List<String> names() {
+    return Stream.of(keys()).map(LuaValue::tojstring).toList();
   }
 
   @Override

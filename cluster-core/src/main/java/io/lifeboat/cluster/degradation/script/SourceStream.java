@@ -27,9 +27,10 @@ final class SourceStream extends InputStream {
     this.chunk = chunk;
   }
 
-  /** The line that the compiler has reached. */
-  int line() {
-    return line;
+  /** The text that the compiler has dealt with. It reads one byte ahead. */
+  String consumedText() {
+    int consumed = readsAtEnd > 0 ? position : Math.max(0, position - 1);
+    return new String(bytes, 0, consumed, StandardCharsets.UTF_8);
   }
 
   @Override

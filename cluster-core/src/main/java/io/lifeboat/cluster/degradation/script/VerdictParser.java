@@ -34,7 +34,11 @@ final class VerdictParser {
 
   /** A word, shortened for a message. */
   static String quote(String word) {
-    return "'" + (word.length() <= MAX_WORD ? word : word.substring(0, MAX_WORD) + "…") + "'";
+    return "'" + shorten(word) + "'";
+  }
+
+  static String shorten(String word) {
+    return word.length() <= MAX_WORD ? word : word.substring(0, MAX_WORD) + "…";
   }
 
   /** The message for an answer that is not a valid treatment. */

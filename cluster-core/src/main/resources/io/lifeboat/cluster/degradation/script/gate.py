@@ -14,6 +14,7 @@ MAX_DEPTH = 40
 MAX_PRODUCTS = 8
 MAX_WHOLE_NUMBER = 10 ** 12
 MAX_TEXT = 200
+PARSER_ERRORS = (ValueError, OverflowError, RecursionError, MemoryError)
 
 REQUEST_FIELDS = ('kind', 'priority')
 HEALTH_FIELDS = (
@@ -24,6 +25,7 @@ TEXT_FIELDS = ('kind', 'priority', 'level')
 FUNCTIONS = {'min': min, 'max': max, 'abs': abs, 'round': round}
 
 COMPARISONS = (ast.Eq, ast.NotEq, ast.Lt, ast.LtE, ast.Gt, ast.GtE, ast.In, ast.NotIn, ast.Is, ast.IsNot)
+TYPE_PARTS = (ast.Name, ast.Constant, ast.Attribute, ast.Subscript, ast.Tuple, ast.BinOp, ast.BitOr, ast.Load)
 WORDS = {
     'While': 'a loop', 'For': 'a loop', 'AsyncFor': 'a loop', 'Import': 'import', 'ImportFrom': 'import',
     'ClassDef': 'a class', 'Lambda': 'lambda', 'ListComp': 'a comprehension', 'SetComp': 'a comprehension',
@@ -33,7 +35,7 @@ WORDS = {
     'AsyncFunctionDef': 'async', 'NamedExpr': ':=', 'Pow': '**', 'Mod': '%', 'FloorDiv': '//',
     'LShift': '<<', 'RShift': '>>', 'BitOr': '|', 'BitAnd': '&', 'BitXor': '^', 'MatMult': '@',
     'Subscript': 'an index in brackets', 'Dict': 'a dictionary', 'Starred': '*', 'Invert': '~',
-    'AnnAssign': 'an annotation', 'TypeAlias': 'type', 'List': 'a list here', 'Set': 'a set here',
+    'TypeAlias': 'type', 'List': 'a list here', 'Set': 'a set here',
     'Tuple': 'a tuple here', 'FunctionDef': 'a function within another', 'If': 'if outside decide',
     'Match': 'match outside decide', 'Return': 'return outside decide', 'MatchSequence': 'such a pattern',
     'MatchMapping': 'such a pattern', 'MatchClass': 'such a pattern', 'MatchStar': 'such a pattern'}
@@ -42,6 +44,7 @@ WORDS = {
 class Rejected(Exception):
     def __init__(self, node, message):
         self.line = getattr(node, 'lineno', 0)
+        self.column = getattr(node, 'col_offset', -1) + 1
         self.message = message
 
 
@@ -70,6 +73,14 @@ def nodes_of(tree):
     return found
 
 
+def decide_of(tree):
+    return next((s for s in tree.body if isinstance(s, ast.FunctionDef) and s.name == 'decide'), None)
+
+
+def parameters_of(function):
+    return function.args.posonlyargs + function.args.args
+
+
 class Judge:
     """Walks the tree of one policy and keeps what must not be in it."""
 
@@ -83,34 +94,54 @@ class Judge:
 
     def keep(self, rejected):
         if len(self.faults) < MAX_FAULTS:
-            self.faults.append((rejected.line, 'REJECTED', rejected.message))
+            self.faults.append((rejected.line, 'REJECTED', rejected.message, rejected.column))
+
+    def attempt(self, check, *arguments):
+        """Keeps what a check refuses and goes on, so that one mistake does not hide the next."""
+        try:
+            check(*arguments)
+        except Rejected as rejected:
+            self.keep(rejected)
 
     def module(self, tree):
         nodes = nodes_of(tree)
-        functions = [s for s in tree.body if isinstance(s, ast.FunctionDef)]
-        if len(functions) != 1 or functions[0].name != 'decide':
-            raise Rejected(functions[1] if len(functions) > 1 else None,
-                           'exactly one function, decide(r, h), must be defined')
-        self.parameters(functions[0])
+        decide = decide_of(tree)
+        others = [s for s in tree.body if isinstance(s, ast.FunctionDef) and s is not decide]
+        for function in others if others or decide else (None,):
+            self.keep(Rejected(function, 'exactly one function, decide(r, h), must be defined'))
         self.learn(nodes)
-        self.statements([s for s in tree.body if s is not functions[0]], False)
-        self.statements(functions[0].body, True)
+        if decide:
+            self.signature(decide)
+        self.statements([s for s in tree.body if not isinstance(s, ast.FunctionDef)], False)
+        if decide:
+            self.statements(decide.body, True)
 
-    def parameters(self, function):
+    def signature(self, function):
         a = function.args
-        if (len(a.args) != 2 or a.posonlyargs or a.kwonlyargs or a.vararg or a.kwarg or a.defaults
-                or a.kw_defaults or a.args[0].annotation or a.args[1].annotation or function.returns):
+        parameters = parameters_of(function)
+        if len(parameters) != 2 or parameters[0].arg == parameters[1].arg or a.kwonlyargs or a.vararg or a.kwarg:
             raise Rejected(function, 'decide must take two parameters, decide(r, h)')
+        self.request, self.health = parameters[0].arg, parameters[1].arg
+        if a.defaults:
+            self.keep(Rejected(a.defaults[0], 'a default value is not allowed in a policy'))
         if function.decorator_list or getattr(function, 'type_params', None):
-            raise Rejected(function, 'a decorated function is not allowed in a policy')
-        self.request, self.health = a.args[0].arg, a.args[1].arg
-        for parameter in a.args:
-            self.new_name(parameter, parameter.arg)
-        if self.request == self.health:
-            raise Rejected(function, 'decide must take two parameters, decide(r, h)')
+            self.keep(Rejected(function, 'a decorated or generic function is not allowed in a policy'))
+        for parameter in parameters:
+            self.attempt(self.new_name, parameter, parameter.arg)
+            parameter.annotation = self.erase(parameter.annotation)
+        function.returns = self.erase(function.returns)
+
+    def erase(self, annotation):
+        """Replaces an annotation by None. Python evaluates annotations, and this one is not judged."""
+        if annotation is None:
+            return None
+        if not all(isinstance(node, TYPE_PARTS) for node in nodes_of(annotation)):
+            self.keep(Rejected(annotation, 'an annotation must name a type'))
+        return ast.Constant(None, lineno=annotation.lineno, col_offset=annotation.col_offset,
+                            end_lineno=annotation.end_lineno, end_col_offset=annotation.end_col_offset)
 
     def new_name(self, node, name):
-        if name.startswith('_') or name in FUNCTIONS or name == 'decide' or not name.isascii():
+        if (name.startswith('_') and name != '_') or name in FUNCTIONS or name == 'decide' or not name.isascii():
             raise Rejected(node, "the name '%s' is not allowed in a policy" % name[:40])
 
     def learn(self, nodes):
@@ -119,7 +150,7 @@ class Judge:
         for node in nodes:
             if isinstance(node, ast.Assign):
                 given += [(t.id, node.value) for t in node.targets if isinstance(t, ast.Name)]
-            elif isinstance(node, ast.AugAssign) and isinstance(node.target, ast.Name):
+            elif isinstance(node, (ast.AugAssign, ast.AnnAssign)) and isinstance(node.target, ast.Name) and node.value:
                 given.append((node.target.id, node.value))
         self.names = {name for name, _ in given}
         known = -1
@@ -144,20 +175,22 @@ class Judge:
 
     def statements(self, body, inside):
         for statement in body:
-            try:
-                self.statement(statement, inside)
-            except Rejected as rejected:
-                self.keep(rejected)
+            self.attempt(self.statement, statement, inside)
 
     def statement(self, s, inside):
         if isinstance(s, ast.Expr):
             if not isinstance(s.value, ast.Constant) or not isinstance(s.value.value, str):
-                self.expression(s.value)
+                self.operation(s.value)
                 raise Rejected(s, 'a value that nothing is done with')
         elif isinstance(s, ast.Assign):
             for target in s.targets:
-                self.target(target)
+                self.attempt(self.target, target)
             self.value_or_tuple(s.value)
+        elif isinstance(s, ast.AnnAssign):
+            self.attempt(self.target, s.target)
+            s.annotation = self.erase(s.annotation)
+            if s.value is not None:
+                self.value_or_tuple(s.value)
         elif isinstance(s, ast.AugAssign):
             self.target(s.target)
             if not isinstance(s.op, (ast.Add, ast.Sub)):
@@ -165,6 +198,8 @@ class Judge:
             if s.target.id in self.texts:
                 raise Rejected(s, 'arithmetic with a text is not allowed in a policy')
             self.number(s.value)
+        elif isinstance(s, ast.Pass):
+            pass
         elif not inside:
             refuse(s)
         elif isinstance(s, ast.Return):
@@ -177,11 +212,11 @@ class Judge:
         elif isinstance(s, ast.Match):
             self.expression(s.subject)
             for case in s.cases:
-                self.pattern(case.pattern)
+                self.attempt(self.pattern, case.pattern)
                 if case.guard is not None:
                     self.expression(case.guard)
                 self.statements(case.body, inside)
-        elif not isinstance(s, ast.Pass):
+        else:
             refuse(s)
 
     def target(self, node):
@@ -216,6 +251,9 @@ class Judge:
         self.expression(node)
 
     def expression(self, node):
+        self.attempt(self.operation, node)
+
+    def operation(self, node):
         if isinstance(node, ast.Constant):
             self.constant(node)
         elif isinstance(node, ast.Name):
@@ -317,29 +355,48 @@ def words_of(error):
     return '%s: %s' % (type(error).__name__, str(error)[:300])
 
 
+def parse(text):
+    return compile(text, '<policy>', 'exec', ONLY_AST, True)
+
+
+def syntax_fault(error):
+    return error.lineno or 0, 'SYNTAX', str(error.msg), error.offset or 0
+
+
 def open_policy(text):
-    """(faults, decide): faults as (line, kind, message); decide is None where there are any."""
+    """(faults, decide): faults as (line, kind, message, column); decide is None where there are any."""
     try:
-        tree = compile(text, '<policy>', 'exec', ONLY_AST, True)
+        tree = parse(text)
     except SyntaxError as error:
-        return ((error.lineno or 0, 'SYNTAX', str(error.msg)),), None
-    except (ValueError, OverflowError, RecursionError, MemoryError) as error:
-        return ((0, 'SYNTAX', words_of(error)),), None
+        return (syntax_fault(error),), None
+    except PARSER_ERRORS as error:
+        return ((0, 'SYNTAX', words_of(error), 0),), None
     judge = Judge()
-    try:
-        judge.module(tree)
-    except Rejected as rejected:
-        judge.keep(rejected)
+    judge.attempt(judge.module, tree)
     if judge.faults:
         return tuple(sorted(judge.faults)), None
     space = {'__builtins__': dict(FUNCTIONS), '__name__': 'policy'}
     try:
         exec(compile(tree, '<policy>', 'exec', 0, True), space)
     except SyntaxError as error:
-        return ((error.lineno or 0, 'SYNTAX', str(error.msg)),), None
+        return (syntax_fault(error),), None
     except Exception as error:
-        return ((line_of(error), 'RUNTIME', words_of(error)),), None
+        return ((line_of(error), 'RUNTIME', words_of(error), 0),), None
     return (), space['decide']
+
+
+def inspect(text, find_usages):
+    """The usages in a policy; none if it cannot be read, which open_policy reports."""
+    try:
+        tree = parse(text)
+        nodes = nodes_of(tree)
+    except (SyntaxError, Rejected) + PARSER_ERRORS:
+        return ()
+    decide = decide_of(tree)
+    if decide is None:
+        return ()
+    names = [parameter.arg for parameter in parameters_of(decide)]
+    return find_usages(nodes, dict(zip(names, (REQUEST_FIELDS, HEALTH_FIELDS))))
 
 
 def ask(decide, kind, priority, has_quorum, leader_known, quorum_margin, commit_lag, apply_lag,
@@ -364,4 +421,4 @@ def ask(decide, kind, priority, has_quorum, leader_known, quorum_margin, commit_
     return verdict
 
 
-(open_policy, ask)
+(open_policy, ask, inspect)

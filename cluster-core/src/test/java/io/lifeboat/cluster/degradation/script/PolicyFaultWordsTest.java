@@ -36,7 +36,10 @@ class PolicyFaultWordsTest {
   @Test
   void reportsLuaSyntaxErrors() {
     assertThat(lua("function decide(r, h)", "  return = 'FULL'", "end"))
-        .containsExactly("night:2 SYNTAX unexpected symbol 61 (=) | return = 'FULL'");
+        .containsExactly("night:2 SYNTAX unexpected symbol '=' | return = 'FULL'");
+    assertThat(lua("x = then"))
+        .containsExactly("night:1 SYNTAX unexpected symbol 'then' | x = then");
+    assertThat(lua("x =")).containsExactly("night:1 SYNTAX unexpected end of the file | x =");
     assertThat(lua("function decide(r, h)", "  if h.hasQuorum then return 'FULL'", "end"))
         .containsExactly("night:3 SYNTAX 'end' expected (to close 'function' at line 1) | end");
   }
@@ -73,6 +76,26 @@ class PolicyFaultWordsTest {
         .containsExactly("night:3 MEMORY a text of more than 65536 bytes | s = s .. s");
     assertThat(lua("function decide(r, h)", "  return string.rep('x', 1e9)", "end"))
         .containsExactly("night:2 RUNTIME string has no 'rep' | return string.rep('x', 1e9)");
+  }
+
+  @Test
+  void refusesListsOfMoreThan1024Values() {
+    assertThat(lua("table.unpack({}, 1, 1025)"))
+        .singleElement()
+        .asString()
+        .contains("table.unpack: more than 1024 results");
+    assertThat(lua("local s = 'x' for i = 1, 11 do s = s .. s end", "s:byte(1, 1025)"))
+        .singleElement()
+        .asString()
+        .contains("string.byte: more than 1024 results");
+    assertThat(
+            lua(
+                "local s, t = 'x', {} for i = 1, 15 do s = s .. s end",
+                "for i = 2, 9 do t[-i] = s end",
+                "table.concat(t, '', -9, -2)"))
+        .singleElement()
+        .asString()
+        .contains("table.concat: more than 65536 bytes");
   }
 
   @Test
@@ -125,7 +148,9 @@ class PolicyFaultWordsTest {
         .containsExactly(
             "night:1 REJECTED import is not allowed in a policy | import os",
             "night:3 REJECTED a loop is not allowed in a policy | while True:",
-            "night:5 REJECTED h has no field 'hasQorum' | return 'FULL' if h.hasQorum else h");
+            "night:5 REJECTED h has no field 'hasQorum' | return 'FULL' if h.hasQorum else h",
+            "night:5 REJECTED 'h' may only be read field by field | return 'FULL' if h.hasQorum"
+                + " else h");
   }
 
   @Test
@@ -143,9 +168,9 @@ class PolicyFaultWordsTest {
   void reportsMissingOrInvalidPythonVerdict() {
     assertThat(python("", "def decide(r, h):", "    return 'full'"))
         .containsExactly(
-            "night:2 BAD_VERDICT decide returned 'full'; must be one of "
+            "night:3 BAD_VERDICT decide returned 'full'; must be one of "
                 + VERDICTS
-                + " | def decide(r, h):");
+                + " | return 'full'");
     assertThat(python("def decide(r, h):", "    pass"))
         .containsExactly(
             "night:1 BAD_VERDICT decide returned nothing; must be one of "
