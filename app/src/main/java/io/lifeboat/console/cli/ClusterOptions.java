@@ -5,9 +5,12 @@ import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.http.HttpGateway;
+import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.DataOption;
@@ -17,7 +20,9 @@ import io.lifeboat.console.cli.common.Logging;
 import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.policy.PolicyCheck;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
+import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -98,9 +103,26 @@ final class ClusterOptions {
   }
 
   /** Sets the log level, and returns a configuration whose engine is available. */
-  ClusterConfig prepare() throws UserErrorException, BadScenarioException {
+  ClusterConfig prepare(PrintWriter err, Messages messages)
+      throws UserErrorException, BadScenarioException {
     Logging.applyVerbosity(verbose);
-    return EngineOptions.requireAvailable(cluster());
+    ClusterConfig config = EngineOptions.requireAvailable(cluster());
+    PolicySource source = config.policy();
+    if (policy != null && source != null) {
+      printWarnings(source, policy, err, messages);
+    }
+    return config;
+  }
+
+  /** Python takes seconds to start, and the cluster does not wait for it. */
+  private static void printWarnings(
+      PolicySource source, String file, PrintWriter err, Messages messages) {
+    Runnable print = () -> PolicyCheck.printWarnings(source, file, err, messages);
+    if (source.language() == PolicyLanguage.PYTHON) {
+      Thread.ofPlatform().daemon().name("policy-warnings").start(print);
+    } else {
+      print.run();
+    }
   }
 
   /** Opens the port before anything else starts, because it may be in use. Null without one. */

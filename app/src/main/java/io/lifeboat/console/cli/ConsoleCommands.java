@@ -54,7 +54,7 @@ final class ConsoleCommands extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
-    ClusterConfig config = options.prepare();
+    ClusterConfig config = options.prepare(terminal.err(), messages);
     try (HttpGateway http = options.openHttp()) {
       Start start = new OwnCluster(options.isRecorded(), http);
       return open(new ConsoleOptions(start, config, language, theme, options.operator()));

@@ -34,7 +34,7 @@ final class ServeCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
-    ClusterConfig config = options.prepare();
+    ClusterConfig config = options.prepare(terminal.err(), messages);
     try (HttpGateway http = Objects.requireNonNullElseGet(options.openHttp(), HttpGateway::new)) {
       http.setLanguage(messages.language());
       ConsoleOptions.Serve serve =

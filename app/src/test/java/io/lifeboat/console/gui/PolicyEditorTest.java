@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.policy.NeedsPython;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.ui.theme.Theme;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,6 +64,34 @@ class PolicyEditorTest extends GuiTest {
     await("undone", () -> !text().contains("\n-- Conservative"));
     press(KeyCode.ESCAPE);
     await("left", () -> !code.isFocused());
+  }
+
+  @Test
+  void marksWarningAndJumpsToItsColumn() throws Exception {
+    CodeArea code = (CodeArea) find("policy-code");
+    onFx(
+        () -> {
+          code.replaceText(
+              """
+              function decide(r, h)
+                if h.errorRate > 5 then return "QUEUED" end
+                return r.priority == "batch" and "SHED" or "FULL"
+              end\
+              """);
+          return null;
+        });
+    await("judged", () -> textOf("policy-state").equals("▲ No errors, but 2 warnings."));
+
+    await("its line is marked", () -> isThere("warning-in-3"));
+    assertThat(textOf("policy-warning-3"))
+        .startsWith("▲ Line 3, column 24: warning: r.priority is never \"batch\".");
+    click("policy-warning-3");
+    await("the caret", () -> code.getCurrentParagraph() == 2 && code.getCaretColumn() == 23);
+    shot("policy-warning-en-light-1000x700");
+    theme(Theme.DARK);
+    language(Language.CHINESE);
+    await("Chinese", () -> textOf("policy-warning-3").contains("第 3 行第 24 列：警告："));
+    shot("policy-warning-zh-dark-1000x700");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.policy;
 
+import io.lifeboat.cluster.degradation.policy.PolicyReview;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,12 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PolicyEditor {
   private final Debouncer quiet;
-  private final LatestOnlyExecutor<Draft, List<DraftFault>> checks;
+  private final LatestOnlyExecutor<Draft, PolicyReview> checks;
   private final PythonStarter python;
   private Document document;
   private @Nullable Document pending;
   private CheckState state = CheckState.WAITING;
   private List<DraftFault> faults = List.of();
+  private List<DraftProblem> problems = List.of();
   private Runnable onChange = () -> {};
   private Runnable onJudged = () -> {};
   private Consumer<Draft> onReplaced = draft -> {};
@@ -55,7 +57,7 @@ public final class PolicyEditor {
     this.python = python;
     this.quiet = threads.debounce(this::check);
     this.checks =
-        new LatestOnlyExecutor<>(bench::check, threads.away(), threads.home(), this::onChecked);
+        new LatestOnlyExecutor<>(bench::review, threads.away(), threads.home(), this::onChecked);
   }
 
   /** Sets a listener for all changes except those of the text itself. */
@@ -185,6 +187,11 @@ public final class PolicyEditor {
     return faults;
   }
 
+  /** The errors and warnings of the last checked text. */
+  public List<DraftProblem> problems() {
+    return problems;
+  }
+
   /** Checks the text at once. */
   public void checkNow() {
     invalidateCheck();
@@ -204,20 +211,22 @@ public final class PolicyEditor {
     } else {
       state = CheckState.PYTHON_STARTS;
       faults = List.of();
+      problems = List.of();
       python.whenReady(this::checkNow);
       onChange.run();
     }
   }
 
-  private void onChecked(Draft asked, List<DraftFault> found) {
+  private void onChecked(Draft asked, PolicyReview review) {
     if (!asked.equals(draft())) {
       return;
     }
-    faults = found;
-    if (found.isEmpty()) {
+    faults = review.faults().stream().map(DraftFault::of).toList();
+    problems = DraftProblem.allOf(review);
+    if (faults.isEmpty()) {
       state = CheckState.VALID;
     } else {
-      boolean own = found.stream().anyMatch(DraftFault::isOwn);
+      boolean own = faults.stream().anyMatch(DraftFault::isOwn);
       state = own ? CheckState.FAULTY : CheckState.NOT_KNOWN;
     }
     onJudged.run();

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.policy;
 import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
+import io.lifeboat.cluster.degradation.policy.PolicyReview;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyFault;
@@ -53,6 +54,10 @@ final class PolicyEvaluator {
   /** The errors, in line order; empty for a valid text. */
   List<DraftFault> check(Draft draft) {
     return engine.check(draft.source()).stream().map(DraftFault::of).toList();
+  }
+
+  PolicyReview review(Draft draft) {
+    return engine.review(draft.source());
   }
 
   PolicyComparison compare(EvaluationRequest question) {

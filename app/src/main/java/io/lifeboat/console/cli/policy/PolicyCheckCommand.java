@@ -43,7 +43,9 @@ public final class PolicyCheckCommand extends BaseCommand {
     }
     PolicyCheck check = PolicyCheck.timed(source);
     if (json) {
-      terminal.out().println(JsonMappers.INDENTED.writeValueAsString(check.report(asked)));
+      terminal
+          .out()
+          .println(JsonMappers.INDENTED.writeValueAsString(check.report(asked, messages)));
     } else {
       check.print(asked, terminal.out(), messages);
     }
@@ -55,6 +57,6 @@ public final class PolicyCheckCommand extends BaseCommand {
 
   /** The errors in a policy's source or in its results for the samples. */
   public static List<PolicyFault> faults(PolicySource source) {
-    return PolicyCheck.of(source).report(source.fileName()).faults();
+    return PolicyCheck.of(source).faults();
   }
 }

@@ -1,12 +1,17 @@
 package io.lifeboat.console.cli.policy;
 
+import io.lifeboat.cluster.degradation.policy.PolicyReview;
+import io.lifeboat.cluster.degradation.policy.PolicyWarning;
 import io.lifeboat.cluster.degradation.policy.SampleHealth;
 import io.lifeboat.cluster.model.PolicyFault;
+import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.policy.WarningTexts;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.cli.common.CliMsg;
 import java.io.PrintWriter;
 import java.util.Arrays;
@@ -14,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Prints a policy's errors or decisions. Kinds, priorities and treatments are script keywords and
- * are not translated.
+ * Prints a policy's errors, warnings and decisions. Kinds, priorities and treatments are script
+ * keywords and are not translated.
  */
 public final class PolicyCheckTable {
   private static final int SHORT_HASH = 12;
@@ -32,10 +37,13 @@ public final class PolicyCheckTable {
     this.messages = messages;
   }
 
-  void print(PolicyCheck.Report report) {
+  void print(PolicyReport report) {
     String what =
         messages.get(
             report.sound() ? CliMsg.POLICY_SOUND : CliMsg.POLICY_FAULTY, report.faults().size());
+    if (!report.warnings().isEmpty()) {
+      what = messages.get(PolicyMsg.CHECK_WARNINGS, what, report.warnings().size());
+    }
     out.println(
         messages.get(
             CliMsg.POLICY_LINE,
@@ -53,16 +61,39 @@ public final class PolicyCheckTable {
     }
   }
 
+  void printProblems(String file, PolicySource source, PolicyReview review) {
+    review.errors().forEach(error -> print(file, error.fault(), error.column()));
+    for (PolicyWarning warning : review.warnings()) {
+      out.println(
+          place(file, warning.line(), warning.column())
+              + ": "
+              + messages.get(PolicyMsg.WARNING, WarningTexts.of(warning)));
+      printSource(source.line(warning.line()).strip());
+    }
+    out.flush();
+  }
+
   public void print(String file, PolicyFault fault) {
-    String place = fault.line() > 0 ? file + ":" + fault.line() : file;
+    print(file, fault, 0);
+  }
+
+  private void print(String file, PolicyFault fault, int column) {
     out.println(
         messages.get(
             CliMsg.POLICY_FAULT,
-            place,
+            place(file, fault.line(), column),
             messages.get(FAULTS.key(fault.kind())),
             PlainLine.of(fault.message())));
-    if (!fault.text().isEmpty()) {
-      out.println("    " + PlainLine.of(fault.text()));
+    printSource(fault.text());
+  }
+
+  private static String place(String file, int line, int column) {
+    return file + (line > 0 ? ":" + line : "") + (column > 0 ? ":" + column : "");
+  }
+
+  private void printSource(String line) {
+    if (!line.isEmpty()) {
+      out.println("    " + PlainLine.of(line));
     }
   }
 
@@ -70,9 +101,12 @@ public final class PolicyCheckTable {
     out.println();
     out.println(
         messages.get(
-            SampleHealth.valueOf(sample) == SampleHealth.HEALTHY
-                ? CliMsg.POLICY_IF_HEALTHY
-                : CliMsg.POLICY_IF_WITHOUT_QUORUM));
+            switch (SampleHealth.valueOf(sample)) {
+              case HEALTHY -> CliMsg.POLICY_IF_HEALTHY;
+              case WITHOUT_QUORUM -> CliMsg.POLICY_IF_WITHOUT_QUORUM;
+              case OVERLOADED -> PolicyMsg.CHECK_IF_OVERLOADED;
+              default -> throw new IllegalArgumentException(sample);
+            }));
     printRow("", Arrays.stream(RequestPriority.values()).map(Enum::name).toList());
     rows.forEach((kind, treatments) -> printRow(kind, List.copyOf(treatments.values())));
   }

@@ -2,17 +2,20 @@ package io.lifeboat.console.ui.policy;
 
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.console.application.policy.Draft;
-import io.lifeboat.console.application.policy.DraftFault;
+import io.lifeboat.console.application.policy.DraftProblem;
 import io.lifeboat.console.ui.control.Gutter;
+import io.lifeboat.console.ui.control.Gutter.Mark;
 import io.lifeboat.console.ui.control.Keystrokes;
 import io.lifeboat.console.ui.control.Tooltips;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
@@ -21,13 +24,13 @@ import javafx.scene.layout.BorderPane;
 import org.fxmisc.flowless.VirtualizedScrollPane;
 import org.fxmisc.richtext.CodeArea;
 
-/** A code editor with line numbers, syntax highlighting and error marks. */
+/** A code editor with line numbers, syntax highlighting and marks for errors and warnings. */
 final class CodeView extends BorderPane {
 
   private final CodeArea area = new AccessibleCodeArea();
-  private final Function<DraftFault, String> words;
+  private final Function<DraftProblem, String> words;
   private final Consumer<String> onType;
-  private Map<Integer, List<DraftFault>> faults = new TreeMap<>();
+  private Map<Integer, List<DraftProblem>> problems = new TreeMap<>();
   private Draft draft;
   private Runnable onSave = () -> {};
   private boolean replacing;
@@ -35,10 +38,10 @@ final class CodeView extends BorderPane {
   /**
    * A view of this text.
    *
-   * @param words describes an error
+   * @param words describes a problem
    * @param onType receives the edited text
    */
-  CodeView(Draft first, Function<DraftFault, String> words, Consumer<String> onType) {
+  CodeView(Draft first, Function<DraftProblem, String> words, Consumer<String> onType) {
     this.words = words;
     this.onType = onType;
     this.draft = first;
@@ -65,7 +68,7 @@ final class CodeView extends BorderPane {
   /** Replaces the text and clears the undo history. */
   void replace(Draft next) {
     draft = next;
-    faults = new TreeMap<>();
+    problems = new TreeMap<>();
     if (!area.getText().equals(next.text())) {
       replacing = true;
       area.replaceText(next.text());
@@ -78,20 +81,20 @@ final class CodeView extends BorderPane {
     area.setParagraphGraphicFactory(this::gutter);
   }
 
-  /** Replaces the error marks. */
-  void setErrorMarks(List<DraftFault> found) {
-    Map<Integer, List<DraftFault>> next = new TreeMap<>();
-    for (DraftFault fault : found) {
-      if (fault.line() > 0) {
-        next.computeIfAbsent(fault.line(), line -> new ArrayList<>()).add(fault);
+  /** Replaces the marks. */
+  void setMarks(List<DraftProblem> found) {
+    Map<Integer, List<DraftProblem>> next = new TreeMap<>();
+    for (DraftProblem problem : found) {
+      if (problem.line() > 0) {
+        next.computeIfAbsent(problem.line(), line -> new ArrayList<>()).add(problem);
       }
     }
-    if (next.equals(faults)) {
+    if (next.equals(problems)) {
       return;
     }
-    TreeSet<Integer> touched = new TreeSet<>(faults.keySet());
+    TreeSet<Integer> touched = new TreeSet<>(problems.keySet());
     touched.addAll(next.keySet());
-    faults = next;
+    problems = next;
     updateHighlighting();
     for (int line : touched) {
       if (line <= area.getParagraphs().size()) {
@@ -100,10 +103,12 @@ final class CodeView extends BorderPane {
     }
   }
 
-  /** Focuses the editor and moves the caret to a line, counted from 1. */
-  void goToLine(int line) {
-    int paragraph = Math.clamp(line - 1L, 0, area.getParagraphs().size() - 1);
-    area.moveTo(paragraph, 0);
+  /** Focuses the editor and moves the caret to a problem. The text may have changed since. */
+  void goTo(DraftProblem problem) {
+    int paragraph = Math.clamp(problem.line() - 1L, 0, area.getParagraphs().size() - 1);
+    String line = area.getText(paragraph);
+    int before = Math.clamp(problem.column() - 1L, 0, line.codePointCount(0, line.length()));
+    area.moveTo(paragraph, line.offsetByCodePoints(0, before));
     area.requestFollowCaret();
     area.requestFocus();
   }
@@ -118,13 +123,27 @@ final class CodeView extends BorderPane {
 
   private void updateHighlighting() {
     if (!draft.text().isEmpty()) {
-      area.setStyleSpans(0, CodeStyles.of(draft, faults.keySet()));
+      Set<Integer> faulty =
+          problems.keySet().stream()
+              .filter(line -> mark(line) == Mark.ERROR)
+              .collect(Collectors.toSet());
+      area.setStyleSpans(0, CodeStyles.of(draft, faulty));
     }
   }
 
+  private Mark mark(int line) {
+    List<DraftProblem> here = problems.get(line);
+    if (here == null) {
+      return Mark.NONE;
+    }
+    return here.stream().allMatch(DraftProblem::isWarning) ? Mark.WARNING : Mark.ERROR;
+  }
+
   private Node gutter(int paragraph) {
-    List<DraftFault> here = faults.getOrDefault(paragraph + 1, List.of());
-    Gutter gutter = new Gutter(paragraph + 1, !here.isEmpty(), "fault-in-");
+    List<DraftProblem> here = problems.getOrDefault(paragraph + 1, List.of());
+    Mark mark = mark(paragraph + 1);
+    Gutter gutter =
+        new Gutter(paragraph + 1, mark, mark == Mark.ERROR ? "fault-in-" : "warning-in-");
     if (!here.isEmpty()) {
       Tooltip.install(gutter, Tooltips.of(String.join("\n", here.stream().map(words).toList())));
     }

@@ -18,6 +18,7 @@ import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Confirmation;
+import io.lifeboat.console.ui.control.Gutter;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ final class EditorPage extends BorderPane {
   private final ActionButton activate = new ActionButton("policy-activate", this::activate);
   private final Label name = Labels.plain("policy-name");
   private final Label state = Labels.plain("policy-state");
-  private final PolicyErrorList faults;
+  private final PolicyProblemList problems;
   private final Confirmation ask;
   private final Label refusalWords = Labels.wrapping();
   private final VBox refusal;
@@ -67,11 +68,9 @@ final class EditorPage extends BorderPane {
     this.activation = desk.activation();
     this.i18n = i18n;
     this.picker = picker;
-    code =
-        new CodeView(
-            editor.draft(), fault -> i18n.text(PolicyLabels.of(fault)), editor::onTextEdited);
+    code = new CodeView(editor.draft(), problem -> i18n.text(problem.text()), editor::onTextEdited);
     code.setOnSave(this::save);
-    faults = new PolicyErrorList(i18n, code::goToLine);
+    problems = new PolicyProblemList(i18n, code::goTo);
     ask = new Confirmation("policy-ask", i18n);
     ask.setId("policy-ask");
     ask.addAnswer(Buttons.of("policy-ask-save", i18n.bind(PolicyMsg.ASK_SAVE), this::save));
@@ -87,7 +86,7 @@ final class EditorPage extends BorderPane {
     state.setId("policy-state");
     state.setWrapText(true);
     VBox top = Boxes.column("policy-tools", createToolbar(), ask, refusal);
-    VBox bottom = Boxes.column("policy-judgement", state, faults);
+    VBox bottom = Boxes.column("policy-judgement", state, problems);
     setTop(top);
     setCenter(code);
     setBottom(bottom);
@@ -197,8 +196,8 @@ final class EditorPage extends BorderPane {
     state.setText(statusText());
     Labels.setTroubled(
         state, editor.state() == CheckState.FAULTY || editor.state() == CheckState.NOT_KNOWN);
-    code.setErrorMarks(editor.faults());
-    faults.show(editor.faults(), editor.state() == CheckState.WAITING);
+    code.setMarks(editor.problems());
+    problems.show(editor.problems(), editor.state() == CheckState.WAITING);
   }
 
   private void showSave(Draft draft) {
@@ -239,7 +238,12 @@ final class EditorPage extends BorderPane {
     return switch (editor.state()) {
       case WAITING -> i18n.text(PolicyMsg.STATE_WAITING);
       case PYTHON_STARTS -> i18n.text(PolicyMsg.STATE_PYTHON);
-      case VALID -> "✓ " + i18n.text(PolicyMsg.STATE_SOUND);
+      case VALID ->
+          editor.problems().isEmpty()
+              ? "✓ " + i18n.text(PolicyMsg.STATE_SOUND)
+              : Gutter.Mark.WARNING.sign()
+                  + " "
+                  + i18n.text(PolicyMsg.STATE_WARNINGS, editor.problems().size());
       case FAULTY -> "✕ " + i18n.text(PolicyMsg.STATE_FAULTY, editor.faults().size());
       case NOT_KNOWN -> {
         DraftFault first = editor.faults().getFirst();

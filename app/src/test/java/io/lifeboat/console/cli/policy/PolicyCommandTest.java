@@ -2,8 +2,10 @@ package io.lifeboat.console.cli.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.degradation.script.ScriptEngines;
 import io.lifeboat.console.application.policy.NeedsPython;
 import io.lifeboat.console.cli.ConsoleCommandTest;
+import io.lifeboat.console.cli.common.UserErrorException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,15 +44,71 @@ class PolicyCommandTest extends ConsoleCommandTest {
   }
 
   @Test
+  void showsDecisionsUnderOverload() {
+    assertThat(execute("policy", "check", "conservative.lua", "--lang", "en")).isZero();
+    assertThat(out.toString().lines())
+        .containsSequence(
+            "Under overload:",
+            "                     CRITICAL    NORMAL      BATCH",
+            "  WRITE              FULL        QUEUED      SHED");
+  }
+
+  private String fileWithWarning() throws IOException {
+    return file(
+        "night.lua",
+        "function decide(r, h)",
+        "  return r.priority == 'batch' and 'SHED' or 'FULL'",
+        "end");
+  }
+
+  @Test
+  void warnsAndExitsZero() throws IOException {
+    String file = fileWithWarning();
+    String message = "r.priority is never \"batch\". Did you mean \"BATCH\"?";
+    assertThat(execute("policy", "check", file, "--lang", "en")).isZero();
+    assertThat(out.toString().lines())
+        .startsWith(file + ":2:24: warning: " + message)
+        .anyMatch(line -> line.startsWith(file + ": no errors, 1 warning ("));
+    out.getBuffer().setLength(0);
+    assertThat(execute("policy", "check", file, "--lang", "zh")).isZero();
+    assertThat(out.toString()).startsWith(file + ":2:24: 警告：r.priority 永远不会是");
+    out.getBuffer().setLength(0);
+    assertThat(execute("policy", "check", file, "--json", "--lang", "en")).isZero();
+    JsonNode report = JsonMapper.shared().readTree(out.toString());
+    assertThat(report.get("sound").asBoolean()).isTrue();
+    JsonNode warning = report.get("warnings").get(0);
+    assertThat(warning.get("column").asInt()).isEqualTo(24);
+    assertThat(warning.get("kind").asString()).isEqualTo("MISSPELT_VALUE");
+    assertThat(warning.get("message").asString()).isEqualTo(message);
+  }
+
+  @Test
+  void consoleStartsWithPolicyAndWarns() throws IOException {
+    String file = fileWithWarning();
+    assertThat(execute("--policy", file, "--lang", "en")).isEqualTo(OPENED);
+    assertThat(err.toString()).startsWith(file + ":2:24: warning: ");
+  }
+
+  @Test
+  @NeedsPython
+  void shippedPoliciesHaveNoWarnings() throws UserErrorException {
+    for (String name : PolicyCommands.allFiles()) {
+      assertThat(new ScriptEngines().review(PolicyCheck.source(name)).warnings())
+          .as(name)
+          .isEmpty();
+    }
+  }
+
+  @Test
   void reportsErrorsWithFileAndLineAndExitsOne() throws IOException {
     String file = file("night.lua", "function decide(r, h)", "  return nosuch()", "end");
     assertThat(execute("policy", "check", file, "--lang", "en")).isEqualTo(1);
     assertThat(out.toString().lines())
-        .startsWith(file + ":2: failed: there is no 'nosuch' in a policy", "    return nosuch()")
+        .startsWith(file + ":2:10: failed: there is no 'nosuch' in a policy", "    return nosuch()")
         .anyMatch(line -> line.startsWith(file + ": 1 error ("));
     out.getBuffer().setLength(0);
     assertThat(execute("policy", "check", file, "--lang", "zh")).isEqualTo(1);
-    assertThat(out.toString()).contains(file + ":2：运行失败：", "1 处错误");
+    assertThat(out.toString()).contains(file + ":2:10: 运行失败：", "1 处错误");
   }
 
   @Test
@@ -59,7 +117,7 @@ class PolicyCommandTest extends ConsoleCommandTest {
     String file = file("night.py", "import os", "def decide(r, h):", "    return 'FULL'");
     assertThat(execute("policy", "check", file, "--lang", "en")).isEqualTo(1);
     assertThat(out.toString())
-        .contains(file + ":1: not allowed: import is not allowed in a policy");
+        .contains(file + ":1:1: not allowed: import is not allowed in a policy");
     assertThat(err.toString()).contains("Starting Python");
   }
 
@@ -80,6 +138,7 @@ class PolicyCommandTest extends ConsoleCommandTest {
     assertThat(execute("policy", "check", faulty, "--json", "--lang", "en")).isEqualTo(1);
     JsonNode fault = JsonMapper.shared().readTree(out.toString()).get("faults").get(0);
     assertThat(fault.get("line").asInt()).isEqualTo(2);
+    assertThat(fault.get("column").asInt()).isEqualTo(3);
     assertThat(fault.get("kind").asString()).isEqualTo("BAD_VERDICT");
     assertThat(fault.get("text").asString()).isEqualTo("return 1");
   }

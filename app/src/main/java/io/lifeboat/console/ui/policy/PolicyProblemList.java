@@ -1,12 +1,13 @@
 package io.lifeboat.console.ui.policy;
 
-import io.lifeboat.console.application.policy.DraftFault;
+import io.lifeboat.console.application.policy.DraftProblem;
 import io.lifeboat.console.application.text.PolicyMsg;
+import io.lifeboat.console.ui.control.Gutter;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Labeled;
@@ -14,16 +15,16 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.VBox;
 
-/** Lists errors in full. A click or Enter jumps to the line. */
-final class PolicyErrorList extends ScrollPane {
+/** Lists errors and warnings in full. A click or Enter jumps to the place. */
+final class PolicyProblemList extends ScrollPane {
   private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
 
   private final I18n i18n;
-  private final IntConsumer goTo;
+  private final Consumer<DraftProblem> goTo;
   private final VBox rows = new VBox();
-  private List<DraftFault> shown = List.of();
+  private List<DraftProblem> shown = List.of();
 
-  PolicyErrorList(I18n i18n, IntConsumer goTo) {
+  PolicyProblemList(I18n i18n, Consumer<DraftProblem> goTo) {
     this.i18n = i18n;
     this.goTo = goTo;
     setId("policy-faults");
@@ -39,11 +40,11 @@ final class PolicyErrorList extends ScrollPane {
   }
 
   /**
-   * Shows these errors.
+   * Shows these problems.
    *
    * @param stale whether the text has changed since it was checked
    */
-  void show(List<DraftFault> found, boolean stale) {
+  void show(List<DraftProblem> found, boolean stale) {
     if (!shown.equals(found)) {
       shown = List.copyOf(found);
       rows.getChildren().setAll(found.stream().map(this::row).toList());
@@ -52,12 +53,12 @@ final class PolicyErrorList extends ScrollPane {
     Labels.setShown(this, !found.isEmpty());
   }
 
-  private Labeled row(DraftFault fault) {
+  private Labeled row(DraftProblem problem) {
     Labeled row = Labels.plain();
-    if (fault.line() > 0) {
+    if (problem.line() > 0) {
       Hyperlink link = new Hyperlink();
       link.setMnemonicParsing(false);
-      link.setOnAction(e -> goTo.accept(fault.line()));
+      link.setOnAction(e -> goTo.accept(problem));
       link.setOnKeyPressed(
           e -> {
             if (e.getCode() == KeyCode.ENTER) {
@@ -67,12 +68,13 @@ final class PolicyErrorList extends ScrollPane {
           });
       row = link;
     }
-    row.setId("policy-fault-" + fault.line());
+    row.setId((problem.isWarning() ? "policy-warning-" : "policy-fault-") + problem.line());
     row.getStyleClass().add("policy-error");
     row.setWrapText(true);
     row.setMinHeight(USE_PREF_SIZE);
+    String sign = (problem.isWarning() ? Gutter.Mark.WARNING : Gutter.Mark.ERROR).sign();
     row.textProperty()
-        .bind(i18n.languageProperty().map(language -> "✕ " + i18n.text(PolicyLabels.of(fault))));
+        .bind(i18n.languageProperty().map(language -> sign + " " + i18n.text(problem.text())));
     return row;
   }
 }
