@@ -235,6 +235,9 @@ final class LuaUsages extends Visitor {
   }
 
   private void add(Kind kind, String subject, Object value, int line, int byteColumn) {
+    if (usages.size() >= Usage.MAX_COUNT) {
+      return;
+    }
     int known = Math.clamp(line, 1, lines.size());
     int column = SourceColumns.afterBytes(lines.get(known - 1), byteColumn - 1);
     usages.add(new Usage(kind, subject, value, known, column));

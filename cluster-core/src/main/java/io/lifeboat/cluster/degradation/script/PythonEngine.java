@@ -10,11 +10,15 @@ import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import java.util.List;
 import org.graalvm.polyglot.Value;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Policies in Python 3, run by GraalPy. A gate checks the source, and a watchdog limits the run.
  */
 record PythonEngine(PythonRuntime runtime) implements PolicyEngine {
+  private static final Logger log = LoggerFactory.getLogger(PythonEngine.class);
+
   @Override
   public List<PolicyFault> check(PolicySource source) {
     return review(source).faults();
@@ -27,7 +31,7 @@ record PythonEngine(PythonRuntime runtime) implements PolicyEngine {
       runtime.requireNotQuarantined(source);
       PythonHost host = runtime.checkerHost(source);
       PythonHost.OpenResult opened = open(source, host);
-      ReviewBuilder review = new ReviewBuilder(source, host.findUsages(source));
+      ReviewBuilder review = new ReviewBuilder(source, findUsages(source, host));
       opened.faults().forEach(review::addError);
       Value decide = opened.decide();
       if (decide != null) {
@@ -69,6 +73,16 @@ record PythonEngine(PythonRuntime runtime) implements PolicyEngine {
       if (host.isAbandoned()) {
         runtime.quarantine(source);
       }
+    }
+  }
+
+  /** A search for warnings that exceeds its budget must not refuse the policy. */
+  private static List<Usage> findUsages(PolicySource source, PythonHost host) {
+    try {
+      return host.findUsages(source);
+    } catch (PolicyFaultException e) {
+      log.debug("No warnings for {}", source.name(), e);
+      return List.of();
     }
   }
 

@@ -155,7 +155,7 @@ final class PythonHost implements AutoCloseable {
     return run(
         source,
         Budget.LOADING,
-        () -> PythonValues.usages(inspector.execute(source.text(), finder)));
+        () -> PythonValues.usages(inspector.execute(source.text(), finder, Usage.MAX_COUNT)));
   }
 
   /** The text that a policy returns. */

@@ -8,6 +8,9 @@ package io.lifeboat.cluster.degradation.script;
  * @param value a {@code String}, a {@code Double} or a {@code Boolean}; empty text if there is none
  */
 record Usage(Kind kind, String subject, Object value, int line, int column) {
+  /** The search stops here, because each lookup in a table counts once for each of its keys. */
+  static final int MAX_COUNT = 2_000;
+
   enum Kind {
     /** The field is tested for being equal or unequal to the value. */
     EQUALITY,

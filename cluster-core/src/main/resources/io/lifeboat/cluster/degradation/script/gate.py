@@ -385,7 +385,7 @@ def open_policy(text):
     return (), space['decide']
 
 
-def inspect(text, find_usages):
+def inspect(text, find_usages, max_count):
     """The usages in a policy; none if it cannot be read, which open_policy reports."""
     try:
         tree = parse(text)
@@ -396,7 +396,7 @@ def inspect(text, find_usages):
     if decide is None:
         return ()
     names = [parameter.arg for parameter in parameters_of(decide)]
-    return find_usages(nodes, dict(zip(names, (REQUEST_FIELDS, HEALTH_FIELDS))))
+    return find_usages(nodes, dict(zip(names, (REQUEST_FIELDS, HEALTH_FIELDS))), max_count)
 
 
 def ask(decide, kind, priority, has_quorum, leader_known, quorum_margin, commit_lag, apply_lag,

@@ -132,11 +132,12 @@ class UsageFinder:
             self.add('RESULT', '', self.literal(node), node)
 
 
-def find_usages(nodes, fields):
+def find_usages(nodes, fields, max_count):
     """(kind, field, value, line, column) for each usage."""
     finder = UsageFinder(nodes, fields)
     for node in nodes:
-        finder.visit(node)
+        if len(finder.usages) < max_count:
+            finder.visit(node)
     return finder.usages
 
 

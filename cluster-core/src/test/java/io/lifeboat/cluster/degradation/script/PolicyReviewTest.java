@@ -124,6 +124,28 @@ class PolicyReviewTest {
         .isEmpty();
   }
 
+  @Test
+  void limitsUsagesInLua() {
+    String text =
+        "function decide(r, h) t = {" + "scan=1,".repeat(500) + "} " + "x=t[r.kind] ".repeat(500);
+    PolicySource source = Sources.lua(text + "return 'FULL' end");
+    assertThat(LuaUsages.find(source)).hasSize(Usage.MAX_COUNT);
+    assertThat(engines.review(source).errors()).isEmpty();
+  }
+
+  @Test
+  @NeedsPython
+  void manyUsagesDoNotRefusePythonPolicy() {
+    String text =
+        "T = ("
+            + "'x',".repeat(1_500)
+            + ")\ndef decide(r, h):\n"
+            + " x = r.kind in T\n".repeat(200);
+    PolicyReview review = engines.review(Sources.python(text + " return 'FULL'"));
+    assertThat(review.errors()).isEmpty();
+    assertThat(review.warnings()).isNotEmpty();
+  }
+
   private void assertMarked(PolicySource marked) {
     List<String> expected = new ArrayList<>();
     List<String> lines = marked.text().lines().toList();

@@ -35,21 +35,25 @@ class ReferenceScriptsTest {
           PolicyWarning.Kind.NON_ASCII_ORDER,
           PolicyWarning.Kind.POSITION_OUTSIDE_LIST);
 
-  private static final String LUA_POLICY =
-      """
-      local function pack(...) return {n = select("#", ...), ...} end
-      function decide(r, h)
-        local got, want = pack(pcall(function() %s end)), pack(%s)
-        local same, shown = got[1] == want[1] and (got.n == want.n or not got[1]), ""
-        for i = 2, got.n do
-          same = same and (got[i] == want[i] or not got[1])
-          shown = shown .. tostring(got[i]) .. " "
-        end
-        return same and "FULL" or shown
-      end
-      """;
-
   private final ScriptEngines engines = new ScriptEngines();
+
+  /** A policy that returns a valid verdict only if the script gives the wanted values. */
+  private static PolicySource luaPolicy(String script, String wanted) {
+    return Sources.lua(
+        """
+        local function pack(...) return {n = select("#", ...), ...} end
+        function decide(r, h)
+          local got, want = pack(pcall(function() %s end)), pack(%s)
+          local same, shown = got[1] == want[1] and (got.n == want.n or not got[1]), ""
+          for i = 2, got.n do
+            same = same and (got[i] == want[i] or not got[1])
+            shown = shown .. tostring(got[i]) .. " "
+          end
+          return same and "FULL" or shown
+        end
+        """
+            .formatted(script, wanted));
+  }
 
   private record Script(String text, String result) {}
 
@@ -75,7 +79,7 @@ class ReferenceScriptsTest {
             case "" -> "true";
             default -> "true, " + script.result();
           };
-      PolicySource source = Sources.lua(LUA_POLICY.formatted(script.text(), wanted));
+      PolicySource source = luaPolicy(script.text(), wanted);
       try (Policy policy = engines.load(source)) {
         policy.decide(REQUEST, SampleHealth.HEALTHY.health());
       } catch (PolicyFaultException e) {
