@@ -27,6 +27,8 @@ set "WINDOW="
 call :window %*
 if not errorlevel 1 set "WINDOW=yes"
 if defined WINDOW set PURPOSE="@%BUILT%\window.args"
+if "%~1"=="check" set PURPOSE="@%BUILT%\window.args"
+if "%~1"=="policy" set PURPOSE="@%BUILT%\window.args"
 call :replays %*
 if not errorlevel 1 set PURPOSE="@%BUILT%\replay.args"
 if exist "%BUILT%\start.aot" set CACHE="-XX:AOTCache=%BUILT%\start.aot" "-Xlog:aot*=off" "-Xlog:cds*=off"

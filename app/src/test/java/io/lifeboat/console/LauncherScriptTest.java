@@ -111,6 +111,14 @@ class LauncherScriptTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"policy check x.py, true", "check x.py, true", "check-history x, false"})
+  void checksUseFlagsOfWindow(String line, boolean uses) throws Exception {
+    Ended ended = run(Map.of(), line.split(" "));
+    assertThat(ended.code()).isZero();
+    assertThat(ended.text().contains("window.args")).isEqualTo(uses);
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {
         "--lang zh scenarios",

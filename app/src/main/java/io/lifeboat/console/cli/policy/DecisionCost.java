@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /** The time per decision, measured sequentially after a warm-up. */
 record DecisionCost(int decisions, double medianMicros, double p99Micros) {
   private static final int DECISIONS = 9_000;
-  private static final long MAX_MEASURE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long MAX_MEASURE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /** The most that one decision counts towards that time, so that a stall does not use it up. */
   private static final long MAX_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -20,7 +20,8 @@ record DecisionCost(int decisions, double medianMicros, double p99Micros) {
   private static final double P99 = 0.99;
 
   /**
-   * Cycles through all request classes and samples for about a second. The first third warms up.
+   * Cycles through all request classes and samples for at most a quarter of a second. The first
+   * third warms up.
    */
   static DecisionCost measure(Policy policy) throws PolicyFaultException {
     SampleHealth[] samples = SampleHealth.values();

@@ -54,7 +54,7 @@ public final class PolicyCheck {
     return new PolicyCheck(source, false);
   }
 
-  /** Also measures the time of a decision, which takes up to a second. */
+  /** Also measures the time of a decision. */
   public static PolicyCheck timed(PolicySource source) {
     return new PolicyCheck(source, true);
   }
