@@ -1,6 +1,5 @@
 package io.lifeboat.console.cli.policy;
 
-import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.text.JsonMappers;
@@ -9,7 +8,6 @@ import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.UserErrorException;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -43,7 +41,9 @@ public final class PolicyCheckCommand extends BaseCommand {
     }
     PolicyCheck check = PolicyCheck.timed(source);
     if (json) {
-      terminal.out().println(JsonMappers.INDENTED.writeValueAsString(check.report(asked)));
+      terminal
+          .out()
+          .println(JsonMappers.INDENTED.writeValueAsString(check.report(asked, messages)));
     } else {
       check.print(asked, terminal.out(), messages);
     }
@@ -51,10 +51,5 @@ public final class PolicyCheckCommand extends BaseCommand {
       return ExitCode.BROKEN;
     }
     return check.isNotKnown() ? ExitCode.NOT_KNOWN : ExitCode.HOLDS;
-  }
-
-  /** The errors in a policy's source or in its results for the samples. */
-  public static List<PolicyFault> faults(PolicySource source) {
-    return PolicyCheck.of(source).report(source.fileName()).faults();
   }
 }

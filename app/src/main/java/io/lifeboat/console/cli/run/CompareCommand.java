@@ -24,6 +24,7 @@ import io.lifeboat.console.cli.common.InterruptHandler;
 import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.ReportFile;
 import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.policy.PolicyCheck;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -95,6 +96,10 @@ public final class CompareCommand extends BaseCommand {
         policy == null
             ? ToleranceOptions.comparisonConfig(scenario, seed)
             : scenario.config(seed).withPolicy(ToleranceOptions.policy(policy));
+    PolicySource source = config.policy();
+    if (source != null) {
+      PolicyCheck.printWarnings(source, source.fileName(), terminal.err(), messages);
+    }
     ReportFile file =
         ReportFile.of(reportName, OutputKind.JSON_REPORT, ScenarioFinder.files(asked), terminal);
     PrintWriter console = file.console();

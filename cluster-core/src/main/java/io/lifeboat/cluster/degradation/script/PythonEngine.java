@@ -3,33 +3,45 @@ package io.lifeboat.cluster.degradation.script;
 import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
+import io.lifeboat.cluster.degradation.policy.PolicyReview;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.degradation.policy.SampleHealth;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import java.util.List;
 import org.graalvm.polyglot.Value;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Policies in Python 3, run by GraalPy. A gate checks the source, and a watchdog limits the run.
  */
 record PythonEngine(PythonRuntime runtime) implements PolicyEngine {
+  private static final Logger log = LoggerFactory.getLogger(PythonEngine.class);
+
   @Override
   public List<PolicyFault> check(PolicySource source) {
+    return review(source).faults();
+  }
+
+  @Override
+  public PolicyReview review(PolicySource source) {
     try {
       SourceRules.check(source);
       runtime.requireNotQuarantined(source);
       PythonHost host = runtime.checkerHost(source);
       PythonHost.OpenResult opened = open(source, host);
+      ReviewBuilder review = new ReviewBuilder(source, findUsages(source, host));
+      opened.faults().forEach(review::addError);
       Value decide = opened.decide();
-      if (decide == null) {
-        return opened.faults();
+      if (decide != null) {
+        try (PythonPolicy policy = new PythonPolicy(source, runtime, host, decide, false)) {
+          DryRun.findFaults(policy).forEach(review::addFault);
+        }
       }
-      try (PythonPolicy policy = new PythonPolicy(source, runtime, host, decide, false)) {
-        return DryRun.findFaults(policy);
-      }
+      return review.build();
     } catch (PolicyFaultException e) {
-      return List.of(e.fault());
+      return PolicyReview.of(source, e);
     }
   }
 
@@ -42,7 +54,7 @@ record PythonEngine(PythonRuntime runtime) implements PolicyEngine {
       PythonHost.OpenResult opened = open(source, host);
       Value decide = opened.decide();
       if (decide == null) {
-        throw new PolicyFaultException(opened.faults().getFirst());
+        throw new PolicyFaultException(opened.faults().getFirst().fault());
       }
       PythonPolicy policy = new PythonPolicy(source, runtime, host, decide, true);
       warmUp(policy);
@@ -61,6 +73,16 @@ record PythonEngine(PythonRuntime runtime) implements PolicyEngine {
       if (host.isAbandoned()) {
         runtime.quarantine(source);
       }
+    }
+  }
+
+  /** A search for warnings that exceeds its budget must not refuse the policy. */
+  private static List<Usage> findUsages(PolicySource source, PythonHost host) {
+    try {
+      return host.findUsages(source);
+    } catch (PolicyFaultException e) {
+      log.debug("No warnings for {}", source.name(), e);
+      return List.of();
     }
   }
 
