@@ -130,7 +130,8 @@ final class CaptionClaims {
               STORM,
               ALL_SERVED,
               STORM,
-              ALL_SERVED),
+              ALL_SERVED,
+              OVERLOADED.negate().and(ALL_SERVED)),
           "paxos",
           List.of(
               WHOLE,
