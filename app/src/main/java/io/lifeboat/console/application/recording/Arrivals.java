@@ -69,15 +69,18 @@ final class Arrivals {
   }
 
   /** A copy may keep its name and modification time. */
-  private Instant of(Path file) {
+  static FileTime copiedAt(Path file) throws IOException {
     boolean unix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
+    return (FileTime) Files.getAttribute(file, unix ? "unix:ctime" : "creationTime");
+  }
+
+  private Instant of(Path file) {
     try {
       Compressed known = compressed.get(String.valueOf(file.getFileName()));
       if (known != null && known.bytes() == Files.size(file)) {
         return known.arrival();
       }
-      FileTime copied = (FileTime) Files.getAttribute(file, unix ? "unix:ctime" : "creationTime");
-      return Collections.max(List.of(copied, Files.getLastModifiedTime(file))).toInstant();
+      return Collections.max(List.of(copiedAt(file), Files.getLastModifiedTime(file))).toInstant();
     } catch (IOException e) {
       log.debug("{} has no time", file.getFileName(), e);
       return Instant.MIN;

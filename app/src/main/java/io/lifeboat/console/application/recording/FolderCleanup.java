@@ -54,8 +54,11 @@ final class FolderCleanup {
       deleteLeftovers();
       compressOldest(files);
       beyondLimit(files).stream()
-          .filter(file -> isExpendable(file) && !RecordingLock.isInUse(folder, file))
+          // A stored summary may spare a recording, but only its own lines can condemn it.
+          .filter(file -> isExpendable(file, true) && isExpendable(file, false))
+          .filter(file -> !RecordingLock.isInUse(folder, file))
           .forEach(this::deleteAndLog);
+      recordings.storeSummaries(files);
     }
   }
 
@@ -134,7 +137,7 @@ final class FolderCleanup {
   /** A warning if the folder exceeds the limit with recordings that are never deleted. */
   Optional<Text> limitWarning(List<Path> recordingFiles) {
     List<Path> files = managed(recordingFiles).stream().filter(Files::exists).toList();
-    if (beyondLimit(files).stream().allMatch(this::isExpendable)) {
+    if (beyondLimit(files).stream().allMatch(file -> isExpendable(file, true))) {
       return Optional.empty();
     }
     return Optional.of(
@@ -144,12 +147,12 @@ final class FolderCleanup {
             RecordingSummary.formatSize(mostBytes)));
   }
 
-  private boolean isExpendable(Path file) {
+  private boolean isExpendable(Path file, boolean useStored) {
     try {
       if (!SideNotes.of(file).isEmpty()) {
         return false;
       }
-      RecordingSummary old = recordings.summary(file);
+      RecordingSummary old = recordings.summary(file, useStored);
       return !old.hasNotes()
           && old.drill() == null
           && old.end() != History.End.DAMAGED

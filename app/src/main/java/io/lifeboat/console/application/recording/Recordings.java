@@ -9,15 +9,17 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -42,14 +44,18 @@ public final class Recordings {
   private static final DateTimeFormatter NAME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd_HH-mm-ss").withZone(ZoneId.systemDefault());
 
+  /** A run writes at least once a second, but a disk may be slow. */
+  private static final Duration STILL_FRESH = Duration.ofMinutes(10);
+
   private final Path folder;
   private final long mostBytes;
   private final long mostBytesEach;
   private final InstantSource clock;
   private final Executor background;
-  private final Map<Path, CachedSummary> known = new HashMap<>();
+  private final StoredSummaries stored;
+  private final Map<Path, CachedContent> known = new ConcurrentHashMap<>();
 
-  private record CachedSummary(long bytes, long modifiedMs, RecordingSummary summary) {}
+  private record CachedContent(String stamp, RecordingContent content) {}
 
   public Recordings(Path folder) {
     this(
@@ -67,6 +73,7 @@ public final class Recordings {
     this.mostBytes = mostBytes;
     this.mostBytesEach = mostBytesEach;
     this.clock = clock;
+    this.stored = new StoredSummaries(folder);
   }
 
   public static boolean hasSuffix(String fileName) {
@@ -142,15 +149,19 @@ public final class Recordings {
 
   /** All recordings, latest first. Unreadable ones are included with their problem. */
   public List<RecordingSummary> list() throws IOException {
-    return summaries(files());
+    return summaries(files(), true);
   }
 
-  /** The same for these files, which may be anywhere. */
+  /** The same for these files, which may be from anyone, so no stored summary is trusted. */
   public List<RecordingSummary> summaries(List<Path> files) {
+    return summaries(files, false);
+  }
+
+  private List<RecordingSummary> summaries(List<Path> files, boolean useStored) {
     List<RecordingSummary> found = new ArrayList<>();
     for (Path file : files) {
       try {
-        found.add(summary(file));
+        found.add(summary(file, useStored));
       } catch (NoSuchFileException e) {
         log.debug("{} is gone by now", file.getFileName(), e);
       } catch (IOException e) {
@@ -172,21 +183,55 @@ public final class Recordings {
 
   /** The summary of one recording, in this folder or elsewhere. */
   public RecordingSummary summary(Path file) throws IOException {
-    long bytes = Files.size(file);
-    long modified = Files.getLastModifiedTime(file).toMillis();
-    synchronized (known) {
-      CachedSummary before = known.get(file);
-      if (before != null && before.bytes == bytes && before.modifiedMs == modified) {
-        return before.summary;
+    return summary(file, true);
+  }
+
+  RecordingSummary summary(Path file, boolean useStored) throws IOException {
+    String stamp = StoredSummaries.stamp(file);
+    Optional<RecordingContent> found = useStored ? stored.find(file, stamp) : Optional.empty();
+    RecordingContent content = found.isPresent() ? found.get() : read(file, stamp);
+    return content.toSummary(file, Files.size(file), notes(file), isFresh(file));
+  }
+
+  private RecordingContent read(Path file, String stamp) throws IOException {
+    CachedContent before = known.get(file);
+    if (before != null && before.stamp.equals(stamp)) {
+      return before.content;
+    }
+    RecordingContent content = SummaryReader.read(file);
+    if (!isFresh(file)) {
+      known.put(file, new CachedContent(stamp, content));
+    }
+    return content;
+  }
+
+  private boolean isFresh(Path file) throws IOException {
+    Instant written = Files.getLastModifiedTime(file).toInstant();
+    return written.plus(STILL_FRESH).isAfter(clock.instant());
+  }
+
+  /** Stores the summaries that compressed recordings lack. Call this with the cleanup's lock. */
+  void storeSummaries(List<Path> files) {
+    stored.deleteOrphans();
+    for (Path file : files) {
+      try {
+        if (Gzip.isCompressed(file)) {
+          storeSummary(file, StoredSummaries.stamp(file));
+        }
+      } catch (IOException e) {
+        log.warn("The summary of {} cannot be stored: {}", file.getFileName(), e.toString());
       }
     }
-    RecordingSummary summary = SummaryReader.of(file, notes(file), clock);
-    synchronized (known) {
-      if (!summary.fresh()) {
-        known.put(file, new CachedSummary(bytes, modified, summary));
+  }
+
+  private void storeSummary(Path file, String stamp) throws IOException {
+    if (stored.find(file, stamp).isEmpty()) {
+      RecordingContent content = read(file, stamp);
+      // The reason for damage is a message with arguments of any type, which JSON would not keep.
+      if (content.damage() == null) {
+        stored.put(file, stamp, content);
       }
     }
-    return summary;
   }
 
   private static SideNotes notes(Path file) {
@@ -201,19 +246,13 @@ public final class Recordings {
   /** Sets its title. An empty one removes it. */
   public void setTitle(Path recording, String title) throws IOException {
     SideNotes.of(recording).withTitle(title).save(recording);
-    evictSummary(recording);
   }
 
   /** Deletes it with its notes. */
   public void delete(Path recording) throws IOException {
     Files.deleteIfExists(recording);
     Files.deleteIfExists(SideNotes.fileFor(recording));
-    evictSummary(recording);
-  }
-
-  private void evictSummary(Path recording) {
-    synchronized (known) {
-      known.remove(recording);
-    }
+    known.remove(recording);
+    stored.delete(recording);
   }
 }

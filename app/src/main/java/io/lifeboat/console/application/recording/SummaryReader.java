@@ -13,18 +13,14 @@ import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.console.application.files.ReadingStopped;
-import io.lifeboat.console.application.state.narration.FaultKindNames;
+import io.lifeboat.console.application.recording.RecordingContent.Fault;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Attendance;
 import io.lifeboat.console.application.training.drill.TraineeNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,16 +45,13 @@ public final class SummaryReader {
           .map(name -> bytes("\"do\":\"" + name + "\""))
           .toList();
 
-  /** A run writes at least once a second, but a disk may be slow. */
-  private static final Duration STILL_FRESH = Duration.ofMinutes(10);
-
   private long facts;
   private long lastMicros;
   private int nodes;
   private @Nullable Long seed;
   private long elected;
   private long faults;
-  private @Nullable Text firstFault;
+  private @Nullable Fault firstFault;
   private long bookmarks;
   private boolean hasNotes;
   private @Nullable BeginDrill drill;
@@ -69,10 +62,8 @@ public final class SummaryReader {
 
   private SummaryReader() {}
 
-  /**
-   * The summary of a file. A file that is not a recording is reported as damaged in its first line.
-   */
-  static RecordingSummary of(Path file, SideNotes notes, InstantSource clock) throws IOException {
+  /** A file that is not a recording is reported as damaged in its first line. */
+  static RecordingContent read(Path file) throws IOException {
     SummaryReader skim = new SummaryReader();
     Instant startedAt = null;
     Damage damage = null;
@@ -86,12 +77,8 @@ public final class SummaryReader {
       damage = new Damage(1, 1, e.phrase());
       skim.end = History.End.DAMAGED;
     }
-    Instant written = Files.getLastModifiedTime(file).toInstant();
-    return new RecordingSummary(
-        file,
-        notes.title(),
+    return new RecordingContent(
         startedAt,
-        Files.size(file),
         skim.facts,
         skim.lastMicros,
         skim.nodes,
@@ -99,14 +86,13 @@ public final class SummaryReader {
         Math.max(0, skim.elected - 1),
         skim.faults,
         skim.firstFault,
-        skim.bookmarks + notes.bookmarkCount(),
+        skim.bookmarks,
         skim.hasNotes,
         skim.drill == null ? null : LogbookEvents.titleOf(skim.drill),
         TraineeNames.of(skim.attendance),
         skim.end,
         skim.shortOfSpace,
-        damage,
-        written.plus(STILL_FRESH).isAfter(clock.instant()));
+        damage);
   }
 
   /**
@@ -193,8 +179,7 @@ public final class SummaryReader {
       case Fact.FaultChanged f -> {
         if (f.phase() == FaultPhase.INJECTING) {
           faults++;
-          firstFault =
-              firstFault == null ? FaultKindNames.noun(f.fault(), f.targets()) : firstFault;
+          firstFault = firstFault == null ? new Fault(f.fault(), f.targets()) : firstFault;
         }
       }
       case Fact.CommandRequested f -> {

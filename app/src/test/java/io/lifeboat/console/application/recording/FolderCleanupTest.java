@@ -101,7 +101,7 @@ class FolderCleanupTest {
     assertThat(contentOf(left)).isEqualTo(content);
     assertThat(afterKill.toFile().list())
         .containsExactlyInAnyOrder(
-            "a.lifeboat", "a.lifeboat.notes.json", "compressed.log", ".lock");
+            "a.lifeboat", "a.lifeboat.notes.json", "compressed.log", ".lock", ".summaries");
   }
 
   @Test

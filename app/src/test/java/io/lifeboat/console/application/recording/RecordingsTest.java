@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryReader;
+import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.text.Gzip;
@@ -44,7 +45,14 @@ class RecordingsTest {
 
   @BeforeEach
   void open() {
-    recordings = new Recordings(folder);
+    // A cleanup in the background could still hold the lock when a test starts its own.
+    recordings =
+        new Recordings(
+            folder,
+            Recordings.MAX_BYTES,
+            HistoryWriter.DEFAULT_MAX_BYTES,
+            InstantSource.system(),
+            Runnable::run);
   }
 
   @Test
