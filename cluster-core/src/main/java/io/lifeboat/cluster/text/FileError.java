@@ -42,7 +42,10 @@ public enum FileError implements Template {
   TASK_TWICE("task \"{0}\" is there twice"),
   NO_TASK_BEFORE("there is no task before this one"),
   ONE_SURVIVOR("a quorum is recovered from exactly one node"),
-  NOT_FOR_TRAINEE("a trainee may not use \"{0}\", so it cannot be in the \"cure\" of a drill"),
+  NOT_FOR_TRAINEE(
+      "a trainee may not use \"{0}\", so it cannot be in the \"cure\" of a drill. If others must"
+          + " end the fault, give its malfunction \"repairedAfterMs\", and write \"cure\": []"),
+  NO_REVERT_ON_STAGE("a demonstration has no \"revert\"; use \"heal-all\", and then \"rearm\""),
   NO_POINTS("no task is worth any points"),
   STEPS_IN_ORDER("steps must be in the order of their time"),
   AT_LEAST_FOUND("\"{0}\" of at least {1}, found {2}"),

@@ -1,12 +1,18 @@
 package io.lifeboat.console.application.check;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.scenario.Step;
+import io.lifeboat.cluster.scenario.StepAction;
+import io.lifeboat.cluster.scenario.Target;
 import io.lifeboat.console.application.text.CheckMsg;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds what would fail on the stage, or wait there in vain. */
 final class DemoCheck {
@@ -19,6 +25,13 @@ final class DemoCheck {
           Demo.Condition.DIFFERENT,
           Demo.Condition.DEGRADED);
 
+  private static final Set<StepAction.Verb> TAKING =
+      EnumSet.of(
+          StepAction.Verb.KILL,
+          StepAction.Verb.STOP,
+          StepAction.Verb.FREEZE,
+          StepAction.Verb.ISOLATE);
+
   private DemoCheck() {}
 
   static void check(Demo demo, Diagnostics diagnostics) {
@@ -29,12 +42,33 @@ final class DemoCheck {
     for (Demo.Part part : demo.parts()) {
       steps.check(part.steps(), CheckMsg.STEP_NOT_ON_STAGE, diagnostics);
       isUntouched &= part.steps().isEmpty() && diagnostics.isValid(part);
-      if (isUntouched && NEED_A_CAUSE.contains(part.until())) {
-        diagnostics.warning(
-            part, Text.of(CheckMsg.WAITS_IN_VAIN, EnumNames.kebabCase(part.until())));
-      } else if (isUntouched && part.again() != null) {
-        diagnostics.warning(part, Text.of(CheckMsg.NOTHING_TO_REPLAY));
-      }
+      findDoubt(part, isUntouched).ifPresent(words -> diagnostics.warning(part, words));
     }
+  }
+
+  /**
+   * @param isUntouched whether no step has run up to the end of this part
+   */
+  private static Optional<Text> findDoubt(Demo.Part part, boolean isUntouched) {
+    boolean awaitsElection = part.until() == Demo.Condition.NEW_LEADER;
+    if ((isUntouched && NEED_A_CAUSE.contains(part.until()))
+        || (awaitsElection && onlyTakesAFollower(part.steps()))) {
+      return Optional.of(Text.of(CheckMsg.WAITS_IN_VAIN, EnumNames.kebabCase(part.until())));
+    } else if (isUntouched && part.again() != null) {
+      return Optional.of(Text.of(CheckMsg.NOTHING_TO_REPLAY));
+    } else if (awaitsElection && part.says(Demo.LEADER)) {
+      return Optional.of(Text.of(CheckMsg.LEADER_CHANGES, Demo.LEADER, Demo.LOST));
+    }
+    return Stream.of(Demo.LOST, Demo.DAMAGED)
+        .filter(placeholder -> isUntouched && part.says(placeholder))
+        .findFirst()
+        .map(placeholder -> Text.of(CheckMsg.NO_VALUE_YET, placeholder));
+  }
+
+  private static boolean onlyTakesAFollower(List<Step> steps) {
+    return steps.size() == 1
+        && steps.getFirst().action() instanceof StepAction.OnNodes on
+        && TAKING.contains(on.verb())
+        && on.target().selectors().equals(List.of(Target.ByRole.FOLLOWER));
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.check;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -48,11 +49,13 @@ final class DrillCheck {
     for (Malfunction malfunction : malfunctions) {
       prepared.copy().check(malfunction.steps(), CheckMsg.STEP_CANNOT_RUN, diagnostics);
       checkKind(malfunction);
+      checkRepair(malfunction, cure);
     }
     new StepCheck(cluster.engine(), Placement.PROCESSES, ToleranceLevel.HIGH)
         .check(cure.stream().map(CureStep::step).toList(), CheckMsg.STEP_CANNOT_RUN, diagnostics);
     steps.forEach(this::checkStep);
     drill.tasks().forEach(this::checkTask);
+    checkDiagnoses();
   }
 
   /** High if the drill lets the trainee change the level, or if any of its steps sets that. */
@@ -100,6 +103,36 @@ final class DrillCheck {
           .findFirst()
           .map(caused -> Text.of(CheckMsg.OTHER_KIND, malfunction.kind().word(), caused.word()))
           .ifPresent(words -> diagnostics.warning(malfunction, words));
+    }
+  }
+
+  /** A trainee has no command that mends a link. */
+  private void checkRepair(Malfunction malfunction, List<CureStep> cure) {
+    boolean stays =
+        malfunction.kind().family() == MalfunctionKind.Family.NETWORK
+            && malfunction.repairedAfterMs() == 0
+            && malfunction.steps().stream()
+                .flatMap(step -> step.action().sampleCommand().stream())
+                .allMatch(each -> each instanceof NemesisCommand.Inject it && it.durationMs() == 0);
+    boolean mustEnd =
+        drill.goals() != null
+            || drill.tasks().stream()
+                .map(DrillTask::standard)
+                .anyMatch(
+                    it -> it instanceof Standard.Margin || it instanceof Standard.NothingBroken);
+    if (stays && mustEnd && cure.isEmpty() && drill.actions().isEmpty()) {
+      diagnostics.warning(malfunction, Text.of(CheckMsg.NEVER_REPAIRED));
+    }
+  }
+
+  /** One answer would decide all tasks that ask for every malfunction. */
+  private void checkDiagnoses() {
+    List<DrillTask> askingForAll =
+        drill.tasks().stream()
+            .filter(task -> task.standard().equals(new Standard.Diagnose(null)))
+            .toList();
+    if (askingForAll.size() > 1 && drill.malfunctions().size() > 1) {
+      askingForAll.forEach(task -> diagnostics.warning(task, Text.of(CheckMsg.DIAGNOSES_ALL)));
     }
   }
 

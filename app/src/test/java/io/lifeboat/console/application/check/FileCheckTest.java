@@ -72,9 +72,9 @@ class FileCheckTest {
                 "f:16:46: unknown field \"tagret\"",
                 "f:16:56: \"n7\" cannot be a target",
                 "f:16:76: \"durationMs\" must be",
-                "f:25:19: missing field \"withinMs\"",
-                "f:35:26: unknown word \"nodes-run\"",
-                "f:43:21: unknown word \"repare\""),
+                "f:26:19: missing field \"withinMs\"",
+                "f:36:26: unknown word \"nodes-run\"",
+                "f:44:21: unknown word \"repare\""),
             (line, start) -> assertThat(line).startsWith(start));
   }
 
@@ -96,6 +96,11 @@ class FileCheckTest {
           DRILL | {'nodes': 3} | {'policy': 'mine.lua'} | a drill can only use a shipped policy
           DRILL | {'nodes': 3} | {'policy': 'cost-first.py'} | warning: the policy is not used
           DRILL | 'do': 'nodes-running' | 'do': 'has-space' | warning: this task cannot be met
+          DEMONSTRATION | 'leader'}] | 'follower'}] | warning: this part waits for "new-leader"
+          DEMONSTRATION | The leader is | {leader} is | warning: {leader} names the new leader
+          DEMONSTRATION | {leader} leads | {damaged} leads | warning: {damaged} would be shown as
+          DEMONSTRATION | {leader} leads | {boss} leads | unknown word "{boss}" for "say"; expected one of
+          DEMONSTRATION | 'do': 'start' | 'do': 'revert' | a demonstration has no "revert"
           DEMONSTRATION | 'do': 'kill' | 'do': 'fill-disk' | step "fill-disk" cannot run in a demonstration
           DEMONSTRATION | 'do': 'kill' | 'do': 'expire-certificate' | step "expire-certificate" cannot run
           DEMONSTRATION | 'do': 'kill' | 'do': 'small-quota' | step "small-quota" cannot run
@@ -109,6 +114,25 @@ class FileCheckTest {
     assertThat(check(kind, text))
         .singleElement()
         .satisfies(line -> assertThat(line.replaceFirst("f:\\d+:\\d+: ", "")).startsWith(words));
+  }
+
+  @Test
+  void warnsOfTasksThatOneAnswerDecidesAndOfAFaultThatNoOneEnds() throws BadScenarioException {
+    String drill =
+        template(FileKind.DRILL)
+            .replace(
+                "\"malfunctions\": [",
+                """
+                "malfunctions": [
+                  {"kind": "partition", "steps": [{"do": "partition", "groups": ["n1", "rest"]}]},\
+                """)
+            .replace("\"nodes-running\"", "\"diagnose\"")
+            .replaceFirst("\"cure\": .*", "");
+
+    assertThat(check(FileKind.DRILL, drill))
+        .zipSatisfy(
+            List.of("cannot end this fault", "every malfunction", "every malfunction"),
+            (line, words) -> assertThat(line).contains("warning", words));
   }
 
   @Test

@@ -22,6 +22,14 @@ public record Demo(
     LongFunction<ClusterConfig> cluster,
     boolean isAuto) {
 
+  /** The placeholders of a caption. Their values follow the cluster while it is shown. */
+  public static final String LEADER = "{leader}";
+
+  public static final String TERM = "{term}";
+  public static final String LOST = "{lost}";
+  public static final String DAMAGED = "{damaged}";
+  static final List<String> PLACEHOLDERS = List.of(LEADER, TERM, LOST, DAMAGED);
+
   public Demo {
     parts = List.copyOf(parts);
   }
@@ -51,6 +59,10 @@ public record Demo(
       boolean inRealTime) {
     public Part {
       steps = List.copyOf(steps);
+    }
+
+    public boolean says(String placeholder) {
+      return say.english().contains(placeholder) || say.chinese().contains(placeholder);
     }
 
     public long lastStepMs() {

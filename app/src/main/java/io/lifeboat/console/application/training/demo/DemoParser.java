@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.format.Mistakes;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
@@ -10,26 +11,27 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ClusterFields;
+import io.lifeboat.cluster.scenario.Fields;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.scenario.Step;
-import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.cluster.scenario.StepKinds;
 import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.demo.Demo.Condition;
 import io.lifeboat.console.application.training.demo.Demo.Part;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Parses a demonstration. An error is reported with its line and column. */
 public final class DemoParser {
   public static final int MAX_KIB = 256;
 
-  private static final Pattern UNKNOWN_PLACEHOLDER =
-      Pattern.compile("\\{(?!(leader|lost|damaged|term)\\})\\p{Alpha}+\\}");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\p{Alpha}+\\}");
   private static final int MAX_PARTS = 100;
   private static final int MAX_STEPS = 10;
   private static final int MAX_TITLE_CHARS = 80;
@@ -38,10 +40,12 @@ public final class DemoParser {
   private static final long HOUR_MS = 3_600_000;
 
   private static final Property<Shape.Obj> SAY = BilingualText.property("say", MAX_CAPTION_CHARS);
+  private static final String REVERT = CommandKind.REVERT.word();
+  private static final Shape.Tagged STEP = StepKinds.TIMED.without("stage-step", REVERT);
   private static final Property<Shape.ListOf> STEPS =
       Property.list(
               "do",
-              StepKinds.TIMED.without("stage-step", "revert"),
+              STEP,
               1,
               MAX_STEPS,
               FileError.LIST_FROM_TO.of(1, MAX_STEPS, FileError.STEPS.of()))
@@ -111,19 +115,41 @@ public final class DemoParser {
         false);
   }
 
-  private static Part readPart(ObjectReader part, int nodes) {
+  private static List<Step> readSteps(ObjectReader part, Property<Shape.ListOf> field, int nodes) {
     StepKinds.Context context = new StepKinds.Context(nodes, HOUR_MS, WorkloadSettings.DEFAULT);
-    List<Step> steps = StepKinds.readAll(part.list(STEPS), context, part.mistakes());
-    for (Step step : steps) {
-      if (step.action() instanceof StepAction.Revert) {
-        part.report(part.place(STEPS), FileError.UNKNOWN_WORD.of(step.word(), STEPS.name()));
+    List<Step> steps = new ArrayList<>();
+    for (Located value : part.list(field)) {
+      if (isRevert(value)) {
+        part.report(value.place(), FileError.NO_REVERT_ON_STAGE.of());
+      } else {
+        ObjectReader.of(value, STEP, part.mistakes())
+            .ifPresent(step -> steps.add(StepKinds.read(step, context)));
       }
     }
+    return steps;
+  }
+
+  private static boolean isRevert(Located value) {
+    return value instanceof Located.Obj step
+        && step.fields().get(STEP.tag())
+            instanceof Located.Field(Located.Place _, Located.Text word)
+        && KeywordMatcher.normalize(word.text()).equals(REVERT);
+  }
+
+  private static Part readPart(ObjectReader part, int nodes) {
+    List<Step> steps = readSteps(part, STEPS, nodes);
     BilingualText say = BilingualText.read(part, SAY);
-    Matcher unknown = UNKNOWN_PLACEHOLDER.matcher(say.english() + " " + say.chinese());
-    if (unknown.find()) {
-      part.report(part.place(SAY), FileError.UNKNOWN_WORD.of(unknown.group(), SAY.name()));
-    }
+    PLACEHOLDER
+        .matcher(say.english() + " " + say.chinese())
+        .results()
+        .map(MatchResult::group)
+        .filter(word -> !Demo.PLACEHOLDERS.contains(word))
+        .forEach(
+            word ->
+                part.report(
+                    part.place(SAY),
+                    FileError.UNKNOWN_WORD.of(word, SAY.name()),
+                    Fields.anyOf(Demo.PLACEHOLDERS)));
     return part.locate(
         new Part(
             say,

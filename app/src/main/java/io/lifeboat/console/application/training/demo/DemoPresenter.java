@@ -84,10 +84,10 @@ public final class DemoPresenter {
     return run.part()
         .say()
         .in(language)
-        .replace("{leader}", name(latest.service().leader()))
-        .replace("{lost}", name(last == null ? null : last.lost()))
-        .replace("{damaged}", name(damage == null ? null : damage.damage().node()))
-        .replace("{term}", String.valueOf(latest.service().term()));
+        .replace(Demo.LEADER, name(latest.service().leader()))
+        .replace(Demo.LOST, name(last == null ? null : last.lost()))
+        .replace(Demo.DAMAGED, name(damage == null ? null : damage.damage().node()))
+        .replace(Demo.TERM, String.valueOf(latest.service().term()));
   }
 
   private static String name(@Nullable Object node) {

@@ -2,8 +2,10 @@ package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo.Part;
+import io.lifeboat.console.ui.i18n.PresentMsg;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class DemoRun {
   private static final long NANOS_PER_MS = 1_000_000;
   private static final long START_LIMIT_MS = 120_000;
+
+  /** After this time, a speaker who has asked for the next part may go on without its event. */
+  private static final long PATIENCE_MS = 10_000;
 
   /** A timed fault may end this long before its part does. */
   private static final long ENDING_NANOS = 2_000 * NANOS_PER_MS;
@@ -86,7 +91,14 @@ public final class DemoRun {
 
   /** Why a step of the running part has failed or cannot go on; null if all is well. */
   public @Nullable Text problem() {
-    return actions.problem();
+    boolean isOverdue =
+        asked
+            && isWaiting()
+            && actions.isDone()
+            && passedMs(lastNanos) > current().lastStepMs() + PATIENCE_MS;
+    return actions.problem() == null && isOverdue
+        ? Text.of(PresentMsg.DEMO_STILL_WAITING, EnumNames.kebabCase(current().until()))
+        : actions.problem();
   }
 
   public boolean isPaused() {
@@ -137,9 +149,10 @@ public final class DemoRun {
     if (back > 0) {
       back--;
     } else {
+      boolean hasReadWhy = isWaiting() && problem() != null;
       asked = at >= 0;
-      if (isWaiting() && problem() != null) {
-        missed = true; // The speaker has read why, and what the part waits for may never happen.
+      if (hasReadWhy) {
+        missed = true; // What the part waits for may never happen.
         actions.abort();
       }
     }

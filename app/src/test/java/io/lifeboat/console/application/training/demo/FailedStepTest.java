@@ -80,6 +80,22 @@ class FailedStepTest {
   }
 
   @Test
+  void secondClickGoesOnWithoutAnEventThatDoesNotCome() {
+    DemoRun run = runOf("{\"do\": \"rearm\"}");
+    run.next(facts.state(), 0);
+    run.next(facts.state(), 11 * SECOND);
+    assertThat(run.problem()).isNull();
+
+    run.skipToNext();
+    run.next(facts.state(), 12 * SECOND);
+    assertThat(problemOf(run)).contains("still waiting for “service-down”");
+
+    run.skipToNext();
+    run.next(facts.state(), 13 * SECOND);
+    assertThat(run.number()).isEqualTo(2);
+  }
+
+  @Test
   void isolatedNodeIsFoundByItsRole() {
     DemoRun run = runOf("{\"atMs\": 1000, \"do\": \"rejoin\", \"target\": \"isolated\"}");
     run.next(facts.state(), 0);
