@@ -89,6 +89,7 @@ public final class ConsoleApplication {
   // Confined to the JavaFX thread.
   private volatile @Nullable OpenSession open;
   private @Nullable DrillController drills;
+  private @Nullable Demo interrupted;
   private @Nullable Language language;
   private @Nullable ThemeChoice theme;
 
@@ -304,7 +305,7 @@ public final class ConsoleApplication {
     }
     Demo demo = next.demo();
     if (demo != null) {
-      console.window().startDemo(demo, this::returnToOwnCluster, () -> demonstrate(demo));
+      console.window().startDemo(demo, this::leaveTalk, this::demonstrate);
     } else {
       console.choices().addChoiceListener(() -> saveChoices(console));
     }
@@ -341,7 +342,15 @@ public final class ConsoleApplication {
           .setIncidents(
               drill -> Objects.requireNonNull(drills).start(drill, DrillController.randomSeed()),
               this::demonstrate);
+      if (interrupted != null) {
+        console.window().offerToResume(interrupted);
+      }
     }
+  }
+
+  private void leaveTalk(Optional<Demo> unfinished) {
+    interrupted = unfinished.orElse(null);
+    returnToOwnCluster();
   }
 
   private void demonstrate(Demo demo) {

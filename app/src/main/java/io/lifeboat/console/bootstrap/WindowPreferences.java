@@ -62,6 +62,9 @@ final class WindowPreferences {
           .setDividers(firstDividerPosition(dividers, MAIN), firstDividerPosition(dividers, UPPER));
     }
     window.layout().selectPanels(preferences.decks());
+    if (stage.isFullScreen()) {
+      return; // A talk that changes its cluster stays on the projector.
+    }
     Rectangle2D screen = Screen.getPrimary().getVisualBounds();
     stage.setWidth(Math.min(WIDTH, screen.getWidth()));
     stage.setHeight(Math.min(HEIGHT, screen.getHeight()));

@@ -20,6 +20,7 @@ import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.Logging;
+import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
 import java.io.IOException;
@@ -46,6 +47,9 @@ final class PresentCommand extends BaseCommand {
   @Option(names = "--auto", arity = "0", description = "${cli.option-present-auto}")
   private boolean auto;
 
+  @Option(names = "--from", paramLabel = "N", description = "${cli.option-present-from}")
+  private @Nullable Integer from;
+
   @Option(names = "--theme", paramLabel = "THEME", description = "${cli.option-theme}")
   private @Nullable ThemeChoice theme;
 
@@ -63,8 +67,11 @@ final class PresentCommand extends BaseCommand {
       return list();
     }
     Demo demo = null;
-    if (auto || !asked.isEmpty()) {
+    if (auto || from != null || !asked.isEmpty()) {
       demo = (asked.isEmpty() ? shipped().getFirst() : load()).withAuto(auto);
+      if (from != null) {
+        demo = demo.from(OptionValues.inRange("--from", from, 1, demo.parts().size()));
+      }
     }
     ClusterConfig config = new ClusterOptions(anySeed()).cluster();
     return open(new ConsoleOptions(new ConsoleOptions.Talk(demo), config, language, theme));

@@ -106,7 +106,7 @@ class ClientsTabTest extends GuiTest {
     Demo demo = SampleDemo.parse("{\"title\": \"One\", \"parts\": [{\"say\": \"One part.\"}]}");
     onFx(
         () -> {
-          console().window().startDemo(demo, () -> {}, () -> {});
+          console().window().startDemo(demo.from(1), _ -> {}, _ -> {});
           return null;
         });
     await("its part", () -> textOf("caption-title").equals("One part."));

@@ -15,10 +15,12 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.SampleDemo;
 import io.lifeboat.console.ui.theme.Theme;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.scene.shape.Circle;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Presentation mode, by keys and by a clicker. */
 class PresentationTest extends GuiTest {
+  private final List<Demo> reopened = new CopyOnWriteArrayList<>();
   private static final NodeId N1 = NodeId.of(1);
 
   private ScriptedCluster cluster;
@@ -243,7 +246,7 @@ class PresentationTest extends GuiTest {
   private void startDemo(Demo demo) throws Exception {
     onFx(
         () -> {
-          console().window().startDemo(demo, () -> {}, () -> {});
+          console().window().startDemo(demo.from(1), _ -> {}, reopened::add);
           return null;
         });
   }
@@ -281,23 +284,52 @@ class PresentationTest extends GuiTest {
   }
 
   @Test
-  void keysCannotFalsifyCaptionOfDemo() throws Exception {
+  void faultKeyReplacesTheCaptionUntilTheTalkGoesOnWithANewCluster() throws Exception {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1440, 900);
     awaitLeader(N1);
     startDemo(SampleDemo.failover());
     await("the first part", () -> textOf("caption-title").contains("crown"));
 
-    for (KeyCode key : List.of(KeyCode.K, KeyCode.X, KeyCode.O, KeyCode.H, KeyCode.TAB)) {
-      press(key);
-    }
+    press(KeyCode.X);
 
-    press(KeyCode.SHORTCUT, KeyCode.K);
+    await("the way back", () -> textOf("caption-line").startsWith("→ back to part 1"));
+    assertThat(onFx(() -> textOf("caption-title"))).doesNotContain("crown");
+    assertThat(cluster.asked()).containsExactly(new KillNode(N1, 0));
+    awaitLeader(NodeId.of(2));
+    press(KeyCode.PAGE_DOWN);
+    await("the card", () -> textOf("title-card-line").equals("Preparing part 1 of 6…"));
+    assertThat(reopened).extracting(demo -> demo.start().part()).containsExactly(1);
+  }
 
-    await("why not", () -> textOf("message").contains("controls the cluster"));
-    assertThat(onFx(() -> isThere("palette-field"))).isFalse();
+  @Test
+  void otherPictureBlackStageAndEscapeLeaveTheTalkWhereItIs() throws Exception {
+    cluster = new ScriptedCluster(5, true);
+    open(cluster, 1280, 640);
+    awaitLeader(N1);
+    startDemo(BuiltInDemos.load("a-network-breaks"));
+    await("the first part", () -> textOf("caption-line").contains("1 of 12"));
+
+    press(KeyCode.TAB);
+    await("the replicas", () -> isThere("stage-replicas"));
+    press(KeyCode.PAGE_DOWN);
+    await("the part", () -> isThere("stage-logs") && textOf("caption-line").contains("1 of 12"));
+    press(KeyCode.B);
+    await("black", () -> isThere("black-stage"));
+    press(KeyCode.PAGE_DOWN);
+    await("light", () -> !isThere("black-stage"));
+    press(KeyCode.ESCAPE);
+    await("the chooser", () -> isThere("present-resume") && isThere("present-chapter-6"));
+    shot("chooser-in-talk");
+    press(KeyCode.PAGE_DOWN);
+
+    await("the stage", () -> !isThere("stage-chooser"));
+    assertThat(onFx(() -> textOf("caption-line"))).contains("1 of 12");
     assertThat(cluster.asked()).isEmpty();
-    assertThat(onFx(() -> isThere("stage-logs"))).isTrue();
+    assertThat(reopened).isEmpty();
+    press(KeyCode.N);
+    await("the next chapter", () -> reopened.size() == 1);
+    assertThat(reopened.getFirst().start().part()).isEqualTo(6);
   }
 
   @Test
@@ -366,15 +398,19 @@ class PresentationTest extends GuiTest {
     await("its part", () -> textOf("caption-title").equals("One part."));
 
     press(KeyCode.V);
-    press(KeyCode.DIGIT1);
-    await("how to go on", () -> textOf("caption-line").contains("to restart n1"));
-    awaitLeader(NodeId.of(2));
+    press(KeyCode.DIGIT4);
+    await("its end", () -> describe("n4").contains("Killed"));
+    await("how to go on", () -> textOf("caption-line").startsWith("→ back to part 1"));
     cluster.tell(
-        new Fact.FaultChanged("f1", FaultKind.KILL, List.of(N1), FaultPhase.COMPLETED, null, null));
+        new Fact.FaultChanged(
+            "f1", FaultKind.KILL, List.of(NodeId.of(4)), FaultPhase.COMPLETED, null, null));
     press(KeyCode.RIGHT);
     await(
-        "n1 runs",
-        () -> textOf("caption-title").equals("One part.") && describe("n1").contains("Follower"));
+        "n4 runs",
+        () -> textOf("caption-title").equals("One part.") && describe("n4").contains("Follower"));
+    assertThat(reopened).as("a follower needs no new cluster").isEmpty();
+    cluster.submit(new KillNode(N1, 0));
+    awaitLeader(NodeId.of(2));
 
     press(KeyCode.RIGHT);
     await("the card", () -> isThere("closing-card"));

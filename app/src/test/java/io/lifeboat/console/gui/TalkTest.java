@@ -122,6 +122,8 @@ class TalkTest extends GuiTest {
   void clickerAloneGetsThroughIncident(String name) throws Exception {
     playPrelude(new Random(SEED + name.hashCode()));
     click("present-" + name);
+    await("the title", () -> isThere("title-card"));
+    press(KeyCode.PAGE_DOWN);
     int parts = BuiltInIncidents.load(name).demo().parts().size();
     for (int number = 1; number <= parts; number++) {
       awaitPart(" · " + number + " of " + parts, name);
@@ -179,7 +181,9 @@ class TalkTest extends GuiTest {
     playPrelude(random);
     shot("chooser");
     click("present-" + name);
-    await("the stage", () -> clusters.size() == 2 && isThere("caption-line"));
+    await("the stage", () -> clusters.size() == 2 && isThere("title-card"));
+    shot("talk-" + name + "-00");
+    press(KeyCode.PAGE_DOWN);
     List<Demo.Part> parts = BuiltInDemos.load(name).parts();
     List<Predicate<ConsoleState>> claims = Objects.requireNonNull(CaptionClaims.ALL.get(name));
     assertThat(claims).hasSameSizeAs(parts);

@@ -23,6 +23,7 @@ final class DemoCheck {
           Demo.Condition.NEW_LEADER,
           Demo.Condition.SERVICE_DOWN,
           Demo.Condition.DIFFERENT,
+          Demo.Condition.CONGESTED,
           Demo.Condition.DEGRADED);
 
   private static final Set<StepAction.Verb> TAKING =
@@ -36,10 +37,15 @@ final class DemoCheck {
 
   static void check(Demo demo, Diagnostics diagnostics) {
     ClusterConfig cluster = demo.cluster().apply(0);
-    StepCheck steps =
+    StepCheck onNewCluster =
         new StepCheck(cluster.engine(), cluster.hosting().placement(), cluster.tolerance());
+    StepCheck steps = onNewCluster.copy();
     boolean isUntouched = true;
     for (Demo.Part part : demo.parts()) {
+      Demo.Chapter chapter = part.chapter();
+      if (chapter != null && chapter.setup() != null) {
+        onNewCluster.copy().check(chapter.setup(), CheckMsg.STEP_NOT_ON_STAGE, diagnostics);
+      }
       steps.check(part.steps(), CheckMsg.STEP_NOT_ON_STAGE, diagnostics);
       isUntouched &= part.steps().isEmpty() && diagnostics.isValid(part);
       findDoubt(part, isUntouched).ifPresent(words -> diagnostics.warning(part, words));

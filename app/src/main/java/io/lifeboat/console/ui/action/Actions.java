@@ -74,6 +74,7 @@ public final class Actions {
   private Consumer<Refusal> onRefused = refused -> {};
 
   private Consumer<ActionItem> onDataLoss;
+  private Consumer<Command> onSubmitted = command -> {};
 
   /** A refused command and the reason. */
   public record Refusal(Command command, Text reason) {}
@@ -311,10 +312,21 @@ public final class Actions {
   public void confirm(Command command) {
     Text reason = service.check(command, latest.get()).reason();
     if (reason == null) {
+      onSubmitted.accept(command);
       service.submit(command);
     } else {
       onRefused.accept(new Refusal(command, reason));
     }
+  }
+
+  /** Sets a listener for the user's commands that go to the cluster. */
+  public void setOnSubmitted(Consumer<Command> listener) {
+    onSubmitted = listener;
+  }
+
+  /** Submits a step of a demonstration. Its author has decided already, so nothing is asked. */
+  public void submitStep(Command command) {
+    service.submit(command);
   }
 
   /** Puts the client on this side of the partition, if that still exists. */

@@ -1,8 +1,7 @@
 package io.lifeboat.console.ui.present;
 
-import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.demo.DemoTally;
+import io.lifeboat.console.application.training.demo.TalkFigures;
 import io.lifeboat.console.ui.clients.ServiceFormatter;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.DurationFormatter;
@@ -13,7 +12,6 @@ import io.lifeboat.console.ui.i18n.TimelineMsg;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 
 /** The figures of a demonstration that has run to its end. It stays until the speaker leaves. */
 final class ClosingCard extends VBox {
@@ -26,43 +24,50 @@ final class ClosingCard extends VBox {
   }
 
   /** Shows what clients got, and one figure for each mechanism that the demonstration has used. */
-  void show(Demo demo, @Nullable WriteCount count, DemoTally tally) {
+  void show(Demo demo, TalkFigures figures) {
     Label title = Labels.of(demo.title().in(i18n.language()));
     title.setId("closing-title");
     HBox mechanisms = Boxes.row("closing-figures");
     mechanisms.setId("closing-mechanisms");
-    Long found = tally.foundAfterMicros();
+    Long found = figures.foundAfterMicros();
     if (found != null) {
       add(mechanisms, "closing-found", PresentMsg.SELF_DETECTION)
           .showTime(found, PresentMsg.FIGURE_FOUND);
     }
-    if (tally.electedAfterMicros() != null) {
+    if (figures.electedAfterMicros() != null) {
       add(mechanisms, "closing-elected", PresentMsg.FAILOVER)
-          .showTime(tally.electedAfterMicros(), PresentMsg.FIGURE_ELECTED);
+          .showTime(figures.electedAfterMicros(), PresentMsg.FIGURE_ELECTED);
     }
-    Double share = tally.criticalShare();
+    Double share = figures.criticalShare();
     if (share != null) {
       add(mechanisms, "closing-critical", PresentMsg.DEGRADATION)
           .show(ServiceFormatter.percent(100 * share, i18n), i18n.text(PresentMsg.FIGURE_CRITICAL));
     }
-    Label writes = Labels.of(describe(count));
+    Label writes = Labels.of(describe(figures));
     writes.setId("closing-writes");
+    String measured =
+        figures.clusters() > 1
+            ? i18n.text(PresentMsg.CLOSING_CLUSTERS, figures.clusters())
+            : i18n.text(PresentMsg.CLOSING_RUN);
     Label line =
         Labels.of(
-            i18n.text(demo.isAuto() ? PresentMsg.CLOSING_AUTO : PresentMsg.CLOSING_LINE), "muted");
-    getChildren().setAll(title, createServiceRow(tally), mechanisms, writes, line);
+            i18n.text(demo.isAuto() ? PresentMsg.CLOSING_AUTO : PresentMsg.CLOSING_LINE, measured),
+            "muted");
+    line.setId("closing-line");
+    getChildren().setAll(title, createServiceRow(figures), mechanisms, writes, line);
     setVisible(true);
   }
 
-  private HBox createServiceRow(DemoTally tally) {
+  private HBox createServiceRow(TalkFigures figures) {
     StageFigure time = new StageFigure("closing-unserved", i18n);
-    long micros = tally.unservedMicros();
+    long micros = figures.unservedMicros();
     time.show(
         micros == 0 ? i18n.text(TimelineMsg.SECONDS, 0) : DurationFormatter.of(micros, i18n),
         i18n.text(PresentMsg.FIGURE_UNSERVED));
     StageFigure share = new StageFigure("closing-served", i18n);
     share.show(
-        ServiceFormatter.percent(tally.servedPercent(), i18n), i18n.text(PresentMsg.FIGURE_SERVED));
+        ServiceFormatter.percent(figures.requests().answeredPercent(), i18n),
+        i18n.text(PresentMsg.FIGURE_SERVED));
     return Boxes.row("closing-figures", time, share);
   }
 
@@ -72,8 +77,8 @@ final class ClosingCard extends VBox {
     return figure;
   }
 
-  private String describe(@Nullable WriteCount writes) {
-    if (writes == null) {
+  private String describe(TalkFigures writes) {
+    if (writes.written() == 0) {
       return "";
     }
     return writes.lost() == null

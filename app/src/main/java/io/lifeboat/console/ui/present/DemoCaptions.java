@@ -4,30 +4,28 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoPresenter;
 import io.lifeboat.console.application.training.demo.DemoRun;
+import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 
-/** The words of a demonstration's caption. */
+/** The small line below a demonstration's caption. */
 final class DemoCaptions {
   private DemoCaptions() {}
 
-  static String caption(DemoRun run, DemoPresenter pictures, I18n i18n) {
-    return run.number() > 0
-        ? pictures.caption(i18n.language())
-        : i18n.text(PresentMsg.DEMO_PREPARING);
-  }
-
   /** The place in the demonstration, and whether the picture is a replay. */
-  static String statusLine(DemoRun run, DemoPresenter pictures, I18n i18n) {
-    Demo demo = run.demo();
+  static String statusLine(Talk talk, I18n i18n) {
+    if (talk.phase() != Talk.Phase.SCRIPT) {
+      return "";
+    }
+    Demo demo = talk.demo();
+    DemoRun run = talk.run();
+    DemoPresenter pictures = talk.presenter();
     String place =
-        run.number() == 0
-            ? demo.title().in(i18n.language())
-            : i18n.text(
-                PresentMsg.DEMO_PLACE,
-                demo.title().in(i18n.language()),
-                run.number(),
-                demo.parts().size());
+        i18n.text(
+            PresentMsg.DEMO_PLACE,
+            demo.title().in(i18n.language()),
+            run.number(),
+            demo.parts().size());
     return place
         + describePlayback(run, pictures, i18n)
         + (run.isPaused() && demo.isAuto() ? i18n.text(PresentMsg.DEMO_PAUSED) : "")

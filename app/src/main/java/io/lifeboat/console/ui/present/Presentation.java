@@ -1,19 +1,15 @@
 package io.lifeboat.console.ui.present;
 
-import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
-import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
-import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.demo.DemoPresenter;
-import io.lifeboat.console.application.training.demo.DemoRun;
 import io.lifeboat.console.application.training.demo.StagePicture;
+import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
@@ -22,9 +18,13 @@ import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.theme.Appearance;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,31 +32,23 @@ import org.jspecify.annotations.Nullable;
  * restores the window.
  */
 public final class Presentation {
-  /** How long the closing card stays before a demonstration starts over. */
-  private static final long CARD_NANOS = 15_000_000_000L;
-
   private final Display display;
   private final I18n i18n;
   private final Appearance look;
   private final PresentationHost host;
-  private final Consumer<Command> submit;
+  private final Actions actions;
   private final Consumer<String> say;
   private final CaptionBar caption = new CaptionBar();
   private final CaptionNavigator events = new CaptionNavigator();
   private final StagePictures pictures;
+  private final TitleCard title;
   private final ClosingCard card;
+  private final Region black = new Region();
   private final LaserPointer laser;
   private final SlowReplay replay;
   private RecentFacts facts = new RecentFacts();
-  private @Nullable ActiveDemo demo;
-  private Runnable startOver = () -> {};
-  private @Nullable Long endedNanos;
+  private @Nullable Talk talk;
   private boolean asksAudience;
-
-  /** The node that the audience had killed during a demonstration, which waits meanwhile. */
-  private @Nullable NodeId victim;
-
-  private record ActiveDemo(DemoRun run, DemoPresenter presenter) {}
 
   /**
    * Creates the mode, switched off.
@@ -75,26 +67,34 @@ public final class Presentation {
     this.i18n = i18n;
     this.look = look;
     this.host = host;
-    // The author of a demonstration has decided already, so no step asks for confirmation.
-    this.submit = actions::confirm;
+    this.actions = actions;
     this.say = say;
     pictures = new StagePictures(host, actions, i18n, look);
+    title = new TitleCard(i18n);
     card = new ClosingCard(i18n);
+    black.setId("black-stage");
+    black.setVisible(false);
     laser = new LaserPointer(scene);
     replay = new SlowReplay(display);
     display.presentingProperty().addListener((o, was, is) -> setPresenting(is));
     display.frozenProperty().addListener((o, was, is) -> replay.stop());
     display.addPickListener(this::onNodePicked);
+    actions.setOnSubmitted(command -> talk().ifPresent(it -> it.onSpeakerCommand(command)));
   }
 
-  /** The pointer, which must be placed above everything else. */
-  public Node pointer() {
-    return laser;
+  /** The black stage and the pointer, which must be placed above everything else. */
+  public List<Node> topLayers() {
+    return List.of(black, laser);
   }
 
-  /** The card at the end of a demonstration, which covers the window. */
-  public Node closingCard() {
-    return card;
+  /** The cards before and after a demonstration, which cover the window. */
+  public List<Node> cards() {
+    return List.of(title, card);
+  }
+
+  /** The demonstration on the stage; empty for the free stage. */
+  public Optional<Talk> talk() {
+    return Optional.ofNullable(talk);
   }
 
   /** Sets the source of slow-motion replays. */
@@ -111,13 +111,20 @@ public final class Presentation {
     return isActive() && !host.stage().isDisabled();
   }
 
-  /** Whether the speaker may act. If a demonstration controls the cluster, says so. */
+  /** Interrupts a demonstration, so that the speaker can act. If that is not possible, says so. */
   public boolean requireFreeStage() {
-    boolean isFree = demo == null || victim != null;
-    if (!isFree) {
-      say.accept(i18n.text(PresentMsg.DEMO_IN_CONTROL));
+    boolean isFree = talk == null || talk.improvise();
+    if (isFree) {
+      black.setVisible(false);
+    } else {
+      say.accept(i18n.text(PresentMsg.DEMO_NO_PART));
     }
     return isFree;
+  }
+
+  /** Whether a part of a demonstration has the stage. */
+  private boolean isScripted() {
+    return talk != null && talk.phase() != Talk.Phase.IMPROVISING;
   }
 
   private boolean isActive() {
@@ -129,13 +136,13 @@ public final class Presentation {
     host.setPresenting(on);
     laser.enabledProperty().set(false);
     asksAudience = false;
-    card.setVisible(false);
+    Stream.of(title, card, black).forEach(cover -> cover.setVisible(false));
     host.stage().setBottom(on ? caption : null);
     if (on) {
       pictures.select(StagePicture.RING);
       events.returnToLive();
     } else {
-      demo = null;
+      talk = null;
       display.overrideShownState(null);
       host.stage().setRight(null);
       pictures.setInteractive(true);
@@ -150,43 +157,53 @@ public final class Presentation {
     }
   }
 
+  public void toggleBlack() {
+    black.setVisible(isActive() && !black.isVisible());
+  }
+
+  public boolean isBlack() {
+    return black.isVisible();
+  }
+
   /** Moves forward or back by one part or one event, for a presenter's clicker. */
   public void step(int by) {
-    if (card.isVisible() || asksAudience || resume()) {
-      return;
-    }
-    if (demo == null) {
+    Talk running = talk;
+    if (black.isVisible()) {
+      black.setVisible(false);
+    } else if (running != null) {
+      returnToLive();
+      (by > 0 ? running.next() : running.previous()).forEach(actions::submitStep);
+    } else if (!asksAudience) {
       events.step(display.shown(), by);
-      return;
     }
+  }
+
+  /** Ends whatever stands between the audience and the script, before the talk moves. */
+  public void returnToLive() {
+    black.setVisible(false);
+    asksAudience = false;
+    replay.stop();
     display.frozenProperty().set(false);
-    if (by > 0) {
-      demo.run.skipToNext();
-    } else {
-      demo.run.goBack();
-    }
   }
 
   /** Pauses or resumes a demonstration that advances by itself. Returns false if there is none. */
   public boolean togglePause() {
-    ActiveDemo running = demo;
-    if (running == null || !running.run.demo().isAuto()) {
+    Talk running = talk;
+    if (running == null || !running.demo().isAuto() || !isScripted()) {
       return false;
     }
-    if (!asksAudience && !resume()) {
-      running.run.setPaused(!running.run.isPaused());
-    }
+    running.run().setPaused(!running.run().isPaused());
     return true;
   }
 
-  /** Ends a replay or the question to the audience. Returns false if there was neither. */
+  /** Ends the black stage, a replay or the question to the audience; false if there was none. */
   public boolean cancel() {
-    if (!asksAudience) {
+    if (black.isVisible()) {
+      black.setVisible(false);
+    } else if (asksAudience) {
+      asksAudience = false;
+    } else {
       return replay.stop();
-    }
-    asksAudience = false;
-    if (demo != null && victim == null) {
-      demo.run.setPaused(false);
     }
     return true;
   }
@@ -197,38 +214,19 @@ public final class Presentation {
   public void askAudience() {
     if (!isActive()) {
       say.accept(i18n.text(PresentMsg.AUDIENCE_OFF));
-    } else if (card.isVisible() || (demo != null && !demo.run.canInterrupt(display.latest()))) {
-      say.accept(i18n.text(PresentMsg.AUDIENCE_LATER));
-    } else {
+    } else if (requireFreeStage()) {
       replay.stop();
       events.returnToLive();
       pictures.select(StagePicture.RING);
       asksAudience = true;
-      if (demo != null) {
-        demo.run.setPaused(true);
-      }
     }
   }
 
   private void onNodePicked(NodeId node) {
     if (asksAudience) {
       asksAudience = false;
-      victim = demo == null ? null : node;
-      submit.accept(new KillNode(node, 0));
+      actions.confirm(new KillNode(node, 0));
     }
-  }
-
-  /** Continues a demonstration after the audience's choice. Returns false if there was none. */
-  private boolean resume() {
-    NodeId killed = victim;
-    if (killed == null || demo == null) {
-      return false;
-    }
-    victim = null;
-    submit.accept(new StartNode(killed));
-    demo.run.setPaused(false);
-    demo.run.awaitRecovery();
-    return true;
   }
 
   // Replays
@@ -237,7 +235,7 @@ public final class Presentation {
     return RecentFacts.lastElection(display.latest()).filter(facts::canReplay).isPresent();
   }
 
-  /** Shows the last election in slow motion. A demonstration has its own replays. */
+  /** Shows the last election in slow motion. */
   public void replayInSlowMotion() {
     if (!requireFreeStage()) {
       return;
@@ -264,14 +262,13 @@ public final class Presentation {
 
   /** Whether a slow-motion replay is running. */
   public boolean isReplaying() {
-    return replay.isRunning() || (demo != null && demo.presenter.slowdownFactor() > 0);
+    return replay.isRunning()
+        || (talk != null && isScripted() && talk.presenter().slowdownFactor() > 0);
   }
 
   /** The playback speed of the displayed state. */
   public double playbackSpeed() {
-    return demo == null || replay.isRunning()
-        ? replay.playbackSpeed()
-        : demo.presenter.playbackSpeed();
+    return talk != null && isScripted() ? talk.presenter().playbackSpeed() : replay.playbackSpeed();
   }
 
   /** Whether the pointer's tail moves. */
@@ -284,8 +281,11 @@ public final class Presentation {
     laser.advanceFrame();
     if (replay.isRunning()) {
       replay.onFrame(nowNanos);
-    } else if (demo != null) {
-      display.overrideShownState(demo.presenter.stateAt(display.latest(), nowNanos));
+    } else if (talk != null) {
+      display.overrideShownState(
+          talk.phase() == Talk.Phase.SCRIPT
+              ? talk.presenter().stateAt(display.latest(), nowNanos)
+              : null);
     }
   }
 
@@ -295,16 +295,16 @@ public final class Presentation {
     if (!isActive()) {
       return;
     }
-    ActiveDemo scripted = asksAudience || victim != null ? null : demo;
+    Talk scripted = isScripted() ? talk : null;
     pictures.setInteractive(scripted == null);
     pictures.show(shown);
     ClusterEvent held = events.pinnedEvent();
     if (scripted != null) {
       caption.show(
-          DemoCaptions.caption(scripted.run, scripted.presenter, i18n),
-          display.frozenProperty().get()
-              ? statusLine()
-              : DemoCaptions.statusLine(scripted.run, scripted.presenter, i18n));
+          scripted.phase() == Talk.Phase.SCRIPT
+              ? scripted.presenter().caption(i18n.language())
+              : "",
+          display.frozenProperty().get() ? statusLine() : DemoCaptions.statusLine(scripted, i18n));
     } else if (asksAudience) {
       caption.show(i18n.text(PresentMsg.AUDIENCE_ASKS), i18n.text(PresentMsg.AUDIENCE_HOW));
     } else if (held != null) {
@@ -327,9 +327,9 @@ public final class Presentation {
     if (display.frozenProperty().get()) {
       return i18n.text(UiMsg.FROZEN_MARK, display.lagMicros() / 1_000_000L);
     }
-    return victim == null
+    return talk == null
         ? i18n.text(PresentMsg.KEYS)
-        : i18n.text(PresentMsg.AUDIENCE_RESUME, victim);
+        : i18n.text(PresentMsg.KEYS_IN_TALK, talk.number());
   }
 
   // Demonstrations
@@ -337,39 +337,33 @@ public final class Presentation {
   /**
    * Starts a demonstration on this window's cluster, which it leaves as its last part does.
    *
-   * @param again called some time after the end of a demonstration that advances by itself
+   * @param reopen opens a demonstration on a new cluster
    */
-  public void startDemo(Demo wanted, long seed, Runnable again) {
-    DemoRun run = new DemoRun(wanted, seed);
-    demo = new ActiveDemo(run, new DemoPresenter(run, facts));
-    startOver = again;
+  public void startDemo(Demo wanted, long seed, Consumer<Demo> reopen) {
+    talk = new Talk(wanted, seed, facts, reopen);
     display.presentingProperty().set(true);
+    advanceDemo(System.nanoTime());
   }
 
   /** Runs the demonstration's next step when due, even while the window is hidden. */
   public void advanceDemo(long now) {
-    ActiveDemo running = demo;
+    Talk running = talk;
     if (running == null) {
       return;
     }
-    DemoRun run = running.run;
-    run.next(display.latest(), now).forEach(submit);
-    running.presenter.observe(display.latest());
-    if (run.isOver()) {
-      showEnd(running, now);
-    } else if (!asksAudience && victim == null && run.part().show() != pictures.picture()) {
-      pictures.select(run.part().show());
+    running.advance(display.latest(), now).forEach(actions::submitStep);
+    Talk.Phase phase = running.phase();
+    title.setVisible(phase == Talk.Phase.TITLE || phase == Talk.Phase.PREPARING);
+    if (title.isVisible()) {
+      title.show(running);
     }
-  }
-
-  private void showEnd(ActiveDemo ended, long now) {
-    Demo played = ended.run.demo();
-    if (endedNanos == null) {
-      endedNanos = now;
-      card.show(played, WriteCount.of(display.latest()).orElse(null), ended.presenter.tally());
-    } else if (played.isAuto() && !ended.run.isPaused() && now - endedNanos > CARD_NANOS) {
-      demo = null;
-      startOver.run();
+    if (phase != Talk.Phase.CLOSING) {
+      card.setVisible(false);
+    } else if (!card.isVisible()) {
+      card.show(running.demo(), running.figures());
+    }
+    if (isScripted() && running.run().part().show() != pictures.picture()) {
+      pictures.select(running.run().part().show());
     }
   }
 }

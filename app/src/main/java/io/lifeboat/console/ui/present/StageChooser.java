@@ -13,16 +13,21 @@ import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.policy.FilePicker;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 
 /** Asks what to put on the stage: the user's cluster, a demonstration, an incident or a file. */
 public final class StageChooser extends StackPane {
@@ -30,25 +35,44 @@ public final class StageChooser extends StackPane {
   private final Consumer<Demo> demonstrate;
   private final CheckBox auto = new CheckBox();
   private final Label problem = Labels.wrapping();
-  private final Button free;
+  private final List<Button> first = new ArrayList<>();
 
+  /**
+   * A talk that can go on.
+   *
+   * @param demo the demonstration from where it was left
+   */
+  public record Resume(Demo demo, Runnable action) {}
+
+  /**
+   * Creates the chooser.
+   *
+   * @param freeStage null over a talk, where cancelling leaves the stage
+   */
   public StageChooser(
       I18n i18n,
       FilePicker files,
-      Runnable freeStage,
+      @Nullable Runnable freeStage,
+      @Nullable Resume resume,
       Consumer<Demo> demonstrate,
       Runnable cancel) {
     this.i18n = i18n;
     this.demonstrate = demonstrate;
     setId("stage-chooser");
     getStyleClass().add("overlay");
-    free =
-        choice(
-            "present-free",
-            i18n.text(PresentMsg.FREE_STAGE),
-            i18n.text(PresentMsg.FREE_STAGE_MEANS),
-            freeStage);
-    VBox own = column(PresentMsg.OWN_CLUSTER, List.of(free));
+    VBox left = new VBox(12);
+    if (resume != null) {
+      left.getChildren().add(resumeColumn(resume, freeStage == null));
+    }
+    if (freeStage != null) {
+      first.add(
+          choice(
+              "present-free",
+              i18n.text(PresentMsg.FREE_STAGE),
+              i18n.text(PresentMsg.FREE_STAGE_MEANS),
+              freeStage));
+      left.getChildren().add(column(PresentMsg.OWN_CLUSTER, List.of(first.getLast())));
+    }
     VBox demos =
         column(PresentMsg.DEMONSTRATIONS, BuiltInDemos.all().stream().map(this::choice).toList());
     demos
@@ -58,12 +82,17 @@ public final class StageChooser extends StackPane {
         column(
             PresentMsg.INCIDENTS,
             BuiltInIncidents.all().stream().map(each -> choice(each.demo())).toList());
-    HBox columns = new HBox(20, new VBox(12, own, demos), incidents);
+    left.getChildren().add(demos);
+    HBox columns = new HBox(20, left, incidents);
     columns.getChildren().forEach(column -> HBox.setHgrow(column, Priority.ALWAYS));
     auto.setId("present-auto");
     auto.setText(i18n.text(PresentMsg.AUTO));
     Boxes.stretched(auto);
-    Button close = Buttons.of("present-cancel", i18n.bind(UiMsg.NEW_CLUSTER_CANCEL), cancel);
+    Button close =
+        Buttons.of(
+            "present-cancel",
+            i18n.bind(freeStage == null ? PresentMsg.LEAVE_STAGE : UiMsg.NEW_CLUSTER_CANCEL),
+            cancel);
     HBox last = Boxes.centredRow(0, auto, close);
     problem.setId("present-problem");
     Labels.setShown(problem, false);
@@ -85,7 +114,42 @@ public final class StageChooser extends StackPane {
 
   public void focus() {
     applyCss();
-    free.requestFocus();
+    first.getFirst().requestFocus();
+  }
+
+  private VBox resumeColumn(Resume resume, boolean takesClicker) {
+    Demo demo = resume.demo;
+    Button button =
+        choice(
+            "present-resume",
+            demo.title().in(i18n.language()),
+            i18n.text(PresentMsg.RESUME_PART, demo.start().part()),
+            resume.action);
+    first.add(button);
+    if (takesClicker) {
+      addEventFilter(
+          KeyEvent.KEY_PRESSED,
+          key -> {
+            if (key.getCode() == KeyCode.PAGE_DOWN) {
+              key.consume();
+              resume.action.run();
+            }
+          });
+    }
+    FlowPane chapters = new FlowPane(6, 3);
+    demo.chapters()
+        .forEach(
+            (number, chapter) -> {
+              Button jump =
+                  Buttons.of(
+                      "present-chapter-" + number, () -> demonstrate.accept(demo.from(number)));
+              jump.setText(chapter.title().in(i18n.language()));
+              jump.setMnemonicParsing(false);
+              chapters.getChildren().add(jump);
+            });
+    VBox column = column(PresentMsg.RESUME, List.of(button));
+    column.getChildren().add(chapters);
+    return column;
   }
 
   private VBox column(PresentMsg heading, List<Button> choices) {

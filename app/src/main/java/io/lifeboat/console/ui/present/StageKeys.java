@@ -4,16 +4,20 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.StagePicture;
+import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.faults.QuickFault;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javafx.scene.input.KeyEvent;
 
-/** The keys that act only on the stage. During a demonstration, no key may change the cluster. */
+/**
+ * The keys that act only on the stage. A key for a fault or a picture interrupts a demonstration.
+ */
 public final class StageKeys implements Predicate<KeyEvent> {
   private static final Map<String, QuickFault> FAULTS =
       Map.of(
@@ -28,6 +32,8 @@ public final class StageKeys implements Predicate<KeyEvent> {
           "o",
           QuickFault.OVERLOAD);
   private static final String HEAL = "h";
+  private static final String BLACK = "b";
+  private static final Map<String, Integer> CHAPTERS = Map.of("n", 1, "p", -1);
 
   private final Presentation presentation;
   private final Display display;
@@ -77,6 +83,16 @@ public final class StageKeys implements Predicate<KeyEvent> {
   }
 
   private boolean onTyped(String character) {
+    if (character.equals(BLACK)) {
+      presentation.toggleBlack();
+      return true;
+    }
+    Optional<Talk> talk = presentation.talk();
+    if (talk.isPresent() && CHAPTERS.containsKey(character)) {
+      presentation.returnToLive();
+      talk.get().jumpByChapter(CHAPTERS.get(character));
+      return true;
+    }
     StagePictures pictures = presentation.pictures();
     QuickFault fault = FAULTS.get(character);
     boolean isSwitch = character.matches("[1-9]") && pictures.picture() == StagePicture.TRAFFIC;

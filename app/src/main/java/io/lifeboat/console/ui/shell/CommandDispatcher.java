@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.alarm.AlarmBanner;
 import io.lifeboat.console.ui.control.Confirmation;
@@ -18,6 +19,7 @@ import io.lifeboat.console.ui.present.Presentation;
 import io.lifeboat.console.ui.present.StageKeys;
 import io.lifeboat.console.ui.status.HealingController;
 import io.lifeboat.console.ui.theme.Appearance;
+import java.util.Optional;
 import java.util.Set;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.Scene;
@@ -152,13 +154,20 @@ final class CommandDispatcher {
 
   /** Closes the topmost overlay or leaves the current mode. */
   private void handleEscape() {
+    if (parts.stageMenu.isAskingDuringTalk()) {
+      parts.stageMenu.leaveStage();
+      return;
+    }
     if (parts.panels.overview().cancelDrawing()
         || parts.overlays.close()
         || parts.banner.closeAdvice()
         || parts.presentation.cancel()) {
       return;
     }
-    if (parts.display.presentingProperty().get()) {
+    Optional<Talk> talk = parts.presentation.talk().filter(Talk::isUnfinished);
+    if (talk.isPresent()) {
+      parts.stageMenu.askDuring(talk.get());
+    } else if (parts.display.presentingProperty().get()) {
       parts.display.presentingProperty().set(false);
     } else if (WindowKeyHandler.isTyping(parts.scene)) {
       boolean ring = parts.panels.registry().isOnScreen(ConsolePanels.CLUSTER);

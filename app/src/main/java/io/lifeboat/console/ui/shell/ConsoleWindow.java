@@ -15,6 +15,7 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
@@ -57,6 +58,7 @@ import io.lifeboat.console.ui.theme.StyleSheetReloader;
 import io.lifeboat.console.ui.theme.Themes;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -212,9 +214,9 @@ public final class ConsoleWindow {
             this::isAnyWindowVisible,
             this::draw);
     root.getChildren().add(body);
-    root.getChildren().add(presentation.closingCard());
+    root.getChildren().addAll(presentation.cards());
     root.getChildren().addAll(overlays.nodes());
-    root.getChildren().add(presentation.pointer());
+    root.getChildren().addAll(presentation.topLayers());
     addLayoutTools();
     display.presentingProperty().addListener((o, was, is) -> panels.overview().requestFocus());
     display.presentingProperty().subscribe(message::setPresenting);
@@ -377,12 +379,25 @@ public final class ConsoleWindow {
   /**
    * Starts a demonstration.
    *
-   * @param afterwards called when the user leaves the presentation mode
-   * @param again starts it over, if it advances by itself
+   * @param afterwards called when the user leaves the presentation mode, with the demonstration
+   *     from where it was left; empty if there is nothing to resume
+   * @param reopen opens a demonstration on a new cluster
    */
-  public void startDemo(Demo demo, Runnable afterwards, Runnable again) {
-    presentation.startDemo(demo, DrillController.randomSeed(), again);
-    display.presentingProperty().addListener((o, was, is) -> afterwards.run());
+  public void startDemo(Demo demo, Consumer<Optional<Demo>> afterwards, Consumer<Demo> reopen) {
+    presentation.startDemo(demo, DrillController.randomSeed(), reopen);
+    Talk talk = presentation.talk().orElseThrow();
+    stageMenu.setOnDemonstrate(reopen);
+    display
+        .presentingProperty()
+        .addListener(
+            (o, was, is) ->
+                afterwards.accept(
+                    Optional.of(talk).filter(Talk::isUnfinished).map(Talk::bookmark)));
+  }
+
+  /** Lets the chooser offer a demonstration that was left before its end. */
+  public void offerToResume(Demo interrupted) {
+    stageMenu.setInterrupted(interrupted);
   }
 
   /** Asks what to show on the stage. */
@@ -511,7 +526,10 @@ public final class ConsoleWindow {
 
   /** Shows a closing message on top of everything else. */
   public void showClosing() {
-    overlays.showClosing();
+    // A talk that changes its cluster has a card that says so.
+    if (presentation.talk().filter(talk -> talk.phase() == Talk.Phase.PREPARING).isEmpty()) {
+      overlays.showClosing();
+    }
   }
 
   /** Shows a line to the user. */

@@ -120,6 +120,10 @@ final class Overlays {
     form.setVisible(true);
   }
 
+  boolean isShown(Node content) {
+    return form.isVisible() && form.getChildren().contains(content);
+  }
+
   boolean isHelpShown() {
     return help.isVisible();
   }

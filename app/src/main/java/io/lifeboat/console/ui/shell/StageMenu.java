@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
@@ -9,6 +10,7 @@ import io.lifeboat.console.ui.palette.PaletteEntry;
 import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.present.StageChooser;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,8 @@ final class StageMenu {
   private final I18n i18n;
   private final FilePicker files;
   private @Nullable Consumer<Demo> demonstrate;
+  private @Nullable Demo interrupted;
+  private @Nullable StageChooser chooser;
 
   StageMenu(Display display, Overlays overlays, I18n i18n, FilePicker files) {
     this.display = display;
@@ -40,10 +44,37 @@ final class StageMenu {
       return;
     }
     overlays.tour().stop();
-    StageChooser chooser =
-        new StageChooser(i18n, files, this::openFreeStage, open, overlays::close);
-    overlays.showForm(chooser);
-    chooser.focus();
+    Demo left = interrupted;
+    StageChooser.Resume resume =
+        left == null ? null : new StageChooser.Resume(left, () -> open.accept(left));
+    show(new StageChooser(i18n, files, this::openFreeStage, resume, open, overlays::close));
+  }
+
+  void setInterrupted(Demo demo) {
+    interrupted = demo;
+  }
+
+  /** Asks over the stage whether to go on, so that one stray key does not end a talk. */
+  void askDuring(Talk talk) {
+    StageChooser.Resume resume = new StageChooser.Resume(talk.bookmark(), overlays::close);
+    Consumer<Demo> open = Objects.requireNonNull(demonstrate);
+    show(new StageChooser(i18n, files, null, resume, open, this::leaveStage));
+  }
+
+  /** Whether the chooser is open over a talk. */
+  boolean isAskingDuringTalk() {
+    return display.presentingProperty().get() && chooser != null && overlays.isShown(chooser);
+  }
+
+  void leaveStage() {
+    overlays.close();
+    display.presentingProperty().set(false);
+  }
+
+  private void show(StageChooser next) {
+    chooser = next;
+    overlays.showForm(next);
+    next.focus();
   }
 
   private void openFreeStage() {

@@ -4,6 +4,8 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.text.BilingualText;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param minutes the approximate duration if it advances by itself
  * @param cluster creates the configuration of its cluster from a seed
  * @param isAuto whether it advances by itself and starts over, instead of waiting for the clicker
+ * @param start where the talk starts or goes on
  */
 public record Demo(
     String id,
@@ -20,7 +23,8 @@ public record Demo(
     int minutes,
     List<Part> parts,
     LongFunction<ClusterConfig> cluster,
-    boolean isAuto) {
+    boolean isAuto,
+    TalkPosition start) {
 
   /** The placeholders of a caption. Their values follow the cluster while it is shown. */
   public static final String LEADER = "{leader}";
@@ -35,8 +39,42 @@ public record Demo(
   }
 
   public Demo withAuto(boolean auto) {
-    return new Demo(id, title, minutes, parts, cluster, auto);
+    return new Demo(id, title, minutes, parts, cluster, auto, start);
   }
+
+  public Demo at(TalkPosition position) {
+    return new Demo(id, title, minutes, parts, cluster, isAuto, position);
+  }
+
+  /** The same talk from a part, counted from 1; 0 is the title card. */
+  public Demo from(int number) {
+    return at(new TalkPosition(number, start.elapsedMs(), start.figures()));
+  }
+
+  /** The part with this number, counted from 1. */
+  public Part part(int number) {
+    return parts.get(number - 1);
+  }
+
+  /** The chapters by the number of their first part. */
+  public NavigableMap<Integer, Chapter> chapters() {
+    NavigableMap<Integer, Chapter> chapters = new TreeMap<>();
+    for (int number = 1; number <= parts.size(); number++) {
+      Chapter chapter = part(number).chapter();
+      if (chapter != null) {
+        chapters.put(number, chapter);
+      }
+    }
+    return chapters;
+  }
+
+  /**
+   * The start of a chapter.
+   *
+   * @param setup the steps that give a new cluster what the chapter needs; null if it needs the
+   *     parts before it
+   */
+  public record Chapter(BilingualText title, @Nullable List<Step> setup) {}
 
   /**
    * One caption with its steps.
@@ -47,6 +85,8 @@ public record Demo(
    * @param restMs how long it then stays if the demonstration advances by itself
    * @param again which moment of the last failover is replayed instead of the live view, or null
    * @param inRealTime whether a timed fault ends it after {@code restMs}, whatever the speaker does
+   * @param notes what only the speaker sees, or null
+   * @param chapter the chapter that starts with it, or null
    */
   public record Part(
       BilingualText say,
@@ -56,7 +96,9 @@ public record Demo(
       long atMostMs,
       long restMs,
       @Nullable ReplayPoint again,
-      boolean inRealTime) {
+      boolean inRealTime,
+      @Nullable BilingualText notes,
+      @Nullable Chapter chapter) {
     public Part {
       steps = List.copyOf(steps);
     }
@@ -104,6 +146,8 @@ public record Demo(
     REPAIRED,
     /** A comparison has found all replicas the same. */
     AGREE,
+    /** The queue of requests is nearly full. */
+    CONGESTED,
     /** The gateway degrades its service. */
     DEGRADED,
     NORMAL

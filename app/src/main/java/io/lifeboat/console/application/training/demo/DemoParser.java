@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Parses a demonstration. An error is reported with its line and column. */
 public final class DemoParser {
@@ -36,6 +37,8 @@ public final class DemoParser {
   private static final int MAX_STEPS = 10;
   private static final int MAX_TITLE_CHARS = 80;
   private static final int MAX_CAPTION_CHARS = 300;
+  private static final int MAX_NOTES_CHARS = 600;
+  private static final int MAX_CHAPTER_CHARS = 30;
   private static final long MAX_MS = 120_000;
   private static final long HOUR_MS = 3_600_000;
 
@@ -50,6 +53,17 @@ public final class DemoParser {
               MAX_STEPS,
               FileError.LIST_FROM_TO.of(1, MAX_STEPS, FileError.STEPS.of()))
           .optional();
+  private static final Property<Shape.Obj> NOTES =
+      BilingualText.property("notes", MAX_NOTES_CHARS).optional();
+  private static final Property<Shape.Obj> CHAPTER =
+      BilingualText.property("chapter", MAX_CHAPTER_CHARS).optional();
+  private static final Property<Shape.ListOf> SETUP =
+      Property.list(
+          "setup",
+          STEPS.shape().item(),
+          0,
+          MAX_STEPS,
+          FileError.LIST_AT_MOST.of(MAX_STEPS, FileError.STEPS.of()));
   private static final Property<Shape.Words<Condition>> UNTIL =
       Property.constant("until", Condition.NOTHING);
   private static final Property<Shape.Whole> AT_MOST =
@@ -59,7 +73,17 @@ public final class DemoParser {
       Property.constant("again", Demo.ReplayPoint.class).optional();
   private static final Shape.Obj PART =
       Shape.Obj.of(
-          FileError.A_PART.of(), SAY, StagePicture.FIELD, STEPS, UNTIL, AT_MOST, REST, AGAIN);
+          FileError.A_PART.of(),
+          SAY,
+          StagePicture.FIELD,
+          STEPS,
+          UNTIL,
+          AT_MOST,
+          REST,
+          AGAIN,
+          NOTES,
+          CHAPTER,
+          SETUP);
 
   private static final Property<Shape.Text> ID =
       Property.text("id", FileError.A_NAME.of(), 60).optional();
@@ -112,7 +136,18 @@ public final class DemoParser {
                 .withTolerance(ToleranceLevel.MEDIUM)
                 .withPolicy(
                     BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA)),
-        false);
+        false,
+        TalkPosition.TITLE);
+  }
+
+  private static Demo.@Nullable Chapter readChapter(ObjectReader part, int nodes) {
+    // A setup without a chapter is reported as a missing field.
+    if (!part.has(CHAPTER) && !part.has(SETUP)) {
+      return null;
+    }
+    return new Demo.Chapter(
+        BilingualText.read(part, Property.of(CHAPTER.name(), CHAPTER.shape())),
+        part.has(SETUP) ? readSteps(part, SETUP, nodes) : null);
   }
 
   private static List<Step> readSteps(ObjectReader part, Property<Shape.ListOf> field, int nodes) {
@@ -159,7 +194,9 @@ public final class DemoParser {
             part.wholeNumber(AT_MOST),
             part.wholeNumber(REST),
             part.has(AGAIN) ? part.word(AGAIN) : null,
-            false),
+            false,
+            part.has(NOTES) ? BilingualText.read(part, NOTES) : null,
+            readChapter(part, nodes)),
         part.place());
   }
 }

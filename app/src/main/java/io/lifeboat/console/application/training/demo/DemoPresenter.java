@@ -37,9 +37,15 @@ public final class DemoPresenter {
     this.facts = facts;
   }
 
+  /** Counts what happens while the speaker improvises, which no part shows afterwards. */
+  void observeAside(ConsoleState live) {
+    tally.observe(live);
+  }
+
   /** Notes the state after each step of the run, whether or not the window is visible. */
   public void observe(ConsoleState live) {
     left.put(run.liveNumber(), live);
+    latest = run.isShowingEarlierPart() ? left.getOrDefault(run.number(), live) : live;
     tally.observe(live);
   }
 
@@ -50,17 +56,17 @@ public final class DemoPresenter {
       sinceNanos = nowNanos;
     }
     latest = run.isShowingEarlierPart() ? left.getOrDefault(number, live) : live;
-    SlowMotion motion = slowMotion(live);
+    SlowMotion motion = slowMotion(latest);
     long ran = (nowNanos - sinceNanos) / NANOS_PER_MICRO;
     ConsoleState shown = motion == null ? latest : motion.stateAt(ran);
     pace = motion != null ? motion.playbackSpeed(ran) : run.isShowingEarlierPart() ? 0 : 1;
     return motion != null || run.isShowingEarlierPart() ? shown : null;
   }
 
-  private @Nullable SlowMotion slowMotion(ConsoleState live) {
+  private @Nullable SlowMotion slowMotion(ConsoleState state) {
     Demo.ReplayPoint moment = number <= 0 ? null : run.part().again();
     if (moment != null && !again.containsKey(number)) {
-      SlowMotion.of(moment, live, facts, (long) (run.part().restMs() * 1_000 * MOVING_SHARE))
+      SlowMotion.of(moment, state, facts, (long) (run.part().restMs() * 1_000 * MOVING_SHARE))
           .ifPresent(found -> again.put(number, found));
     }
     return again.get(number);
@@ -94,7 +100,8 @@ public final class DemoPresenter {
     return node == null ? NOT_KNOWN : node.toString();
   }
 
-  public DemoTally tally() {
-    return tally;
+  /** What was measured on this cluster. */
+  public TalkFigures figures() {
+    return tally.figures();
   }
 }

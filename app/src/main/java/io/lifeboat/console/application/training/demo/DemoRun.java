@@ -1,12 +1,17 @@
 package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo.Part;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +31,17 @@ public final class DemoRun {
   /** How long an earlier part stays if the demonstration advances by itself. */
   private static final long EARLIER_NANOS = 15_000 * NANOS_PER_MS;
 
+  /** How long a part that is only prepared stays, so that its faults can take effect. */
+  private static final long PREPARED_NANOS = 1_000 * NANOS_PER_MS;
+
   private final Demo demo;
+
+  /** The number of the first part that runs on this cluster. */
+  private final int first;
+
   private final DemoActions actions;
   private int at = -1;
+  private boolean isPreparing;
   private int back;
   private boolean begun;
   private long sinceNanos;
@@ -46,13 +59,41 @@ public final class DemoRun {
   private boolean over;
 
   /**
-   * Creates a run that is positioned before the first part.
+   * Creates a run that is positioned before the first part. If the talk starts later, the run goes
+   * through the parts before that quickly, from the last chapter that has a setup.
    *
    * @param seed determines which nodes roles such as "one follower" resolve to
    */
   public DemoRun(Demo demo, long seed) {
     this.demo = demo;
     this.actions = new DemoActions(seed);
+    int wanted = demo.start().part();
+    isPreparing = wanted > 1;
+    first =
+        demo.chapters().headMap(wanted, true).descendingMap().entrySet().stream()
+            .filter(chapter -> chapter.getValue().setup() != null)
+            .map(Map.Entry::getKey)
+            .findFirst()
+            .orElse(1);
+  }
+
+  /** Whether it is still on its way to the situation of the part at which it starts or goes on. */
+  public boolean isPreparing() {
+    return isPreparing;
+  }
+
+  /** Whether the part before the displayed one has run on this cluster. */
+  boolean hasEarlierPart() {
+    return number() > first;
+  }
+
+  /** How long the running part still takes if no click ends it; empty if it waits for one. */
+  OptionalLong remainingMs() {
+    return at >= 0 && !isPreparing && (current().inRealTime() || advancesByItself())
+        ? OptionalLong.of(
+            Math.max(0, current().lastStepMs() - passedMs(lastNanos))
+                + Math.max(0, restNanos) / NANOS_PER_MS)
+        : OptionalLong.empty();
   }
 
   public Demo demo() {
@@ -109,17 +150,33 @@ public final class DemoRun {
     return over;
   }
 
-  /** Whether a fault that is not in the script would leave the next captions true. */
-  public boolean canInterrupt(ConsoleState state) {
+  /** Whether a killed follower can simply be started again, and the captions stay true. */
+  boolean canInterrupt(ConsoleState state) {
     return !isWaiting()
         && !isShowingEarlierPart()
         && part().again() == null
+        && !isPreparing
+        && !current().inRealTime()
         && state.faults().isEmpty()
+        && state.detection().difference() == null
         && WaitCondition.isHealthy(state);
   }
 
+  /** Whether a timed fault is running, which does not wait for the speaker. */
+  boolean isTimed() {
+    return current().inRealTime();
+  }
+
+  /** Goes on after a time without calls of {@link #next}, which does not count. */
+  void resumeAt(long nowNanos) {
+    sinceNanos += nowNanos - lastNanos;
+    lastNanos = nowNanos;
+    asked = false;
+  }
+
   /** After an interruption, waits until all nodes run again before it goes on. */
-  public void awaitRecovery() {
+  void awaitRecovery() {
+    isPreparing = true;
     awaited = null;
     seen = false;
     missed = false;
@@ -160,7 +217,7 @@ public final class DemoRun {
 
   /** Shows the previous part without repeating its steps. */
   public void goBack() {
-    back = Math.clamp(back + 1, 0, Math.max(0, at));
+    back = Math.clamp(back + 1, 0, Math.max(0, at + 1 - first));
     earlierNanos = 0;
     asked = false;
   }
@@ -177,6 +234,7 @@ public final class DemoRun {
     }
     List<Command> commands = actions.next(state, passedMs(nowNanos));
     checkProgress(state, nowNanos);
+    isPreparing &= isWaiting() || at + 1 < demo.start().part();
     return commands.isEmpty() && canAdvance() ? startNextPart(state, nowNanos) : commands;
   }
 
@@ -192,7 +250,7 @@ public final class DemoRun {
     if (isWaiting() || at < 0) {
       return !isWaiting();
     }
-    return current().inRealTime()
+    return current().inRealTime() || isPreparing
         ? restNanos <= 0
         : back == 0 && (asked || (advancesByItself() && restNanos <= 0));
   }
@@ -209,7 +267,7 @@ public final class DemoRun {
       if (missed) {
         actions.abort();
       }
-    } else if (current().inRealTime() || (advancesByItself() && back == 0)) {
+    } else if (current().inRealTime() || isPreparing || (advancesByItself() && back == 0)) {
       restNanos -= passedNanos;
     }
     earlierNanos += advancesByItself() && back > 0 ? passedNanos : 0;
@@ -218,21 +276,34 @@ public final class DemoRun {
     }
   }
 
+  private long restNanosOf(Part part) {
+    if (at + 1 >= demo.start().part() || part.inRealTime()) {
+      return part.restMs() * NANOS_PER_MS;
+    }
+    return part.steps().isEmpty() ? 0 : PREPARED_NANOS;
+  }
+
+  private static List<Step> withSetup(Part part) {
+    List<Step> setup = Objects.requireNonNull(Objects.requireNonNull(part.chapter()).setup());
+    return Stream.concat(setup.stream(), part.steps().stream()).toList();
+  }
+
   private List<Command> startNextPart(ConsoleState state, long nowNanos) {
     if (at + 1 >= demo.parts().size()) {
       over = true;
       return List.of();
     }
-    if (at >= 0 && (back > 0 || !(asked || advancesByItself()))) {
+    if (at >= 0 && !isPreparing && (back > 0 || !(asked || advancesByItself()))) {
       back++; // A timed fault has ended, but the speaker is still talking about it.
     }
     asked = false;
-    at++;
+    boolean isFirst = at < 0;
+    at = isFirst ? first - 1 : at + 1;
     sinceNanos = nowNanos;
-    restNanos = current().restMs() * NANOS_PER_MS;
+    restNanos = restNanosOf(current());
     missed = false;
     awaited = WaitCondition.from(state, current().until());
-    actions.enqueue(at + 1, current().steps());
+    actions.enqueue(at + 1, isFirst && first > 1 ? withSetup(current()) : current().steps());
     List<Command> commands = actions.next(state, 0);
     seen = actions.isDone() && current().until() == Demo.Condition.NOTHING;
     return commands;

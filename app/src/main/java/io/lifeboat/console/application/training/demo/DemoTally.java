@@ -5,9 +5,11 @@ import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import java.util.HashSet;
@@ -15,8 +17,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a demonstration has measured of the service and of each mechanism, for its closing card. */
-public final class DemoTally {
+/** What a demonstration has measured on one cluster, for its closing card. */
+final class DemoTally {
   private static final Set<FailoverCause> HANDOVERS =
       Set.of(FailoverCause.TRANSFER, FailoverCause.STOP, FailoverCause.RESTART);
 
@@ -26,6 +28,7 @@ public final class DemoTally {
   private @Nullable Long foundAfterMicros;
   private @Nullable Long electedAfterMicros;
   private long noQuorumMicros;
+  private long noPolicyMicros;
   private ConsoleState latest = ConsoleState.BLANK;
 
   void observe(ConsoleState state) {
@@ -46,39 +49,36 @@ public final class DemoTally {
     if (state.overload().filter(load -> load.factor() <= 1).isPresent()) {
       state.ledger().overload().map(FaultView::id).ifPresent(lightLoads::add);
     }
+    ToleranceLevel level = state.degradation().tolerance();
+    if (level != null && !level.degrades()) {
+      noPolicyMicros = state.nowMicros();
+    }
     latest = state;
   }
 
-  /** The sum of all times without service. */
-  public long unservedMicros() {
-    return TimeWithoutService.of(latest).totalMicros();
+  TalkFigures figures() {
+    WriteCount writes = WriteCount.of(latest).orElse(new WriteCount(0, 0L, false));
+    return new TalkFigures(
+        1,
+        TimeWithoutService.of(latest).totalMicros(),
+        latest.client().account().total().counts(),
+        criticalRequests(),
+        foundAfterMicros,
+        electedAfterMicros,
+        writes.written(),
+        writes.lost());
   }
 
-  /** NaN without requests. */
-  public double servedPercent() {
-    return latest.client().account().total().counts().answeredPercent();
-  }
-
-  /** How long the cluster took to find the last wrong value; null if it found none. */
-  public @Nullable Long foundAfterMicros() {
-    return foundAfterMicros;
-  }
-
-  /** The length of the first failover with a quorum. Without one, it lasts as long as the talk. */
-  public @Nullable Long electedAfterMicros() {
-    return electedAfterMicros;
-  }
-
-  /** The share of critical requests that were served in full during overloads; null without any. */
-  public @Nullable Double criticalShare() {
+  private RequestCounts criticalRequests() {
     RequestCounts critical = RequestCounts.NONE;
     for (FaultSpan fault : latest.timeline().faultsWithin(0, Long.MAX_VALUE)) {
-      if (fault.kind() == FaultKind.OVERLOAD && !lightLoads.contains(fault.id())) {
-        long to = Objects.requireNonNullElse(fault.toMicros(), latest.nowMicros());
-        Requests due = latest.client().account().between(fault.fromMicros(), to);
+      long from = Math.max(fault.fromMicros(), noPolicyMicros);
+      long to = Objects.requireNonNullElse(fault.toMicros(), latest.nowMicros());
+      if (fault.kind() == FaultKind.OVERLOAD && !lightLoads.contains(fault.id()) && from < to) {
+        Requests due = latest.client().account().between(from, to);
         critical = critical.plus(due.only(RequestPriority.CRITICAL).counts());
       }
     }
-    return critical.ended() == 0 ? null : (double) critical.served() / critical.ended();
+    return critical;
   }
 }

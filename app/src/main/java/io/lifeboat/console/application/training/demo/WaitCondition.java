@@ -11,6 +11,7 @@ import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.training.demo.Demo.Condition;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,7 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
       case DIFFERENT -> state.detection().difference() != null;
       case REPAIRED -> areAllNodesRunning(state) && isIntact(state);
       case AGREE -> isIntact(state) && areReplicasConsistent(state);
+      case CONGESTED -> TrafficSummary.of(state).filter(TrafficSummary::isCongested).isPresent();
       case DEGRADED -> !isNormal(state);
       case NORMAL -> isNormal(state);
     };

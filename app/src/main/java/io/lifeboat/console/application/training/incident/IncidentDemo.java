@@ -5,6 +5,7 @@ import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.StagePicture;
+import io.lifeboat.console.application.training.demo.TalkPosition;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillCluster;
 import java.util.ArrayList;
@@ -66,7 +67,8 @@ final class IncidentDemo {
             DrillCluster.config(drill, seed)
                 .orElseThrow(
                     () -> new IllegalArgumentException("no policy " + drill.beginning().policy())),
-        false);
+        false,
+        TalkPosition.TITLE);
   }
 
   private static Demo.Part part(Caption caption, List<Step> steps, long restMs) {
@@ -78,6 +80,8 @@ final class IncidentDemo {
         COMMAND_LIMIT_MS,
         restMs,
         null,
-        caption.inRealTime());
+        caption.inRealTime(),
+        null,
+        null);
   }
 }

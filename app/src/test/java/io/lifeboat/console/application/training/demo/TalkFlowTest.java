@@ -1,0 +1,134 @@
+package io.lifeboat.console.application.training.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.reducer.RecentFacts;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TalkFlowTest {
+  private static final long SECOND = 1_000_000_000;
+  private static final Demo DEMO =
+      SampleDemo.parse(
+          """
+          {"title": "T", "parts": [
+            {"say": "A", "chapter": "One", "do": [{"do": "client-write", "key": "a", "value": "1"}]},
+            {"say": "B", "chapter": "Two", "setup": [{"do": "compare"}]},
+            {"say": "C", "chapter": "Three"},
+            {"say": "D"}]}
+          """);
+
+  private final Facts facts = Facts.healthy(5);
+  private final List<Demo> reopened = new ArrayList<>();
+  private final List<Command> given = new ArrayList<>();
+  private long now;
+
+  private Talk talk(Demo demo) {
+    return new Talk(demo, 7, new RecentFacts(), reopened::add);
+  }
+
+  /** Lets seconds pass on a cluster that carries out every command. */
+  private void pass(Talk talk, int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      now += SECOND;
+      for (Command command : talk.advance(facts.state(), now)) {
+        given.add(command);
+        facts
+            .requested("c" + given.size(), command)
+            .completed("c" + given.size(), Outcome.Ok.PLAIN);
+      }
+    }
+  }
+
+  @Test
+  void nothingHappensBehindTheTitleCard() {
+    Talk talk = talk(DEMO);
+
+    pass(talk, 600);
+    assertThat(given).isEmpty();
+    assertThat(talk.elapsed()).isZero();
+
+    talk.next();
+    pass(talk, 3);
+    assertThat(talk.phase()).isEqualTo(Talk.Phase.SCRIPT);
+    assertThat(given).hasSize(1);
+    assertThat(talk.elapsed()).hasSeconds(3);
+  }
+
+  @Test
+  void laterPartIsPreparedFromTheLastChapterWithASetup() {
+    Talk talk = talk(DEMO.from(4));
+
+    pass(talk, 2);
+    assertThat(talk.phase()).isEqualTo(Talk.Phase.PREPARING);
+    assertThat(talk.number()).isEqualTo(4);
+    assertThat(talk.improvise()).isFalse();
+
+    pass(talk, 60);
+    assertThat(talk.phase()).isEqualTo(Talk.Phase.SCRIPT);
+    assertThat(talk.number()).isEqualTo(4);
+    assertThat(given).containsExactly(new OperatorCommand.CompareReplicas());
+  }
+
+  @Test
+  void partThatThisClusterHasNotSeenNeedsANewOne() {
+    Talk talk = talk(DEMO.from(3));
+    pass(talk, 9);
+
+    talk.previous();
+    assertThat(talk.number()).isEqualTo(2);
+    assertThat(reopened).isEmpty();
+
+    talk.previous();
+    assertThat(reopened).extracting(demo -> demo.start().part()).containsExactly(1);
+  }
+
+  @Test
+  void clockAndFiguresGoOnWithTheNextCluster() {
+    Talk first = talk(DEMO.from(3));
+    facts.load(2, new RequestCounts(10, 10, 0, 0, 0, 0, 0));
+    pass(first, 9);
+    first.onSpeakerCommand(new NemesisCommand.Overload(2, 0));
+    first.next();
+    first.next();
+
+    assertThat(reopened).hasSize(1);
+    Talk second = talk(reopened.getFirst());
+    pass(second, 9);
+    assertThat(second.number()).isEqualTo(3);
+    assertThat(second.elapsed()).hasSeconds(16);
+    assertThat(second.figures().clusters()).isEqualTo(2);
+    assertThat(second.figures().requests().served())
+        .isPositive()
+        .isEqualTo(2 * first.figures().requests().served());
+  }
+
+  @Test
+  void boothReturnsToItsScriptWhenTheVisitorHasGone() {
+    Talk talk = talk(DEMO.withAuto(true));
+    pass(talk, 10);
+    talk.onSpeakerCommand(new NemesisCommand.Overload(2, 0));
+
+    pass(talk, 29);
+    assertThat(reopened).isEmpty();
+    pass(talk, 3);
+    assertThat(reopened).extracting(Demo::isAuto).containsExactly(true);
+  }
+
+  @Test
+  void shippedPartsHaveNotesInBothLanguages() {
+    for (Demo demo : BuiltInDemos.all()) {
+      assertThat(demo.chapters()).containsKey(1);
+      assertThat(demo.parts())
+          .allSatisfy(
+              part -> assertThat(part.notes().chinese()).isNotEqualTo(part.notes().english()));
+    }
+  }
+}
