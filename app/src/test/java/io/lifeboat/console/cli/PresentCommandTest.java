@@ -24,6 +24,15 @@ class PresentCommandTest extends ConsoleCommandTest {
   }
 
   @Test
+  void startsOnlyAtAPartThatExists() {
+    CommandRun beyond = CommandRun.of("present", "a-leader-dies", "--from", "9");
+
+    assertThat(CommandRun.of("present", "a-leader-dies", "--from", "8").code()).isEqualTo(7);
+    assertThat(beyond.code()).isEqualTo(2);
+    assertThat(beyond.output()).contains("--from", "1", "8");
+  }
+
+  @Test
   void withoutNameOpensChooser() {
     assertThat(execute("present")).isEqualTo(OPENED);
     assertThat(opened.getLast().start()).isEqualTo(new ConsoleOptions.Talk(null));
