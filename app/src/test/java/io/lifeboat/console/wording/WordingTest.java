@@ -2,6 +2,7 @@ package io.lifeboat.console.wording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.text.JsonMappers;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -15,7 +16,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Messages use one established term for each thing. */
 class WordingTest {
@@ -118,7 +118,7 @@ class WordingTest {
     Map<String, String> all = new LinkedHashMap<>();
     try (Stream<Path> files = Files.walk(FOLDER.getParent())) {
       for (Path file : files.filter(path -> path.toString().endsWith(".json")).toList()) {
-        for (JsonNode text : JsonMapper.shared().readTree(file).findValues(language)) {
+        for (JsonNode text : JsonMappers.tree(Files.readString(file)).findValues(language)) {
           all.put(file.getFileName() + " " + all.size(), text.asString());
         }
       }

@@ -80,7 +80,7 @@ class FileErrorTest {
       textBlock =
           """
           "nodes": 10 | “nodes”应为 1 到 9 的整数，实际是 10
-          "steps": [{"do": "rearm"}] | 缺少字段“atMs”；应为 “atMs”：0 到 1000 的整数
+          "steps": [{"do": "hot-key"}] | 缺少字段“percent”；应为 “percent”：1 到 100 的整数
           "algorithm": "rafd" | “algorithm”中有未知的词“rafd”（您是不是要写“raft”？）；应为 "raft" 或 "paxos"
           "checks": [] | “checks”应为至少含一个检查的列表，实际是列表（0）
           """)
@@ -108,7 +108,9 @@ class FileErrorTest {
         "{\"steps\": [1}",
         "{\"steps\": [",
         "{\"nodes\": 123456789012345678901234567890123456789}",
-        "// mine\n{}",
+        "# mine\n{}",
+        "/* mine\n{}",
+        "/ mine\n{}",
         "{\u0001}"
       })
   void syntaxErrorsAvoidParserJargon(String json) {

@@ -110,6 +110,6 @@ class RehearseCommandTest extends ConsoleCommandTest {
         DRILL.replace("\"kill\"", "\"slow-disk\"").replace("\"nodes\": 3", "\"engine\": \"etcd\"");
 
     assertThat(execute("drill", "check", write(text), "--lang", "zh")).isEqualTo(ExitCode.USAGE);
-    assertThat(err.toString()).contains("无法开始", "slow-disk");
+    assertThat(err.toString()).contains("mine.drill.json:4:14: 步骤 \"slow-disk\" 无法运行");
   }
 }
