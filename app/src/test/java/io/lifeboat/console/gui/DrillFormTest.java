@@ -2,6 +2,8 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.console.application.check.Examples;
+import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
@@ -155,6 +157,29 @@ class DrillFormTest extends GuiTest {
     click("form-json");
     type("x");
     assertThat(onFx(() -> find("drill-as-form").isDisabled())).isTrue();
+  }
+
+  @Test
+  void editorSavesDespiteAWarningButNotADrillThatCannotStart() throws Exception {
+    String drill =
+        Examples.template(FileKind.DRILL, Language.ENGLISH).replace("\"kill\"", "\"slow-disk\"");
+    click("form-json");
+
+    edit(drill);
+    assertThat(textOf("drill-verdict")).contains("warning", "disk-slow");
+    assertThat(onFx(() -> find("drill-save").isDisabled())).isFalse();
+
+    edit(drill.replace("\"nodes\": 3", "\"engine\": \"etcd\""));
+    assertThat(textOf("drill-verdict")).contains("\"slow-disk\" cannot run", "1 more");
+    assertThat(onFx(() -> find("drill-save").isDisabled())).isTrue();
+  }
+
+  private void edit(String text) throws Exception {
+    onFx(
+        () -> {
+          pane.editor().edit(text);
+          return null;
+        });
   }
 
   @Test

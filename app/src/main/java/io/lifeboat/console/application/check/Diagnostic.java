@@ -19,8 +19,7 @@ import java.util.stream.Stream;
  */
 public record Diagnostic(Mistakes.Position position, boolean isError, Object words) {
   static final Comparator<Diagnostic> BY_POSITION =
-      Comparator.<Diagnostic>comparingInt(each -> each.position.line())
-          .thenComparingInt(each -> each.position.column());
+      Comparator.comparingInt(Diagnostic::line).thenComparingInt(Diagnostic::column);
 
   public static Diagnostic of(BadScenarioException mistake) {
     return new Diagnostic(
@@ -35,6 +34,14 @@ public record Diagnostic(Mistakes.Position position, boolean isError, Object wor
         .flatMap(each -> each instanceof BadScenarioException bad ? Stream.of(of(bad)) : null)
         .sorted(BY_POSITION)
         .toList();
+  }
+
+  public int line() {
+    return position.line();
+  }
+
+  public int column() {
+    return position.column();
   }
 
   public Diagnostic asWarning() {

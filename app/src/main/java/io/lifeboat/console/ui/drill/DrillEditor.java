@@ -183,8 +183,7 @@ public final class DrillEditor extends BorderPane {
 
   private String describe(Diagnostic first) {
     Object words = first.isError() ? first.words() : Text.of(CheckMsg.WARNING, first.words());
-    String text =
-        i18n.text(DrillMsg.EDIT_MISTAKE, first.position().line(), first.position().column(), words);
+    String text = i18n.text(DrillMsg.EDIT_MISTAKE, first.line(), first.column(), words);
     return diagnosticCount == 1 ? text : i18n.text(CheckMsg.AND_MORE, text, diagnosticCount - 1);
   }
 
@@ -195,8 +194,8 @@ public final class DrillEditor extends BorderPane {
   private void goToError() {
     Diagnostic at = diagnostic;
     if (at != null) {
-      int paragraph = Math.clamp(at.position().line() - 1L, 0, area.getParagraphs().size() - 1);
-      int column = Math.clamp(at.position().column() - 1L, 0, area.getParagraphLength(paragraph));
+      int paragraph = Math.clamp(at.line() - 1L, 0, area.getParagraphs().size() - 1);
+      int column = Math.clamp(at.column() - 1L, 0, area.getParagraphLength(paragraph));
       area.moveTo(paragraph, column);
       area.requestFollowCaret();
       area.requestFocus();
@@ -226,15 +225,14 @@ public final class DrillEditor extends BorderPane {
   }
 
   private void redrawGutter(@Nullable Diagnostic at) {
-    if (at != null && at.position().line() <= area.getParagraphs().size()) {
-      area.recreateParagraphGraphic(at.position().line() - 1);
+    if (at != null && at.line() <= area.getParagraphs().size()) {
+      area.recreateParagraphGraphic(at.line() - 1);
     }
   }
 
   private Node gutter(int paragraph) {
     Diagnostic at = diagnostic;
-    return new Gutter(
-        paragraph + 1, at != null && at.position().line() == paragraph + 1, "drill-mistake-in-");
+    return new Gutter(paragraph + 1, at != null && at.line() == paragraph + 1, "drill-mistake-in-");
   }
 
   private void refresh() {

@@ -20,10 +20,10 @@ import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.text.CheckMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.StepExecutor;
-import io.lifeboat.console.ui.i18n.PresentMsg;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -146,7 +146,7 @@ final class DemoActions {
     } else if (outcome instanceof Outcome.Fail fail
         && given.tries * REPEAT_MICROS >= PATIENCE_MS * 1_000) {
       obstacle =
-          Text.of(PresentMsg.STEP_WAITS, given.step.word(), Phrases.toText(fail.explanation()));
+          Text.of(CheckMsg.STEP_WAITS, given.step.word(), Phrases.toText(fail.explanation()));
     } else if (outcome instanceof Outcome.Ok) {
       obstacle = null;
     }
@@ -156,7 +156,7 @@ final class DemoActions {
     if (failure == null
         && step.expect() == Step.Expectation.OK
         && reason != FailReason.NOTHING_TO_DO) {
-      failure = Text.of(PresentMsg.STEP_FAILED, step.word(), why);
+      failure = Text.of(CheckMsg.STEP_FAILED, step.word(), why);
     }
   }
 
@@ -164,17 +164,17 @@ final class DemoActions {
     if (!pending.isEmpty()) {
       return false;
     }
-    PresentMsg lack = null;
+    CheckMsg lack = null;
     if (!createExecutor().isReady(step.action())) {
-      lack = PresentMsg.STEP_NO_LEADER;
+      lack = CheckMsg.STEP_NO_LEADER;
     } else if (state.areFaultsLocked()
         && commandsFor(step.action()).stream().anyMatch(NemesisCommand.Inject.class::isInstance)) {
-      lack = PresentMsg.STEP_LOCKED;
+      lack = CheckMsg.STEP_LOCKED;
     }
     obstacle =
         lack == null || waitedMs < PATIENCE_MS
             ? null
-            : Text.of(PresentMsg.STEP_WAITS, step.word(), lack);
+            : Text.of(CheckMsg.STEP_WAITS, step.word(), lack);
     return lack == null;
   }
 
@@ -186,7 +186,7 @@ final class DemoActions {
     List<Command> commands = commandsFor(step.action());
     if (commands.isEmpty()
         && !step.action().targets().stream().allMatch(StepExecutor::selectsByState)) {
-      fail(step, FailReason.WRONG_STATE, PresentMsg.STEP_NO_NODE);
+      fail(step, FailReason.WRONG_STATE, CheckMsg.STEP_NO_NODE);
     }
     commands.stream().filter(each -> !isNoOp(each, state)).forEach(each -> give(step, each));
   }

@@ -2,10 +2,10 @@ package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.CheckMsg;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo.Part;
-import io.lifeboat.console.ui.i18n.PresentMsg;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +97,7 @@ public final class DemoRun {
             && actions.isDone()
             && passedMs(lastNanos) > current().lastStepMs() + PATIENCE_MS;
     return actions.problem() == null && isOverdue
-        ? Text.of(PresentMsg.DEMO_STILL_WAITING, EnumNames.kebabCase(current().until()))
+        ? Text.of(CheckMsg.DEMO_STILL_WAITING, EnumNames.kebabCase(current().until()))
         : actions.problem();
   }
 
