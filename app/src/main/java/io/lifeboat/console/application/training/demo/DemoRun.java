@@ -3,10 +3,10 @@ package io.lifeboat.console.application.training.demo;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.CheckMsg;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo.Part;
-import io.lifeboat.console.ui.i18n.PresentMsg;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -138,7 +138,7 @@ public final class DemoRun {
             && actions.isDone()
             && passedMs(lastNanos) > current().lastStepMs() + PATIENCE_MS;
     return actions.problem() == null && isOverdue
-        ? Text.of(PresentMsg.DEMO_STILL_WAITING, EnumNames.kebabCase(current().until()))
+        ? Text.of(CheckMsg.DEMO_STILL_WAITING, EnumNames.kebabCase(current().until()))
         : actions.problem();
   }
 
