@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.training.demo;
 
+import io.lifeboat.console.application.state.ServiceStatus;
+
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -262,7 +264,7 @@ public final class DemoRun {
       long limitMs = at < 0 ? START_LIMIT_MS : current().lastStepMs() + current().atMostMs();
       seen =
           actions.isDone()
-              && (awaited == null ? WaitCondition.isHealthy(state) : awaited.isMet(state));
+              && (awaited == null ? isReady(state) : awaited.isMet(state));
       missed = !seen && passedMs(nowNanos) > limitMs;
       if (missed) {
         actions.abort();
@@ -274,6 +276,12 @@ public final class DemoRun {
     if (earlierNanos > EARLIER_NANOS) {
       skipToNext();
     }
+  }
+
+  /** Without a title card, steps come at once, and a service that was never up cannot go down. */
+  private boolean isReady(ConsoleState state) {
+    return WaitCondition.isHealthy(state)
+        && (demo.start().part() == 0 || state.service().status() != ServiceStatus.UNKNOWN);
   }
 
   private long restNanosOf(Part part) {
