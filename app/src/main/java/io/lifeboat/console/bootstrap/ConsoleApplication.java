@@ -35,6 +35,8 @@ import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.policy.NativeFilePicker;
 import io.lifeboat.console.ui.shell.StageDialogs;
 import io.lifeboat.console.ui.shell.WindowSelection;
+import io.lifeboat.console.ui.speaker.SpeakerWindow;
+import io.lifeboat.console.ui.speaker.StageLink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -90,6 +92,7 @@ public final class ConsoleApplication {
   private volatile @Nullable OpenSession open;
   private @Nullable DrillController drills;
   private @Nullable Demo interrupted;
+  private @Nullable SpeakerWindow speaker;
   private @Nullable Language language;
   private @Nullable ThemeChoice theme;
 
@@ -296,18 +299,29 @@ public final class ConsoleApplication {
     console.watchdog().start();
     WindowSelection selection = next.selection();
     boolean tour = next.isUserCluster() && selection == null && classLine == null;
+    Demo demo = next.demo();
+    if (demo == null || demo.isAuto()) {
+      closeSpeaker();
+    } else if (speaker != null) {
+      console.choices().keepPlace();
+    }
+    boolean staysFullScreen = speaker != null && stage.isFullScreen();
     console.open(
         stage,
         tour ? preferences : preferences.withTourSeen(true),
         sessions.hasBackgroundSession() ? this::returnToOwnCluster : this::quit);
+    if (staysFullScreen) {
+      stage.setFullScreen(true); // JavaFX leaves the full screen when the scene changes.
+    }
     if (selection != null) {
       console.window().select(selection);
     }
-    Demo demo = next.demo();
-    if (demo != null) {
+    if (demo == null) {
+      console.choices().addChoiceListener(() -> saveChoices(console));
+    } else if (demo.isAuto()) {
       console.window().startDemo(demo, this::leaveTalk, this::demonstrate);
     } else {
-      console.choices().addChoiceListener(() -> saveChoices(console));
+      console.window().startTalk(demo, this::leaveTalk, this::demonstrate, this::connectSpeaker);
     }
     if (trainee != null) {
       trainee.show(stage);
@@ -345,6 +359,22 @@ public final class ConsoleApplication {
       if (interrupted != null) {
         console.window().offerToResume(interrupted);
       }
+    }
+  }
+
+  private SpeakerWindow connectSpeaker(StageLink link) {
+    if (speaker == null) {
+      speaker = new SpeakerWindow(link);
+    } else {
+      speaker.attach(link);
+    }
+    return speaker;
+  }
+
+  private void closeSpeaker() {
+    if (speaker != null) {
+      speaker.closeAndRestore();
+      speaker = null;
     }
   }
 
@@ -588,6 +618,7 @@ public final class ConsoleApplication {
 
   private void closeAndExit(Stage stage, boolean refused) {
     exitCode = refused ? NOT_STARTED : ENDED;
+    closeSpeaker();
     stage.hide();
     exit.run();
     ended.countDown();

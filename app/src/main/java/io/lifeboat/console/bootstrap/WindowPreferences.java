@@ -34,6 +34,7 @@ final class WindowPreferences {
   private final ConsoleWindow window;
   private Language language;
   private Theme theme;
+  private boolean keepsPlace;
 
   WindowPreferences(I18n i18n, Appearance look, Display display, ConsoleWindow window) {
     this.i18n = i18n;
@@ -53,6 +54,11 @@ final class WindowPreferences {
     };
   }
 
+  /** Leaves the window's position and size as they are when it opens. */
+  void keepPlace() {
+    keepsPlace = true;
+  }
+
   /** Restores the window's position if it is still on a screen. */
   void restorePosition(Stage stage, Preferences preferences) {
     Map<String, List<Double>> dividers = preferences.dividers();
@@ -62,8 +68,8 @@ final class WindowPreferences {
           .setDividers(firstDividerPosition(dividers, MAIN), firstDividerPosition(dividers, UPPER));
     }
     window.layout().selectPanels(preferences.decks());
-    if (stage.isFullScreen()) {
-      return; // A talk that changes its cluster stays on the projector.
+    if (keepsPlace || stage.isFullScreen()) {
+      return; // A talk that changes its cluster stays where it is.
     }
     Rectangle2D screen = Screen.getPrimary().getVisualBounds();
     stage.setWidth(Math.min(WIDTH, screen.getWidth()));

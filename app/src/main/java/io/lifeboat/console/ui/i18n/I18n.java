@@ -68,8 +68,13 @@ public final class I18n {
   }
 
   public String text(Text text) {
+    return messages().format(text);
+  }
+
+  /** The messages in the current language and terminology. */
+  public Messages messages() {
     // Read the property itself, because bindings are notified of a change before any listener.
-    return Objects.requireNonNull(messages.get(language.get())).format(text);
+    return Objects.requireNonNull(messages.get(language.get()));
   }
 
   /** A binding to the message that follows language changes. */

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.keys;
 
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
+import io.lifeboat.console.application.text.SpeakerMsg;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
@@ -51,6 +52,9 @@ public final class HelpView extends StackPane {
     addRow("Page ↑ ↓", PresentMsg.HELP_CLICKER);
     addRow("Tab", PresentMsg.HELP_PICTURE);
     addRow("X S W D O H", PresentMsg.HELP_FAULTS);
+    addRow("B", SpeakerMsg.HELP_BLACK);
+    addRow("N  P", SpeakerMsg.HELP_CHAPTER);
+    addRow("Home  End", SpeakerMsg.HELP_NOTES);
     addRow("← →", ReplayMsg.HELP_STEP);
     addRow("Shift+← →", ReplayMsg.HELP_FIVE);
     addRow("Home  End", ReplayMsg.HELP_ENDS);

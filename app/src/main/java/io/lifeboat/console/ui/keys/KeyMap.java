@@ -37,6 +37,8 @@ final class KeyMap {
       case "l", "L" -> Optional.of(ShellCommand.LASER);
       case "v", "V" -> Optional.of(ShellCommand.AUDIENCE);
       case "r", "R" -> Optional.of(ShellCommand.REPLAY_SLOWLY);
+      case "m", "M" -> Optional.of(ShellCommand.SPEAKER_VIEW);
+      case "f", "F" -> Optional.of(ShellCommand.SWAP_SCREENS);
       case "/" -> Optional.of(ShellCommand.FILTER);
       case "?" -> Optional.of(ShellCommand.HELP);
       default -> Optional.empty();

@@ -4,6 +4,7 @@ import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.KeyNames;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.SpeakerMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,6 +30,9 @@ public enum ShellCommand {
   LASER(UiMsg.CMD_LASER, "L"),
   AUDIENCE(UiMsg.CMD_AUDIENCE, "V"),
   REPLAY_SLOWLY(UiMsg.CMD_REPLAY_SLOWLY, "R"),
+  SPEAKER_VIEW(SpeakerMsg.CMD_VIEW, "M"),
+  SWAP_SCREENS(SpeakerMsg.CMD_SWAP, "F"),
+  SAVE_PICTURE(SpeakerMsg.SAVE_PICTURE, "Ctrl+Shift+S", "Shortcut+Shift+S"),
   FULL_SCREEN(UiMsg.CMD_FULL_SCREEN, "F11", "F11", "Ctrl+Meta+F"),
   LARGER(UiMsg.CMD_LARGER, "Ctrl++"),
   SMALLER(UiMsg.CMD_SMALLER, "Ctrl+-"),

@@ -271,6 +271,12 @@ public final class Presentation {
     return talk != null && isScripted() ? talk.presenter().playbackSpeed() : replay.playbackSpeed();
   }
 
+  /** Whether the audience sees the ring, whose messages move all the time. */
+  public boolean showsRing() {
+    return (pictures.picture() == StagePicture.RING || pictures.picture() == StagePicture.LOG)
+        && Stream.of(title, card, black).noneMatch(Node::isVisible);
+  }
+
   /** Whether the pointer's tail moves. */
   public boolean isPointerMoving() {
     return laser.isVisible();

@@ -96,23 +96,40 @@ public final class StageKeys implements Predicate<KeyEvent> {
     StagePictures pictures = presentation.pictures();
     QuickFault fault = FAULTS.get(character);
     boolean isSwitch = character.matches("[1-9]") && pictures.picture() == StagePicture.TRAFFIC;
-    if (fault == null && !isSwitch && !character.equals(HEAL)) {
-      return false;
-    }
-    if (!presentation.requireFreeStage()) {
-      return true;
-    }
     if (fault != null) {
-      inject(fault, pictures);
-    } else if (isSwitch) {
+      inject(fault);
+    } else if (character.equals(HEAL)) {
+      heal();
+    } else if (!isSwitch) {
+      return false;
+    } else if (presentation.requireFreeStage()) {
       pictures.flipSwitch(Integer.parseInt(character));
-    } else {
-      heal.run();
     }
     return true;
   }
 
-  private void inject(QuickFault fault, StagePictures pictures) {
+  /** The key that injects this fault. */
+  public static String keyOf(QuickFault fault) {
+    return FAULTS.entrySet().stream()
+        .filter(each -> each.getValue() == fault)
+        .map(each -> each.getKey().toUpperCase(Locale.ROOT))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Does what the key for Heal all does. */
+  public void heal() {
+    if (presentation.requireFreeStage()) {
+      heal.run();
+    }
+  }
+
+  /** Does what the key for this fault does. */
+  public void inject(QuickFault fault) {
+    if (!presentation.requireFreeStage()) {
+      return;
+    }
+    StagePictures pictures = presentation.pictures();
     ConsoleState state = display.latest();
     fault
         .command(state, display.faultDurationMsProperty().get())

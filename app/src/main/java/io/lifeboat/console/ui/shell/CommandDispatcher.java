@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.text.SpeakerMsg;
 import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.alarm.AlarmBanner;
@@ -17,13 +18,18 @@ import io.lifeboat.console.ui.keys.ShellCommand;
 import io.lifeboat.console.ui.keys.WindowKeyHandler;
 import io.lifeboat.console.ui.present.Presentation;
 import io.lifeboat.console.ui.present.StageKeys;
+import io.lifeboat.console.ui.speaker.SpeakerWindow;
+import io.lifeboat.console.ui.speaker.StageLink;
 import io.lifeboat.console.ui.status.HealingController;
 import io.lifeboat.console.ui.theme.Appearance;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the window commands that come from keys, buttons and the palette. */
 final class CommandDispatcher {
@@ -31,6 +37,8 @@ final class CommandDispatcher {
       Set.of(ShellCommand.PALETTE, ShellCommand.HELP, ShellCommand.GLOSSARY);
 
   private final Parts parts;
+  private final StageKeys stageKeys;
+  private @Nullable SpeakerWindow speaker;
   private int writes;
 
   /** The targets of a window's commands. */
@@ -49,11 +57,19 @@ final class CommandDispatcher {
       ReplayCoordinator replay,
       Presentation presentation,
       StageMenu stageMenu,
+      PictureSaver pictures,
       WindowRoleController user) {}
 
   /** Listens to the keys of the window. */
   CommandDispatcher(Parts parts) {
     this.parts = parts;
+    stageKeys =
+        new StageKeys(
+            parts.presentation,
+            parts.display,
+            parts.actions::submit,
+            text -> showMessage(parts.i18n.text(text)),
+            () -> run(ShellCommand.HEAL_ALL));
     WindowKeyHandler keys =
         new WindowKeyHandler(
             parts.display,
@@ -62,14 +78,34 @@ final class CommandDispatcher {
             this::run,
             this::injectByKey,
             this::handleEscape,
-            new StageKeys(
-                parts.presentation,
-                parts.display,
-                parts.actions::submit,
-                text -> showMessage(parts.i18n.text(text)),
-                () -> run(ShellCommand.HEAL_ALL)));
+            stageKeys);
     keys.listenTo(parts.scene);
     parts.panels.registry().setOnDetach(keys::listenTo);
+  }
+
+  /** What a speaker's window needs of this one. */
+  StageLink stageLink() {
+    return new StageLink(
+        parts.scene,
+        parts.display,
+        parts.presentation,
+        stageKeys,
+        this::savePicture,
+        parts.i18n,
+        parts.look);
+  }
+
+  void setSpeaker(SpeakerWindow window) {
+    speaker = window;
+  }
+
+  /** Whether the palette lists this command. */
+  boolean offers(ShellCommand command) {
+    return switch (command) {
+      case TOUR -> parts.user.role().canRunDemos();
+      case SPEAKER_VIEW, SWAP_SCREENS -> speaker != null;
+      default -> true;
+    };
   }
 
   void run(ShellCommand command) {
@@ -113,6 +149,9 @@ final class CommandDispatcher {
       case LASER -> parts.presentation.toggleLaser();
       case AUDIENCE -> parts.presentation.askAudience();
       case REPLAY_SLOWLY -> parts.presentation.replayInSlowMotion();
+      case SPEAKER_VIEW -> withSpeaker(SpeakerWindow::toggle);
+      case SWAP_SCREENS -> withSpeaker(this::swapScreens);
+      case SAVE_PICTURE -> savePicture();
       case FULL_SCREEN -> {
         if (parts.scene.getWindow() instanceof Stage stage) {
           stage.setFullScreen(!stage.isFullScreen());
@@ -128,6 +167,34 @@ final class CommandDispatcher {
       case RECORDINGS -> parts.user.openRecordings();
       case TOGGLE_SIDE -> parts.arrangement.toggleSide();
       case TOGGLE_BOTTOM -> parts.arrangement.toggleDock();
+    }
+  }
+
+  private void withSpeaker(Consumer<SpeakerWindow> action) {
+    if (speaker == null) {
+      showMessage(parts.i18n.text(SpeakerMsg.ONLY_IN_TALK));
+    } else {
+      action.accept(speaker);
+    }
+  }
+
+  private void swapScreens(SpeakerWindow window) {
+    if (!window.swap()) {
+      showToSpeaker(parts.i18n.text(SpeakerMsg.ONE_SCREEN));
+    }
+  }
+
+  private void savePicture() {
+    Optional<Window> own = Optional.ofNullable(speaker).flatMap(SpeakerWindow::shown);
+    parts.pictures.save(own.orElse(parts.scene.getWindow()), this::showToSpeaker);
+  }
+
+  /** Keeps a message off the projector, if there is another place for it. */
+  private void showToSpeaker(String text) {
+    if (speaker != null && speaker.shown().isPresent()) {
+      speaker.showMessage(text);
+    } else {
+      showMessage(text);
     }
   }
 

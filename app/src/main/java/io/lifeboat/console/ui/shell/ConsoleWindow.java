@@ -51,6 +51,8 @@ import io.lifeboat.console.ui.replay.LiveReplay;
 import io.lifeboat.console.ui.replay.RecordingOrigin;
 import io.lifeboat.console.ui.replay.RecordingReplay;
 import io.lifeboat.console.ui.replay.RecordingsView;
+import io.lifeboat.console.ui.speaker.SpeakerWindow;
+import io.lifeboat.console.ui.speaker.StageLink;
 import io.lifeboat.console.ui.status.HealingController;
 import io.lifeboat.console.ui.status.StatusBand;
 import io.lifeboat.console.ui.theme.Appearance;
@@ -60,8 +62,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.StackPane;
@@ -184,6 +189,8 @@ public final class ConsoleWindow {
     stageMenu = new StageMenu(display, overlays, i18n, files);
     actions.setOnDataLoss(this::askBeforeDataLoss);
     panels.events().setOnGlossaryLookup(overlays.glossary()::open);
+    List<Node> covers =
+        Stream.concat(overlays.nodes().stream(), presentation.topLayers().stream()).toList();
     commands =
         new CommandDispatcher(
             new CommandDispatcher.Parts(
@@ -201,6 +208,7 @@ public final class ConsoleWindow {
                 replay,
                 presentation,
                 stageMenu,
+                new PictureSaver(root, body, covers, this::drawNow, files, i18n),
                 user));
     frames =
         new FrameLoop(
@@ -215,8 +223,7 @@ public final class ConsoleWindow {
             this::draw);
     root.getChildren().add(body);
     root.getChildren().addAll(presentation.cards());
-    root.getChildren().addAll(overlays.nodes());
-    root.getChildren().addAll(presentation.topLayers());
+    root.getChildren().addAll(covers);
     addLayoutTools();
     display.presentingProperty().addListener((o, was, is) -> panels.overview().requestFocus());
     display.presentingProperty().subscribe(message::setPresenting);
@@ -232,7 +239,7 @@ public final class ConsoleWindow {
         actions,
         display,
         i18n,
-        command -> command != ShellCommand.TOUR || user.role().canRunDemos(),
+        command -> commands.offers(command),
         this::run,
         command -> commands.injectByKey(command),
         healing,
@@ -393,6 +400,25 @@ public final class ConsoleWindow {
             (o, was, is) ->
                 afterwards.accept(
                     Optional.of(talk).filter(Talk::isUnfinished).map(Talk::bookmark)));
+  }
+
+  /**
+   * Like {@link #startDemo}, with a speaker's window, which places the stage too.
+   *
+   * @param connect returns that window, attached to this stage
+   */
+  public void startTalk(
+      Demo demo,
+      Consumer<Optional<Demo>> afterwards,
+      Consumer<Demo> reopen,
+      Function<StageLink, SpeakerWindow> connect) {
+    body.leaveScreenToSpeaker();
+    startDemo(demo, afterwards, reopen);
+    // The speaker's first picture of this stage must have its figures and its caption.
+    drawNow();
+    SpeakerWindow speaker = connect.apply(commands.stageLink());
+    commands.setSpeaker(speaker);
+    display.presentingProperty().addListener((o, was, is) -> speaker.close());
   }
 
   /** Lets the chooser offer a demonstration that was left before its end. */

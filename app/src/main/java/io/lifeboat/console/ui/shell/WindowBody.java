@@ -42,6 +42,8 @@ final class WindowBody extends BorderPane implements PresentationHost {
   private final List<Node> chrome;
   private final Parts parts;
   private @Nullable Node cover;
+  private boolean isPresenting;
+  private boolean takesScreen = true;
 
   /**
    * The parts of a window.
@@ -114,14 +116,33 @@ final class WindowBody extends BorderPane implements PresentationHost {
     }
   }
 
+  /** Leaves only the page and what says which moment it shows. The result undoes that. */
+  Runnable hideTools() {
+    List<Node> shown = Stream.<Node>of(rail, parts.footer).filter(Node::isVisible).toList();
+    shown.forEach(tool -> Labels.setShown(tool, false));
+    arrangement.setPresenting(true);
+    return () -> {
+      shown.forEach(tool -> Labels.setShown(tool, true));
+      arrangement.setPresenting(isPresenting);
+    };
+  }
+
+  /** Stops the stage from filling the screen by itself. */
+  void leaveScreenToSpeaker() {
+    takesScreen = false;
+  }
+
   @Override
   public void setPresenting(boolean on) {
+    isPresenting = on;
     arrangement.setPresenting(on);
     stage.setCenter(page);
     for (Node part : chrome) {
       Labels.setShown(part, !on);
     }
-    if (getScene() != null && getScene().getWindow() instanceof Stage window) {
+    if ((takesScreen || !on)
+        && getScene() != null
+        && getScene().getWindow() instanceof Stage window) {
       window.setFullScreen(on);
     }
   }

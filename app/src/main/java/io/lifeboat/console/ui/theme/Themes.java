@@ -25,7 +25,8 @@ public final class Themes {
           "degradation",
           "drills",
           "classroom",
-          "stage");
+          "stage",
+          "speaker");
 
   private Themes() {}
 
