@@ -300,7 +300,7 @@ public final class ConsoleApplication {
     WindowSelection selection = next.selection();
     boolean tour = next.isUserCluster() && selection == null && classLine == null;
     Demo demo = next.demo();
-    if (demo == null || demo.isAuto()) {
+    if (demo == null || demo.isAuto() || (speaker != null && speaker.isClosed())) {
       closeSpeaker();
     } else if (speaker != null) {
       console.choices().keepPlace();

@@ -97,6 +97,10 @@ class SavePictureTest extends GuiTest {
 
     assertThat(leaderRoundness(image)).isBetween(0.85, 1.15);
     assertThat(image.getRGB(1900, 1070)).as("the caption's bar").isEqualTo(image.getRGB(20, 1070));
+    assertThat(IntStream.range(1020, 1070).map(y -> image.getRGB(60, y)).distinct())
+        .as("no line of keys")
+        .hasSize(1);
+    assertThat(onFx(() -> find("caption-line").getOpacity())).isEqualTo(1);
     assertThat(isThere("black-stage")).isTrue();
     for (String picture : List.of("stage-replicas", "stage-traffic")) {
       press(KeyCode.TAB);

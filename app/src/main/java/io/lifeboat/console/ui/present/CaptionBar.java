@@ -11,6 +11,7 @@ import javafx.scene.text.TextBoundsType;
 /** One caption in large type, and a small line below it. Its height never changes. */
 final class CaptionBar extends VBox {
   private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
+  private static final PseudoClass KEYS = PseudoClass.getPseudoClass("keys");
 
   /** The size of a caption relative to the small line, as in the style sheet. */
   private static final double FULL_SIZE = 1.6;
@@ -39,6 +40,11 @@ final class CaptionBar extends VBox {
   void show(String caption, String small) {
     title.setText(caption);
     line.setText(small);
+  }
+
+  /** Marks a small line that only lists keys, which a saved picture leaves out. */
+  void setListsKeys(boolean on) {
+    line.pseudoClassStateChanged(KEYS, on);
   }
 
   private void fitText() {

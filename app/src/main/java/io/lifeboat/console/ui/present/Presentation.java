@@ -305,6 +305,8 @@ public final class Presentation {
     pictures.setInteractive(scripted == null);
     pictures.show(shown);
     ClusterEvent held = events.pinnedEvent();
+    caption.setListsKeys(
+        scripted == null && held == null && !replay.isRunning() && !display.frozenProperty().get());
     if (scripted != null) {
       caption.show(
           scripted.phase() == Talk.Phase.SCRIPT

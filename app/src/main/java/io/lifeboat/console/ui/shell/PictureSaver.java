@@ -15,6 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import javafx.css.PseudoClass;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -31,6 +32,7 @@ final class PictureSaver {
   /** A new size changes style classes, those change sizes, and canvases are drawn after that. */
   private static final int PASSES = 3;
 
+  private static final PseudoClass SAVED = PseudoClass.getPseudoClass("saved");
   private static final DateTimeFormatter NAME =
       DateTimeFormatter.ofPattern("'lifeboat-'yyyyMMdd-HHmmss", Locale.ROOT);
 
@@ -95,6 +97,7 @@ final class PictureSaver {
     Node focused = scene.getFocusOwner();
     // Hiding a layer would close it.
     covers.forEach(cover -> cover.setOpacity(0));
+    body.pseudoClassStateChanged(SAVED, true);
     Runnable showTools = body.hideTools();
     try {
       layOut(WIDTH, HEIGHT);
@@ -107,6 +110,7 @@ final class PictureSaver {
       return pixels;
     } finally {
       covers.forEach(cover -> cover.setOpacity(1));
+      body.pseudoClassStateChanged(SAVED, false);
       root.resize(scene.getWidth(), scene.getHeight());
       root.layout();
       showTools.run();

@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * stage's content, so each new stage is attached to the same window.
  */
 public final class SpeakerWindow {
+  /** Often enough for a clock. Wording the sheet in every frame would waste processor time. */
+  private static final long SHEET_NANOS = 280_000_000L;
+
   /** The view fills a window of this size with text of the normal size. */
   private static final double WIDTH = 1060;
 
@@ -54,6 +57,7 @@ public final class SpeakerWindow {
   private boolean showsView;
   private boolean isSwapped;
   private boolean isClosed;
+  private long sheetNanos;
   private @Nullable Moment moment;
   private @Nullable Style style;
 
@@ -81,6 +85,8 @@ public final class SpeakerWindow {
       each.addEventFilter(KeyEvent.KEY_PRESSED, inputListener);
       each.addEventFilter(MouseEvent.MOUSE_RELEASED, inputListener);
     }
+    window.setMinWidth(800);
+    window.setMinHeight(480);
     window.getIcons().setAll(stage.getIcons());
     window.setOnCloseRequest(
         e -> {
@@ -166,6 +172,10 @@ public final class SpeakerWindow {
     hide();
   }
 
+  public boolean isClosed() {
+    return isClosed;
+  }
+
   /** Closes the view, and puts the stage's window back where it was before the talk. */
   public void closeAndRestore() {
     close();
@@ -187,13 +197,16 @@ public final class SpeakerWindow {
     if (window.isIconified()) {
       return;
     }
-    show(now);
+    if (now - sheetNanos >= SHEET_NANOS) {
+      show(now);
+    }
     if (pace.isDue(now, link.presentation().showsRing())) {
       view.showStage();
     }
   }
 
   private void show(long now) {
+    sheetNanos = now;
     restyle();
     window.setTitle(link.i18n().text(SpeakerMsg.WINDOW_TITLE));
     Presentation presentation = link.presentation();
