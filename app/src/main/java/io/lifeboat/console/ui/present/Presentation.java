@@ -271,6 +271,12 @@ public final class Presentation {
     return talk != null && isScripted() ? talk.presenter().playbackSpeed() : replay.playbackSpeed();
   }
 
+  /** Whether the audience sees the ring, whose messages move all the time. */
+  public boolean showsRing() {
+    return (pictures.picture() == StagePicture.RING || pictures.picture() == StagePicture.LOG)
+        && Stream.of(title, card, black).noneMatch(Node::isVisible);
+  }
+
   /** Whether the pointer's tail moves. */
   public boolean isPointerMoving() {
     return laser.isVisible();
@@ -299,6 +305,8 @@ public final class Presentation {
     pictures.setInteractive(scripted == null);
     pictures.show(shown);
     ClusterEvent held = events.pinnedEvent();
+    caption.setListsKeys(
+        scripted == null && held == null && !replay.isRunning() && !display.frozenProperty().get());
     if (scripted != null) {
       caption.show(
           scripted.phase() == Talk.Phase.SCRIPT
