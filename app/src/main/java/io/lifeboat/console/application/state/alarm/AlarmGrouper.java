@@ -75,7 +75,10 @@ final class AlarmGrouper {
         all.history());
   }
 
-  /** How many of the recently raised alarms were no consequence of another one. */
+  /**
+   * How many of the recently raised alarms were no consequence of another one. Those that <em>Heal
+   * all</em> has closed belong to an earlier experiment, and do not add to the present one.
+   */
   private int recentCauseCount() {
     List<Span> raised = new ArrayList<>();
     Map<AlarmKey, Integer> open = new HashMap<>();
@@ -92,12 +95,21 @@ final class AlarmGrouper {
       }
     }
     AlarmCauses causes = new AlarmCauses(false);
-    long consequences =
+    long healedMicros =
+        all.history().stream()
+            .filter(each -> each.reason() == AlarmTransition.Reason.DISMISSED)
+            .mapToLong(AlarmTransition::atMicros)
+            .max()
+            .orElse(Long.MIN_VALUE);
+    long uncounted =
         raised.stream()
             .skip(Math.max(0, raised.size() - all.recent()))
-            .filter(span -> raised.stream().anyMatch(other -> causes.isCause(other, span)))
+            .filter(
+                span ->
+                    span.clearedMicros() <= healedMicros
+                        || raised.stream().anyMatch(other -> causes.isCause(other, span)))
             .count();
-    return all.recent() - (int) consequences;
+    return all.recent() - (int) uncounted;
   }
 
   private static boolean isActive(AlarmLine line) {

@@ -2,6 +2,9 @@ package io.lifeboat.console.application.state.alarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.LogbookCommand.ActOnAlarm;
+import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.DigestGroup;
@@ -378,6 +381,36 @@ class CausesAndAlarmsTest {
         after(facts, 0).next(new AlarmAction.AcknowledgeAll(), later).state();
     assertThat(acknowledged.alarms().active()).isEmpty();
     assertThat(acknowledged.visibleAlarms().flood()).as("with an empty list").isFalse();
+  }
+
+  @Test
+  void experimentsThatHealAllHasEndedDoNotAddUpToFlood() {
+    Facts facts = Facts.healthy(5);
+    killAndRestart(facts, 6);
+    facts.add(
+        new Fact.CommandRequested(
+            new CommandId("c1"), new ActOnAlarm("node-down/n5", AlarmAct.DISMISS, 0)));
+    killAndRestart(facts, 6);
+    ConsoleState state = after(facts, 0).state();
+    assertThat(state.alarms().recent()).as("raised").isEqualTo(12);
+    assertThat(state.visibleAlarms().flood()).isFalse();
+
+    killAndRestart(facts, 5);
+    AlarmsView visible = after(facts, 0).state().visibleAlarms();
+    assertThat(visible.flood()).as("eleven since Heal all").isTrue();
+    assertThat(visible.recent()).isEqualTo(11);
+  }
+
+  private static void killAndRestart(Facts facts, int times) {
+    for (int i = 0; i < times; i++) {
+      facts
+          .pause(12_000)
+          .killed(5)
+          .pause(12_000)
+          .add(new Fact.NodeStarting(NodeId.of(5)))
+          .add(new Fact.NodeStarted(NodeId.of(5), 1, 10))
+          .pause(1_000);
+    }
   }
 
   @Test
