@@ -1,5 +1,6 @@
 package io.lifeboat.console.bootstrap;
 
+import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.datadir.DataDirectory;
@@ -103,7 +104,9 @@ final class SessionManager {
   }
 
   private Session ofUserCluster() {
-    return Session.of(beginning.clusters().apply(own), recordings);
+    Cluster cluster = beginning.clusters().apply(own);
+    SampleKeys.writeOnStart(cluster);
+    return Session.of(cluster, recordings);
   }
 
   /** Replaces a session with a drill, an exercise or a demonstration. */

@@ -13,9 +13,11 @@ import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
 import io.lifeboat.cluster.command.OperatorCommand.ClientRead;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
@@ -96,6 +98,30 @@ class SessionManagerTest {
 
   private Session exerciseAfter(Session current) throws Exception {
     return start(sessions.replace(current, () -> sessions.ofExercise(null, 1)));
+  }
+
+  private static List<String> sampledKeys(Session session) {
+    Fact.ValuesSampled values = session.store().latest().detection().replicas().values();
+    return values == null ? List.of() : values.keys().stream().map(KeySample::key).toList();
+  }
+
+  @Test
+  void onlyOwnSessionStartsWithSampleKeys() throws Exception {
+    await(() -> sampledKeys(own).containsAll(List.of("price", "stock", "currency")));
+    assertThat(ask(new ClientRead("price")).detail()).startsWith("100");
+
+    try (Session exercise = exerciseAfter(own)) {
+      await(() -> !sampledKeys(exercise).isEmpty());
+      assertThat(sampledKeys(exercise)).allMatch(Fact.KeysDeleted::isLoadKey);
+    }
+  }
+
+  @Test
+  void keptIdleAndExternalClustersGetNoSampleKeys(@TempDir Path data) {
+    ClusterConfig config = own.visibleCluster().config();
+    assertThat(SampleKeys.suit(config.withDataDirectory(data))).isFalse();
+    assertThat(SampleKeys.suit(config.withWorkload(HEAVY.withEnabled(false)))).isFalse();
+    assertThat(SampleKeys.suit(config.withEngine(EngineKind.ETCD))).isFalse();
   }
 
   @Test

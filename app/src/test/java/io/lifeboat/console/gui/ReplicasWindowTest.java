@@ -16,10 +16,12 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.theme.Theme;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,6 +108,60 @@ class ReplicasWindowTest extends GuiTest {
     await("the right value", () -> row("value-n%d-0").stream().allMatch("100"::equals));
     await("no difference", () -> state().detection().difference() == null);
     shot("replicas-repaired");
+  }
+
+  @Test
+  void wrongValueIsTheLargestTextInTheConsoleAndOnTheStage() throws Exception {
+    give(new OperatorCommand.ClientWrite("currency", "EUR"));
+    give(new OperatorCommand.ClientWrite("stock", "25"));
+    choose("break-victim", 4);
+    click("break-change-value");
+    awaitText("verdict-n4", "differs");
+    awaitText("value-n4-0", "900");
+    assertWrongValueIsLargest("replica-view");
+
+    press(KeyCode.SHORTCUT, KeyCode.P);
+    await("the stage", () -> isThere("stage-figures"));
+    press(KeyCode.TAB);
+    await("the replicas", () -> isThere("stage-replicas"));
+    assertWrongValueIsLargest("stage-replicas");
+  }
+
+  private void assertWrongValueIsLargest(String table) throws Exception {
+    for (int width : List.of(1_000, 1_280, 1_920)) {
+      size(width, width == 1_920 ? 1_080 : width == 1_280 ? 640 : 700);
+      for (Language language : List.of(Language.CHINESE, Language.ENGLISH)) {
+        language(language);
+        theme(language == Language.CHINESE ? Theme.DARK : Theme.LIGHT);
+        awaitFrames();
+        awaitFrames();
+        shot(table + "-" + width + "-" + language);
+        List<Label> bySize =
+            onFx(
+                () ->
+                    Clipping.shownIn(find(table))
+                        .filter(Label.class::isInstance)
+                        .map(Label.class::cast)
+                        .sorted(Comparator.comparingDouble(label -> label.getFont().getSize()))
+                        .toList());
+        assertThat(bySize.getLast().getText()).as(table + " at " + width).isEqualTo("900");
+        assertThat(bySize.getLast().getFont().getSize())
+            .isGreaterThan(bySize.get(bySize.size() - 2).getFont().getSize());
+        assertThat(bySize).noneMatch(label -> label.getText().startsWith("run-"));
+      }
+    }
+  }
+
+  @Test
+  void loadKeysUnfoldByKeyboard() throws Exception {
+    give(new OperatorCommand.ClientWrite("stock", "25"));
+    await("one row", () -> textOf("key-0").equals("stock") && !isThere("key-1"));
+    focus("fold-load-keys");
+    press(KeyCode.SPACE);
+    await("the load", () -> isThere("key-1") && textOf("key-1").startsWith("run-"));
+    shot("replicas-unfolded");
+    press(KeyCode.SPACE);
+    await("one row again", () -> !isThere("key-1"));
   }
 
   @Test

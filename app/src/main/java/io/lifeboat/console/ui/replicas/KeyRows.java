@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * The rows of the table: each replica's own value for the same keys.
  *
  * @param footer what is left out, or null
+ * @param isFoldable whether the load's keys can be folded away or brought back
  */
-record KeyRows(List<Row> rows, @Nullable Text footer) {
+record KeyRows(List<Row> rows, @Nullable Text footer, boolean isFoldable) {
   static final int MAX_ROWS = 8;
 
   /** The load pads its numbers with dots. */
@@ -37,27 +38,45 @@ record KeyRows(List<Row> rows, @Nullable Text footer) {
     boolean differs() {
       return cells.stream().anyMatch(cell -> cell.tone == Tone.WRONG);
     }
+
+    private boolean isQuietLoad() {
+      return isOfLoad(key) && !differs();
+    }
   }
 
-  static KeyRows of(ConsoleState state, List<ColumnHead> columns, String search) {
+  /**
+   * Chooses the rows. The load's keys are folded away unless they differ, are searched for, or are
+   * all there is.
+   */
+  static KeyRows of(
+      ConsoleState state, List<ColumnHead> columns, String search, boolean showsLoad) {
     Fact.ValuesSampled sample = state.detection().replicas().values();
     if (sample == null || sample.current().size() + sample.behind().size() == 0) {
-      return new KeyRows(List.of(), Text.of(ReplicasMsg.NO_VALUES));
+      return new KeyRows(List.of(), Text.of(ReplicasMsg.NO_VALUES), false);
     }
     // A trainee sees a wrong value only when the cluster has noticed one.
     boolean hidesDifferences =
         state.ledger().hidden() && columns.stream().noneMatch(KeyRows::isInDoubt);
-    List<Row> rows =
+    List<Row> all =
         sample.keys().stream()
             .filter(key -> key.key().startsWith(search) || key.key().contains("/" + search))
             .map(key -> row(state, sample, columns, key))
             .filter(row -> !hidesDifferences || !row.differs())
             .sorted(
                 Comparator.comparing((Row row) -> !row.differs())
-                    .thenComparing(row -> !row.key.equals(search)))
+                    .thenComparing(row -> !row.key.equals(search))
+                    .thenComparing(row -> isOfLoad(row.key)))
+            .toList();
+    boolean isFoldable =
+        search.isEmpty()
+            && all.stream().anyMatch(row -> !isOfLoad(row.key))
+            && all.stream().anyMatch(Row::isQuietLoad);
+    List<Row> rows =
+        all.stream()
+            .filter(row -> showsLoad || !isFoldable || !row.isQuietLoad())
             .limit(MAX_ROWS)
             .toList();
-    return new KeyRows(rows, footer(sample, search, rows.size()));
+    return new KeyRows(rows, footer(sample, search, rows.size()), isFoldable);
   }
 
   private static @Nullable Text footer(Fact.ValuesSampled sample, String search, int shown) {
@@ -153,7 +172,7 @@ record KeyRows(List<Row> rows, @Nullable Text footer) {
             .filter(own -> key.values().stream().anyMatch(other -> other.version() > own.version()))
             .isPresent();
     return isWrong
-        ? new Cell(Text.of(ReplicasMsg.VALUE_DIFFERS, text), Tone.WRONG)
+        ? new Cell(text, Tone.WRONG)
         : new Cell(
             isOlder && !isCurrent ? Text.of(ReplicasMsg.VALUE_OLDER, text) : text,
             isCurrent ? Tone.PLAIN : Tone.FAINT);

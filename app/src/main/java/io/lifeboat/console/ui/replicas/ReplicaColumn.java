@@ -32,6 +32,10 @@ final class ReplicaColumn extends Card {
   static final PseudoClass TROUBLE = PseudoClass.getPseudoClass("trouble");
   static final PseudoClass FAINT = PseudoClass.getPseudoClass("faint");
   private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
+  private static final PseudoClass BRIEF = PseudoClass.getPseudoClass("brief");
+
+  /** A wrong value of this length fits its column in the largest type. */
+  private static final int MAX_BRIEF_VALUE = 5;
 
   /** A longer value is set in two lines of smaller type, and has a tooltip. */
   private static final int MAX_SHORT_VALUE = 12;
@@ -46,7 +50,7 @@ final class ReplicaColumn extends Card {
   private final Label checksum = Labels.plain("replica-checksum");
   private final Label files = Labels.plain("replica-files");
   private final ActionButton mend;
-  private final List<Label> cells = new ArrayList<>();
+  private final List<ValueCell> cells = new ArrayList<>();
   private Supplier<ActionItem> action;
 
   ReplicaColumn(NodeId node, int rows, Actions actions, I18n i18n) {
@@ -69,7 +73,7 @@ final class ReplicaColumn extends Card {
         .addAll(
             title, row("checksum-row", checksum), row("files-row", files), row("action-row", mend));
     for (int i = 0; i < rows; i++) {
-      cells.add(cell("value-" + node + "-" + i));
+      cells.add(new ValueCell("value-" + node + "-" + i));
     }
     getChildren().addAll(cells);
   }
@@ -78,14 +82,6 @@ final class ReplicaColumn extends Card {
     HBox row = new HBox(content);
     row.getStyleClass().addAll("replica-row", style);
     return row;
-  }
-
-  /** Every column has all cells, visible or not, so that they share the free height alike. */
-  static Label cell(String id) {
-    Label cell = Labels.plain("value-cell");
-    cell.setId(id);
-    setVgrow(cell, Priority.ALWAYS);
-    return cell;
   }
 
   NodeId node() {
@@ -132,9 +128,10 @@ final class ReplicaColumn extends Card {
 
   void showValues(List<KeyRows.Row> rows, int column) {
     for (int i = 0; i < cells.size(); i++) {
-      Label label = cells.get(i);
-      label.setVisible(i < rows.size());
+      Label label = cells.get(i).label();
+      Labels.setShown(cells.get(i), i < rows.size());
       if (i < rows.size()) {
+        cells.get(i).setRowDiffers(rows.get(i).differs());
         KeyRows.Cell cell = rows.get(i).cells().get(column);
         String value = i18n.text(cell.text());
         boolean isLong = cell.tone() != KeyRows.Tone.FAINT && value.length() > MAX_SHORT_VALUE;
@@ -143,8 +140,11 @@ final class ReplicaColumn extends Card {
         }
         label.setText(value);
         label.pseudoClassStateChanged(LONG, isLong);
-        label.setAccessibleText(i18n.text(ReplicasMsg.CELL, rows.get(i).key(), node, cell.text()));
-        label.pseudoClassStateChanged(TROUBLE, cell.tone() == KeyRows.Tone.WRONG);
+        label.pseudoClassStateChanged(BRIEF, value.length() <= MAX_BRIEF_VALUE);
+        boolean isWrong = cell.tone() == KeyRows.Tone.WRONG;
+        Text spoken = isWrong ? Text.of(ReplicasMsg.VALUE_DIFFERS, cell.text()) : cell.text();
+        label.setAccessibleText(i18n.text(ReplicasMsg.CELL, rows.get(i).key(), node, spoken));
+        label.pseudoClassStateChanged(TROUBLE, isWrong);
         label.pseudoClassStateChanged(FAINT, cell.tone() == KeyRows.Tone.FAINT);
       }
     }

@@ -10,6 +10,7 @@ import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Boxes;
+import io.lifeboat.console.ui.control.Buttons;
 import io.lifeboat.console.ui.control.Inputs;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
@@ -38,8 +40,10 @@ final class ReplicaTable extends VBox {
   private final Label position = Labels.wrapping("caption");
   private final TextField search = new TextField();
   private final ActionButton compare;
-  private final List<Label> keys = new ArrayList<>();
+  private final List<ValueCell> keys = new ArrayList<>();
   private final Label footer = Labels.plain("muted");
+  private final Button fold;
+  private boolean showsLoad;
   private List<ReplicaColumn> columns = List.of();
   private @Nullable KeyRows shownRows;
 
@@ -64,14 +68,22 @@ final class ReplicaTable extends VBox {
             ReplicaColumn.row("files-row", Labels.bound(i18n.bind(ReplicasMsg.FILES), "kit-title")),
             ReplicaColumn.row("action-row", search));
     for (int i = 0; i < rows; i++) {
-      Label key = ReplicaColumn.cell("key-" + i);
-      key.setOnMouseClicked(e -> onKeyClicked.accept(key.getText()));
+      ValueCell key = new ValueCell("key-" + i);
+      key.label().setOnMouseClicked(e -> onKeyClicked.accept(key.label().getText()));
       keys.add(key);
     }
     names.getChildren().addAll(keys);
     footer.setId("more-keys");
+    fold =
+        Buttons.of(
+            "fold-load-keys",
+            () -> {
+              showsLoad = !showsLoad;
+              redraw.run();
+            },
+            "small");
     setVgrow(table, Priority.ALWAYS);
-    getChildren().addAll(table, footer);
+    getChildren().addAll(table, Boxes.row("replica-footer", footer, fold));
     i18n.languageProperty().subscribe(language -> shownRows = null);
   }
 
@@ -94,7 +106,9 @@ final class ReplicaTable extends VBox {
     for (int i = 0; i < heads.size(); i++) {
       columns.get(i).show(heads.get(i));
     }
-    KeyRows rows = KeyRows.of(state, heads, search.getText().strip());
+    KeyRows rows = KeyRows.of(state, heads, search.getText().strip(), showsLoad);
+    Labels.setShown(fold, rows.isFoldable());
+    fold.setText(i18n.text(showsLoad ? ReplicasMsg.HIDE_LOAD : ReplicasMsg.SHOW_LOAD));
     if (!rows.equals(shownRows)) {
       shownRows = rows;
       showRows(rows.rows(), rows.footer());
@@ -103,12 +117,14 @@ final class ReplicaTable extends VBox {
 
   private void showRows(List<KeyRows.Row> rows, @Nullable Text leftOut) {
     for (int i = 0; i < keys.size(); i++) {
-      keys.get(i).setVisible(i < rows.size());
+      Labels.setShown(keys.get(i), i < rows.size());
       if (i < rows.size()) {
-        keys.get(i).setText(KeyRows.verbatim(rows.get(i).key()));
-        keys.get(i).pseudoClassStateChanged(ReplicaColumn.TROUBLE, rows.get(i).differs());
-        keys.get(i)
-            .pseudoClassStateChanged(ReplicaColumn.FAINT, KeyRows.isOfLoad(rows.get(i).key()));
+        KeyRows.Row row = rows.get(i);
+        keys.get(i).setRowDiffers(row.differs());
+        Label name = keys.get(i).label();
+        name.setText(KeyRows.verbatim(row.key()));
+        name.pseudoClassStateChanged(ReplicaColumn.TROUBLE, row.differs());
+        name.pseudoClassStateChanged(ReplicaColumn.FAINT, KeyRows.isOfLoad(row.key()));
       }
     }
     for (int i = 0; i < columns.size(); i++) {

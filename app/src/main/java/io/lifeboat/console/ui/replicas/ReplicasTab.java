@@ -30,6 +30,7 @@ public final class ReplicasTab extends BorderPane {
     table = new ReplicaTable(KeyRows.MAX_ROWS, actions, i18n, redraw, tryIt::setKey);
     breakIt = new BreakCard(display, actions, i18n);
     ScrollPane scroll = LiveScrollPane.fitted(table);
+    scroll.setId("replica-view");
     scroll.setFitToHeight(true);
     HBox cards = Boxes.row("replica-cards", tryIt, breakIt);
     cards.getChildren().forEach(card -> HBox.setHgrow(card, Priority.ALWAYS));

@@ -44,7 +44,11 @@ class KeyRowsTest {
   }
 
   private static List<String> rows(ConsoleState state) {
-    return KeyRows.of(state, ColumnHead.all(state), "").rows().stream()
+    return rows(state, "", false);
+  }
+
+  private static List<String> rows(ConsoleState state, String search, boolean showsLoad) {
+    return KeyRows.of(state, ColumnHead.all(state), search, showsLoad).rows().stream()
         .map(row -> row.key() + " " + row.cells().stream().map(KeyRows.Cell::tone).toList())
         .toList();
   }
@@ -71,6 +75,37 @@ class KeyRowsTest {
 
     facts.digest(1, 20, "a").digest(2, 20, "a").digest(3, 20, "b");
     assertThat(rows(ofTrainee())).startsWith("price [PLAIN, PLAIN, WRONG]");
+  }
+
+  private ConsoleState holding(KeySample... keys) {
+    facts.add(
+        new Fact.ValuesSampled(20, List.of(N1, N2, N3), List.of(), keys.length, "", List.of(keys)));
+    return facts.state();
+  }
+
+  private static KeySample intact(String key) {
+    return new KeySample(key, List.of(new KeySample.Held("7", 3, List.of(N1, N2, N3))));
+  }
+
+  @Test
+  void loadKeysAreFoldedUnlessTheyDifferOrAreAskedFor() {
+    KeySample damaged =
+        new KeySample(
+            "run-abc/k1",
+            List.of(
+                new KeySample.Held("7", 3, List.of(N1, N2)),
+                new KeySample.Held("9", 3, List.of(N3))));
+    ConsoleState state = holding(intact("run-abc/k0"), damaged, intact("stock"));
+
+    assertThat(rows(state))
+        .containsExactly("run-abc/k1 [PLAIN, PLAIN, WRONG]", "stock [PLAIN, PLAIN, PLAIN]");
+    assertThat(rows(state, "", true)).hasSize(3).endsWith("run-abc/k0 [PLAIN, PLAIN, PLAIN]");
+    assertThat(rows(state, "k0", false)).containsExactly("run-abc/k0 [PLAIN, PLAIN, PLAIN]");
+  }
+
+  @Test
+  void loadKeysAreShownIfThereAreNoOthers() {
+    assertThat(rows(holding(intact("run-abc/k0")))).hasSize(1);
   }
 
   @Test
