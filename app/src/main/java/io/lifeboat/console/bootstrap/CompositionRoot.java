@@ -312,6 +312,7 @@ public final class CompositionRoot {
       return;
     }
     Preferences after = choices.capture(stage, before);
+    window.abandonTour();
     desk.saveDraft();
     if (live != null) {
       live.close();

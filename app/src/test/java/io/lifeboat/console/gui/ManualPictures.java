@@ -139,10 +139,11 @@ class ManualPictures extends GuiTest {
     take("alarms");
     press(KeyCode.ESCAPE);
     heal();
+    click("show-degradation");
+    click("tolerance-low");
     click("show-cluster");
     click("quick-overload");
     click("show-degradation");
-    click("tolerance-low");
     letRun(20);
     click("tolerance-medium");
     letRun(20);

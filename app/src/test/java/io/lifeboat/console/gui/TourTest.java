@@ -2,23 +2,47 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.training.demo.SampleDemo;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first steps, as somebody takes them who has never seen the console. */
 class TourTest extends GuiTest {
   private static final NodeId N1 = NodeId.of(1);
 
+  private static final List<String> RING = List.of("overview", "fault-strip", "replay-slowly");
+  private static final List<String> REPLICAS = List.of("replica-view", "break-it");
+  private static final List<String> TRAFFIC =
+      List.of(
+          "flow",
+          "critical-served",
+          "critical-latency",
+          "last-minute",
+          "tolerance-title",
+          "tolerance-choice");
+
   private ScriptedCluster cluster;
+
+  /** Whether each step is looked at in every size and language. */
+  private boolean inspects;
 
   private void firstStart(int width, int height) throws Exception {
     firstStart = true;
@@ -47,71 +71,201 @@ class TourTest extends GuiTest {
         .isTrue();
   }
 
-  @Test
-  @Timeout(300)
-  void showsThreeMechanismsByUsersOwnClicks() throws Exception {
+  private void openRealCluster() throws Exception {
     firstStart = true;
-    open(new EmbeddedCluster(SampleDemo.failover().cluster().apply(7)), 1280, 700);
+    ClusterConfig config =
+        ClusterConfig.defaults(7)
+            .withTolerance(ToleranceLevel.MEDIUM)
+            .withPolicy(
+                BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA));
+    open(new EmbeddedCluster(config), 1280, 640);
     await("the first writes", () -> textOf("status-writes").endsWith(" 0 lost"));
-    reach(1, "three ways");
+  }
+
+  @Test
+  @Timeout(400)
+  void showsThreeMechanismsByUsersOwnClicks() throws Exception {
+    inspects = true;
+    openRealCluster();
+    takeTour();
+
+    assertThat(isThere("tour-callout")).isFalse();
+    assertThat(onFx(() -> console().window().hasSeenTour())).isTrue();
+    assertThat(state().degradation().tolerance()).isEqualTo(ToleranceLevel.MEDIUM);
+  }
+
+  private void takeTour() throws Exception {
+    reach(1, "three ways", RING);
     double nextX = onFx(this::rightEdgeOfNext);
     click("tour-next");
-    reach(2, "Damage data");
+    reach(2, "Damage data", RING);
     assertThat(onFx(this::rightEdgeOfNext))
         .as("Back does not take the place of Next")
         .isEqualTo(nextX);
     click("quick-damage-data");
-    reach(3, "has found the damage");
-    String repair =
-        "mend-" + Objects.requireNonNull(state().detection().replicas().damage()).damage().node();
-    await("the button", () -> isThere(repair) && !find(repair).isDisabled());
-    click(repair);
-    reach(4, "the right data again");
+    reach(3, "has found the damage", REPLICAS);
+    clickRepair();
+    reach(4, "the right data again", REPLICAS);
     click("tour-next");
-    reach(5, "Kill leader");
+    reach(5, "Kill leader", RING);
     click("quick-kill-leader");
-    reach(6, "3 of 5");
+    reach(6, "3 of 5", RING);
     click("tour-next");
-    reach(7, "Heal all");
+    reach(7, "Replay slowly", RING);
+    click("replay-slowly");
+    await("the replay", () -> step().startsWith("8 of"));
+    press(KeyCode.ESCAPE);
+    await("the present", () -> !textOf("status-state").startsWith("Down"));
+    click("replay-slowly");
+    reach(8, "asks for votes", RING);
+    click("tour-next");
+    reach(9, "Heal all", RING);
     click("heal-all");
-    reach(8, "Overload");
-    await("the button", () -> !find("quick-overload").isDisabled());
+    reach(10, "turns the policy off", TRAFFIC);
+    click("tolerance-low");
+    reach(11, "Overload", RING);
     click("quick-overload");
-    reach(9, "given up");
-    assertThat(onFx(() -> isThere("traffic"))).isTrue();
+    reach(12, "critical requests time out", TRAFFIC);
+    assertThat(state().degradation().tolerance()).isEqualTo(ToleranceLevel.LOW);
+    click("tolerance-medium");
+    reach(13, "critical requests are served", TRAFFIC);
     click("heal-all");
-    reach(10, "That was the tour");
+    reach(14, "That was the tour", List.of("flow"));
     click("tour-next");
+  }
 
-    assertThat(isThere("tour-callout")).isFalse();
-    assertThat(onFx(() -> console().window().hasSeenTour())).isTrue();
+  private void clickRepair() {
+    click(
+        "mend-" + Objects.requireNonNull(state().detection().replicas().damage()).damage().node());
+  }
+
+  /** Follows docs/start.md right after the tour, and lets each fault raise its alarms. */
+  @Test
+  @Tag("slow")
+  @Timeout(600)
+  void tourAndManualsWalkRaiseNoAlarmFlood() throws Exception {
+    openRealCluster();
+    takeTour();
+    await("normal", () -> textOf("headline").contains("Back to normal"));
+
+    click("show-cluster");
+    click("quick-damage-data");
+    awaitAlarm("replica-differs");
+    clickRepair();
+    await("the repair", () -> textOf("step-repaired").startsWith("after"));
+    click("show-cluster");
+    click("quick-kill-leader");
+    awaitAlarm("node-down");
+    heal();
+    click("quick-split-network");
+    awaitAlarm("replica-lagging");
+    heal();
+    click("show-degradation");
+    click("tolerance-low");
+    click("show-cluster");
+    click("quick-overload");
+    click("show-degradation");
+    awaitAlarm("requests-failing");
+    click("tolerance-medium");
+    awaitAlarm("degraded");
+    heal();
+
+    assertThat(state().alarms().flood()).as("if every alarm counted").isTrue();
+  }
+
+  private void awaitAlarm(String kind) {
+    await(
+        kind,
+        () ->
+            state().alarms().active().stream()
+                .anyMatch(
+                    line -> line.key().kind().id().equals(kind) && line.clearedMicros() == null));
+    assertThat(state().visibleAlarms().flood()).as("a flood at " + kind).isFalse();
+  }
+
+  private void heal() {
+    click("heal-all");
+    await("normal", () -> textOf("headline").contains("Back to normal"));
+    assertThat(state().visibleAlarms().flood()).isFalse();
   }
 
   private double rightEdgeOfNext() {
-    return find("tour-next").localToScene(find("tour-next").getLayoutBounds()).getMaxX();
+    return boundsOf("tour-next").getMaxX();
   }
 
-  private void reach(int number, String words) throws Exception {
+  private Bounds boundsOf(String id) {
+    return find(id).localToScene(find(id).getLayoutBounds());
+  }
+
+  private void reach(int number, String words, List<String> explained) throws Exception {
     await(
         "step " + number,
         () -> step().startsWith(number + " of") && textOf("tour-words").contains(words));
+    assertThat(state().visibleAlarms().flood()).as("a flood in step " + number).isFalse();
+    if (inspects) {
+      inspect(number, 1440, 900, explained);
+      inspect(number, 1280, 640, explained);
+    }
+  }
+
+  private void inspect(int number, int width, int height, List<String> explained) throws Exception {
+    size(width, height);
     for (Language language : List.of(Language.CHINESE, Language.ENGLISH)) {
       language(language);
-      calloutIsWhole("step " + number + " in " + language);
+      String where = number + "-" + width + "-" + language;
+      // The card finds its place after the page has found its own.
+      awaitFrames();
+      calloutIsWhole(where);
+      shot("tour-" + where);
+      assertThat(onFx(() -> covered(explained))).as("covered in " + where).isEmpty();
     }
-    shot("tour-" + number);
+  }
+
+  private List<String> covered(List<String> explained) {
+    return Stream.concat(Stream.of("status-band"), explained.stream())
+        .filter(id -> !isThere(id) || boundsOf(id).intersects(boundsOf("tour-callout")))
+        .toList();
   }
 
   @Test
   void eachMechanismCanBeSkipped() throws Exception {
     firstStart(1440, 900);
 
-    for (int number : List.of(2, 5, 8, 10)) {
+    skipToDegradation();
+    click("tour-skip-part");
+    await("the last step", () -> step().startsWith("14 of"));
+
+    assertThat(cluster.asked()).isEmpty();
+  }
+
+  private void skipToDegradation() {
+    for (int number : List.of(2, 5, 10)) {
       click(number == 2 ? "tour-next" : "tour-skip-part");
       await("step " + number, () -> step().startsWith(number + " of"));
     }
+  }
 
-    assertThat(cluster.asked()).isEmpty();
+  @ParameterizedTest
+  @ValueSource(strings = {"tour-skip", "tour-skip-part"})
+  void leavingWithoutThePolicyRestoresLevelAndSwitches(String exit) throws Exception {
+    firstStart(1440, 900);
+    cluster.tell(new Fact.ToleranceChanged(ToleranceLevel.HIGH));
+    cluster.tell(new Fact.SwitchChanged(SwitchName.AUTO_REPAIR, true));
+    skipToDegradation();
+    click("tolerance-low");
+    cluster.tell(new Fact.SwitchChanged(SwitchName.AUTO_REPAIR, false));
+    await(
+        "the reset",
+        () -> step().startsWith("11 of") && !state().switchesOn().contains(SwitchName.AUTO_REPAIR));
+
+    click(exit);
+
+    await("three commands", () -> cluster.asked().size() == 3);
+    assertThat(cluster.asked())
+        .containsExactly(
+            new SwitchCommand.SetTolerance(ToleranceLevel.LOW),
+            new SwitchCommand.SetTolerance(ToleranceLevel.HIGH),
+            new SwitchCommand.SetSwitch(SwitchName.AUTO_REPAIR, true));
   }
 
   @Test

@@ -54,6 +54,7 @@ final class TrafficTab extends HBox {
     VBox.setVgrow(scroll, Priority.ALWAYS);
     load = new LoadSlider(display, actions, i18n);
     tolerance = new CommandChoice(actions, i18n);
+    tolerance.setId("tolerance-choice");
     for (ToleranceLevel level : ToleranceLevel.values()) {
       tolerance.add(
           "tolerance-" + level.name().toLowerCase(Locale.ROOT),
@@ -67,7 +68,9 @@ final class TrafficTab extends HBox {
             options,
             scroll,
             load,
-            Labels.bound(i18n.bind(DegradationPanelMsg.TOLERANCE), "kit-title"),
+            Labels.withId(
+                Labels.bound(i18n.bind(DegradationPanelMsg.TOLERANCE), "kit-title"),
+                "tolerance-title"),
             tolerance,
             toleranceNote);
     side.getStyleClass().add("traffic-side");

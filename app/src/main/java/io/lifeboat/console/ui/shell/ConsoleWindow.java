@@ -56,6 +56,7 @@ import io.lifeboat.console.ui.status.StatusBand;
 import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.StyleSheetReloader;
 import io.lifeboat.console.ui.theme.Themes;
+import io.lifeboat.console.ui.tour.TourHost;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -180,7 +181,7 @@ public final class ConsoleWindow {
             panels.registry()::describe,
             paletteEntries(alarmActions)::entries,
             () -> all.parts(display.shown()),
-            this::openForTour);
+            new TourHost(this::openForTour, presentation::isReplaying, actions::submitStep));
     stageMenu = new StageMenu(display, overlays, i18n, files);
     actions.setOnDataLoss(this::askBeforeDataLoss);
     panels.events().setOnGlossaryLookup(overlays.glossary()::open);
@@ -596,11 +597,20 @@ public final class ConsoleWindow {
   /** Opens the panel that a tour step describes. */
   private void openForTour(Tour now) {
     switch (now.step()) {
-      case DAMAGE, KILL, ELECTED, RESTART, OVERLOAD -> open(ConsolePanels.CLUSTER);
+      case DAMAGE, KILL, ELECTED, REPLAY, VOTES, OVERLOAD -> open(ConsolePanels.CLUSTER);
+      case RESTART -> {
+        presentation.returnToLive();
+        open(ConsolePanels.CLUSTER);
+      }
       case REPAIR -> open("replicas");
-      case SHED -> open("traffic");
+      case POLICY_OFF, QUEUED, SHED -> open("traffic");
       case WELCOME, REPAIRED, DONE -> {}
     }
+  }
+
+  /** Undoes what a running tour has changed, before the window leaves its cluster. */
+  public void abandonTour() {
+    overlays.tour().abandon();
   }
 
   /** Opens a panel or a tab at the side, by its id. */

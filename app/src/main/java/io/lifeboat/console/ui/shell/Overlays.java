@@ -2,7 +2,6 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
-import io.lifeboat.console.application.training.tour.Tour;
 import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Lazy;
@@ -14,6 +13,7 @@ import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.keys.HelpView;
 import io.lifeboat.console.ui.palette.PaletteEntry;
 import io.lifeboat.console.ui.palette.PaletteView;
+import io.lifeboat.console.ui.tour.TourHost;
 import io.lifeboat.console.ui.tour.TourView;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,6 @@ final class Overlays {
    * @param about the glossary's descriptions of the visible panels
    * @param entries the palette entries
    * @param panels the panels, whose buttons the palette finds
-   * @param openForTour opens the panel that a tour step describes
    */
   Overlays(
       Scene scene,
@@ -55,7 +54,7 @@ final class Overlays {
       Supplier<List<GlossaryView.PanelDescription>> about,
       Supplier<List<PaletteEntry>> entries,
       Supplier<List<Foldable.Part>> panels,
-      Consumer<Tour> openForTour) {
+      TourHost tourHost) {
     this.message = message;
     form.setVisible(false);
     // The keyboard cannot leave an open form.
@@ -75,7 +74,7 @@ final class Overlays {
             });
     help = new HelpView(i18n);
     glossary = new GlossaryView(i18n, body, about);
-    tour = new TourView(i18n, openForTour, () -> tourSeen = true);
+    tour = new TourView(i18n, tourHost, () -> tourSeen = true);
     held = new BlockingOverlay("held", scene, i18n);
     held.setMessage(InstructorMsg.HELD, false);
     team =
@@ -148,7 +147,7 @@ final class Overlays {
       help.setVisible(false);
     } else if (form.isVisible()) {
       form.setVisible(false);
-    } else if (tour.isRunning()) {
+    } else if (tour.takesEscape()) {
       tour.stop();
     } else {
       return false;

@@ -1,20 +1,17 @@
 package io.lifeboat.console.ui.tour;
 
-import io.lifeboat.cluster.model.Failover;
-import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DamageProgress;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.tour.Tour;
 import io.lifeboat.console.application.training.tour.Tour.Step;
 import io.lifeboat.console.ui.control.Boxes;
 import io.lifeboat.console.ui.control.Buttons;
-import io.lifeboat.console.ui.control.DurationFormatter;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.TourMsg;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -31,12 +28,13 @@ import org.jspecify.annotations.Nullable;
  * because the user performs each step.
  */
 public final class TourView extends Pane {
-  private static final double GAP = 30;
-  private static final double WIDTH = 440;
+  /** The card fits below the ring or the replicas if it is wide, and next to them if narrow. */
+  private static final List<Double> WIDTHS_EMS = List.of(33.0, 26.0, 20.5);
+
   private static final double MARGIN = 4;
 
   private final I18n i18n;
-  private final Consumer<Tour> arrived;
+  private final TourHost host;
   private final Runnable seen;
   private final Region frame = new Region();
   private final Label title = Labels.plain("muted");
@@ -48,18 +46,19 @@ public final class TourView extends Pane {
   private final VBox callout;
   private @Nullable Runnable drill;
   private @Nullable Tour tour;
+  private Tour.@Nullable Protection toRestore;
+  private List<Command> sent = List.of();
   private @Nullable String target;
   private ConsoleState latest = ConsoleState.BLANK;
 
   /**
    * Creates a tour that has not started.
    *
-   * @param arrived called at each new step, to open the panel that it describes
    * @param seen called when the tour is finished or skipped
    */
-  public TourView(I18n i18n, Consumer<Tour> arrived, Runnable seen) {
+  public TourView(I18n i18n, TourHost host, Runnable seen) {
     this.i18n = i18n;
-    this.arrived = arrived;
+    this.host = host;
     this.seen = seen;
     setId("tour");
     setPickOnBounds(false);
@@ -73,9 +72,9 @@ public final class TourView extends Pane {
     skip = Buttons.of("tour-skip", this::stop, "flat", "small");
     skipPart =
         Buttons.of("tour-skip-part", i18n.bind(TourMsg.SKIP_PART), this::advance, "flat", "small");
-    Region gap = Boxes.stretched(new Region());
-    HBox buttons = Boxes.centredRow(6, skip, skipPart, gap, back, next);
-    callout = new VBox(8, title, words, buttons);
+    HBox head = Boxes.centredRow(6, title, Boxes.stretched(new Region()), skip);
+    HBox buttons = Boxes.centredRow(6, skipPart, Boxes.stretched(new Region()), back, next);
+    callout = new VBox(4, head, words, buttons);
     callout.setId("tour-callout");
     // Cache the callout: messages move beneath it, and its shadow takes longer to paint than all of
     // them.
@@ -100,10 +99,15 @@ public final class TourView extends Pane {
     return tour != null;
   }
 
+  /** Whether Esc ends the tour. During a replay it ends only that, as the status band says. */
+  public boolean takesEscape() {
+    return isRunning() && !host.isReplaying().getAsBoolean();
+  }
+
   /** Ends the tour. It can be restarted at any time. */
   public void stop() {
     if (tour != null) {
-      tour = null;
+      goToStep(null);
       setVisible(false);
       seen.run();
     }
@@ -126,27 +130,65 @@ public final class TourView extends Pane {
   }
 
   private void goToStep(@Nullable Tour next) {
-    Step before = tour == null ? null : tour.step();
+    Tour before = tour;
     tour = next;
-    if (next != null && next.step() != before) {
-      arrived.accept(next);
+    if (isChangingLevel(before) && !isChangingLevel(next)) {
+      restoreLevelOf(before);
+    }
+    if (next != null && (before == null || next.step() != before.step())) {
+      host.open().accept(next);
+    }
+  }
+
+  private static boolean isChangingLevel(@Nullable Tour tour) {
+    return tour != null && tour.found() != null && tour.step() != Step.DONE;
+  }
+
+  /** Brings the tolerance level back, because the window leaves the cluster during the tour. */
+  public void abandon() {
+    if (isChangingLevel(tour)) {
+      restoreLevelOf(tour);
+    }
+  }
+
+  private void restoreLevelOf(@Nullable Tour left) {
+    toRestore = left == null ? null : left.found();
+    sent = List.of();
+    continueRestoring();
+  }
+
+  /** The switches follow when the level is back. Nothing is sent twice. */
+  private void continueRestoring() {
+    Tour.Protection wanted = toRestore;
+    if (wanted == null) {
+      return;
+    }
+    List<Command> commands = wanted.restoringCommands(latest);
+    if (!commands.equals(sent)) {
+      sent = commands;
+      commands.forEach(host.submit());
+    }
+    if (latest.degradation().tolerance() == wanted.level()) {
+      toRestore = null;
     }
   }
 
   /** Advances the tour and tracks its target. Called ten times a second. */
   public void show(ConsoleState state) {
     latest = state;
+    continueRestoring();
     Tour now = tour;
     if (now == null) {
       return;
     }
-    goToStep(now.next(state));
+    goToStep(now.next(state, host.isReplaying().getAsBoolean()));
     now = tour == null ? now : tour;
     Step step = now.step();
     // The first card names the number of nodes.
     callout.setVisible(!state.nodes().isEmpty());
     title.setText(i18n.text(TourMsg.TITLE, step.ordinal() + 1, Step.values().length));
-    words.setText(i18n.text(text(now, state)));
+    TourCard card = TourCard.of(now, state);
+    words.setText(i18n.text(card.words()));
     TourMsg last = drill == null ? TourMsg.CLOSE : TourMsg.DRILL;
     next.setText(i18n.text(step == Step.DONE ? last : TourMsg.NEXT));
     if (!step.isReadingStep() && next.isFocused()) {
@@ -154,12 +196,12 @@ public final class TourView extends Pane {
       callout.requestFocus();
     }
     next.setDisable(!step.isReadingStep());
-    skipPart.setVisible(!step.isReadingStep());
-    back.setVisible(!now.back().equals(now));
+    Labels.setShown(skipPart, !step.isReadingStep());
+    Labels.setShown(back, !now.back().equals(now));
     skip.setText(i18n.text(step == Step.DONE ? TourMsg.CLOSE : TourMsg.SKIP));
     skip.setVisible(step != Step.DONE || drill != null);
-    target = targetId(now, state);
-    positionCallout(target);
+    target = card.target();
+    place(card);
   }
 
   /**
@@ -190,97 +232,39 @@ public final class TourView extends Pane {
     return false;
   }
 
-  private static Text text(Tour now, ConsoleState state) {
-    Optional<DamageProgress> damage = now.damage(state);
-    Object damaged = damage.<Object>map(each -> each.damage().node()).orElse("?");
-    Optional<Failover> failover = now.failover(state);
-    Object killed = failover.<Object>map(Failover::lost).orElse("?");
-    return switch (now.step()) {
-      case WELCOME -> Text.of(TourMsg.WELCOME, memberCount(state));
-      case DAMAGE -> Text.of(TourMsg.DAMAGE);
-      case REPAIR ->
-          Text.of(
-              damage.map(DamageProgress::foundMicros).isPresent()
-                  ? TourMsg.REPAIR
-                  : TourMsg.SEARCHING,
-              damaged);
-      case REPAIRED -> Text.of(TourMsg.REPAIRED, damaged);
-      case KILL -> Text.of(TourMsg.KILL);
-      case ELECTED ->
-          failover
-              .filter(each -> each.firstClientSuccessMs() != null)
-              .map(each -> explanationText(each, state))
-              .orElseGet(
-                  () ->
-                      Text.of(
-                          TourMsg.WATCH,
-                          killed,
-                          Quorum.of(memberCount(state)),
-                          memberCount(state)));
-      case RESTART -> Text.of(TourMsg.RESTORE, killed);
-      case OVERLOAD -> Text.of(TourMsg.OVERLOAD);
-      case SHED -> Text.of(TourMsg.SHED);
-      case DONE -> Text.of(TourMsg.DONE);
-    };
+  private void place(TourCard card) {
+    Optional<Bounds> framed = Optional.ofNullable(card.target()).flatMap(this::boundsOf);
+    frame.setVisible(framed.isPresent());
+    framed.ifPresent(
+        at ->
+            frame.resizeRelocate(
+                at.getMinX() - MARGIN,
+                at.getMinY() - MARGIN,
+                at.getWidth() + 2 * MARGIN,
+                at.getHeight() + 2 * MARGIN));
+    List<Bounds> subjects =
+        Stream.concat(Stream.of(framed), card.subjects().stream().map(this::boundsOf))
+            .flatMap(Optional::stream)
+            .toList();
+    double em = words.getFont().getSize();
+    Bounds place =
+        CardPlacement.find(
+            getLayoutBounds(),
+            subjects,
+            WIDTHS_EMS.stream().map(ems -> Math.floor(ems * em)).toList(),
+            callout::prefHeight);
+    callout.resizeRelocate(place.getMinX(), place.getMinY(), place.getWidth(), place.getHeight());
   }
 
-  /** At least 1, because no nodes are known before the first fact. */
-  private static int memberCount(ConsoleState state) {
-    return Math.max(1, state.nodes().size());
+  private Optional<Bounds> boundsOf(String id) {
+    return Optional.ofNullable(getScene())
+        .map(scene -> scene.lookup("#" + id))
+        .filter(TourView::isShown)
+        .map(node -> sceneToLocal(node.localToScene(node.getLayoutBounds())));
   }
 
-  private static Text explanationText(Failover failover, ConsoleState state) {
-    return Text.of(
-        TourMsg.WHY,
-        failover.leader() == null ? "?" : failover.leader(),
-        formatMillis(failover.firstClientSuccessMs()),
-        Quorum.of(memberCount(state)),
-        memberCount(state));
-  }
-
-  private static Text formatMillis(@Nullable Double ms) {
-    return ms == null ? Text.of(TourMsg.NOT_MEASURED) : DurationFormatter.ofMillis(Math.round(ms));
-  }
-
-  /** The id of the step's target, or null for the whole window. */
-  private static @Nullable String targetId(Tour now, ConsoleState state) {
-    return switch (now.step()) {
-      case WELCOME -> "status-band";
-      case DAMAGE -> "quick-damage-data";
-      case REPAIR -> now.damage(state).map(each -> "mend-" + each.damage().node()).orElse(null);
-      case KILL -> "quick-kill-leader";
-      case ELECTED -> "status-sentence";
-      case OVERLOAD -> "quick-overload";
-      case RESTART, SHED -> "heal-all";
-      case REPAIRED, DONE -> null;
-    };
-  }
-
-  private void positionCallout(@Nullable String id) {
-    Node node = id == null || getScene() == null ? null : getScene().lookup("#" + id);
-    Bounds target =
-        node == null || !node.isVisible()
-            ? null
-            : sceneToLocal(node.localToScene(node.getLayoutBounds()));
-    frame.setVisible(target != null);
-    double width = Math.min(WIDTH * scale(), getWidth() - 2 * GAP);
-    double height = callout.prefHeight(width);
-    // In this corner it covers neither the ring nor the strip of faults, and Next never moves.
-    callout.resizeRelocate(
-        getWidth() - width - GAP, Math.max(0, getHeight() - height - GAP), width, height);
-    if (target == null) {
-      return;
-    }
-    frame.resizeRelocate(
-        target.getMinX() - MARGIN,
-        target.getMinY() - MARGIN,
-        target.getWidth() + 2 * MARGIN,
-        target.getHeight() + 2 * MARGIN);
-  }
-
-  /** Adapts the callout to the text size. */
-  private double scale() {
-    return Math.max(1, words.getFont().getSize() / 13);
+  private static boolean isShown(Node node) {
+    return node.isVisible() && (node.getParent() == null || isShown(node.getParent()));
   }
 
   @Override

@@ -1,19 +1,28 @@
 package io.lifeboat.console.application.training.tour;
 
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.FailoverCause;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.state.NodeView;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The progress of the tour through the three mechanisms. Immutable. A step either is read or waits
  * for what the user does to the cluster.
  *
  * @param sinceMicros when the current mechanism's first step started, on the fact clock
+ * @param found what the part on degradation found, because it changes the level; null before it
  */
-public record Tour(Step step, long sinceMicros) {
+public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
 
   /** The steps of the tour. */
   public enum Step {
@@ -23,44 +32,82 @@ public record Tour(Step step, long sinceMicros) {
     REPAIRED,
     KILL,
     ELECTED,
+    REPLAY,
+    VOTES,
     RESTART,
+    POLICY_OFF,
     OVERLOAD,
+    QUEUED,
     SHED,
     DONE;
 
     /** Whether the step ends when the user has read it. All others end after an action. */
     public boolean isReadingStep() {
-      return this == WELCOME || this == REPAIRED || this == ELECTED || this == DONE;
+      return this == WELCOME
+          || this == REPAIRED
+          || this == ELECTED
+          || this == VOTES
+          || this == DONE;
+    }
+  }
+
+  /** A tolerance level, and the switches, which every change of the level resets. */
+  public record Protection(ToleranceLevel level, Set<SwitchName> switchesOn) {
+    /** The next commands that bring it back; none when it is in force. */
+    public List<Command> restoringCommands(ConsoleState state) {
+      if (state.degradation().tolerance() != level) {
+        return List.of(new SwitchCommand.SetTolerance(level));
+      }
+      return Arrays.stream(SwitchName.values())
+          .filter(name -> switchesOn.contains(name) != state.switchesOn().contains(name))
+          .<Command>map(name -> new SwitchCommand.SetSwitch(name, switchesOn.contains(name)))
+          .toList();
     }
   }
 
   public static Tour start(ConsoleState state) {
-    return new Tour(Step.WELCOME, state.nowMicros());
+    return new Tour(Step.WELCOME, state.nowMicros(), null);
   }
 
   /** The step after a text that was read. From an action, skips to the next mechanism. */
   public Tour skip(ConsoleState state) {
     return switch (step) {
-      case WELCOME -> new Tour(Step.DAMAGE, state.nowMicros());
-      case DAMAGE, REPAIR, REPAIRED -> new Tour(Step.KILL, state.nowMicros());
-      case ELECTED -> withStep(Step.RESTART);
-      case KILL, RESTART -> new Tour(Step.OVERLOAD, state.nowMicros());
-      case OVERLOAD, SHED, DONE -> withStep(Step.DONE);
+      case WELCOME -> new Tour(Step.DAMAGE, state.nowMicros(), null);
+      case DAMAGE, REPAIR, REPAIRED -> new Tour(Step.KILL, state.nowMicros(), null);
+      case ELECTED -> withStep(Step.REPLAY);
+      // The killed node must still be started.
+      case REPLAY, VOTES -> withStep(Step.RESTART);
+      case KILL, RESTART -> startDegradation(state);
+      case POLICY_OFF, OVERLOAD, QUEUED, SHED, DONE -> withStep(Step.DONE);
     };
+  }
+
+  private static Tour startDegradation(ConsoleState state) {
+    ToleranceLevel level = state.degradation().tolerance();
+    return new Tour(
+        Step.POLICY_OFF,
+        state.nowMicros(),
+        level == null ? null : new Protection(level, state.switchesOn()));
   }
 
   /** The previous step, if it is a text that the user can read again. */
   public Tour back() {
     return switch (step) {
       case DAMAGE -> withStep(Step.WELCOME);
-      case RESTART -> withStep(Step.ELECTED);
+      case REPLAY -> withStep(Step.ELECTED);
+      case RESTART -> withStep(Step.VOTES);
       default -> this;
     };
   }
 
-  /** The step after a look at the cluster. */
-  public Tour next(ConsoleState state) {
+  /**
+   * The step after a look at the cluster.
+   *
+   * @param isReplaying whether the window shows the election in slow motion
+   */
+  public Tour next(ConsoleState state, boolean isReplaying) {
     boolean isOverloaded = state.ledger().overload().isPresent();
+    boolean hasPolicy = state.degradation().lowTolerance().isEmpty();
     return switch (step) {
       case DAMAGE -> damage(state).isPresent() ? withStep(Step.REPAIR) : this;
       case REPAIR ->
@@ -74,12 +121,25 @@ public record Tour(Step step, long sinceMicros) {
               ? this
               : withStep(Step.REPAIRED);
       case KILL -> failover(state).isPresent() ? withStep(Step.ELECTED) : this;
+      case REPLAY -> isReplaying ? withStep(Step.VOTES) : this;
       case RESTART ->
           state.nodes().stream().allMatch(NodeView::canParticipate) ? skip(state) : this;
-      case OVERLOAD -> isOverloaded ? withStep(Step.SHED) : this;
+      case POLICY_OFF -> hasPolicy ? this : withStep(Step.OVERLOAD);
+      case OVERLOAD -> isOverloaded ? withStep(Step.QUEUED) : this;
+      case QUEUED -> {
+        if (!isOverloaded) {
+          yield withStep(Step.OVERLOAD);
+        }
+        yield hasPolicy ? withStep(Step.SHED) : this;
+      }
       case SHED -> isOverloaded ? this : withStep(Step.DONE);
-      case WELCOME, REPAIRED, ELECTED, DONE -> this;
+      case WELCOME, REPAIRED, ELECTED, VOTES, DONE -> this;
     };
+  }
+
+  /** The level that turns the policy on again. */
+  public ToleranceLevel levelWithPolicy() {
+    return found != null && found.level.degrades() ? found.level : ToleranceLevel.MEDIUM;
   }
 
   /** The damage that the user has done in this tour. */
@@ -96,6 +156,6 @@ public record Tour(Step step, long sinceMicros) {
   }
 
   private Tour withStep(Step next) {
-    return new Tour(next, sinceMicros);
+    return new Tour(next, sinceMicros, found);
   }
 }
