@@ -171,6 +171,7 @@ class TourTest extends GuiTest {
     heal();
 
     assertThat(state().alarms().flood()).as("if every alarm counted").isTrue();
+    await("an empty count for the next experiment", () -> state().visibleAlarms().recent() == 0);
   }
 
   private void awaitAlarm(String kind) {
