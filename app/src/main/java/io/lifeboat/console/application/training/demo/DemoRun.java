@@ -1,10 +1,9 @@
 package io.lifeboat.console.application.training.demo;
 
-import io.lifeboat.console.application.state.ServiceStatus;
-
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.text.CheckMsg;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Text;
@@ -252,9 +251,10 @@ public final class DemoRun {
     if (isWaiting() || at < 0) {
       return !isWaiting();
     }
-    return current().inRealTime() || isPreparing
-        ? restNanos <= 0
-        : back == 0 && (asked || (advancesByItself() && restNanos <= 0));
+    if (current().inRealTime() || isPreparing) {
+      return restNanos <= 0;
+    }
+    return back == 0 && (asked || (advancesByItself() && restNanos <= 0));
   }
 
   private void checkProgress(ConsoleState state, long nowNanos) {
@@ -262,9 +262,7 @@ public final class DemoRun {
     lastNanos = nowNanos;
     if (isWaiting()) {
       long limitMs = at < 0 ? START_LIMIT_MS : current().lastStepMs() + current().atMostMs();
-      seen =
-          actions.isDone()
-              && (awaited == null ? isReady(state) : awaited.isMet(state));
+      seen = actions.isDone() && (awaited == null ? isReady(state) : awaited.isMet(state));
       missed = !seen && passedMs(nowNanos) > limitMs;
       if (missed) {
         actions.abort();
