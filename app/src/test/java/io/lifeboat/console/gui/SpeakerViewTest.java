@@ -149,7 +149,7 @@ class SpeakerViewTest extends GuiTest {
 
     click("speaker-black");
     await("a black picture", () -> isThere("black-stage") && isPreviewBlack());
-    assertThat(textOf("speaker-next")).isEqualTo("Show the stage again");
+    await("the next click", () -> textOf("speaker-next").equals("Show the stage again"));
     press(KeyCode.B);
 
     await("the picture again", () -> !isThere("black-stage") && !isPreviewBlack());
