@@ -2,6 +2,7 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
@@ -12,6 +13,7 @@ import io.lifeboat.console.application.training.demo.DemoParser;
 import io.lifeboat.console.application.training.speaker.ScreenChoice.Area;
 import io.lifeboat.console.ui.speaker.SpeakerWindow;
 import io.lifeboat.console.ui.theme.Theme;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.Parent;
@@ -43,6 +45,10 @@ class SpeakerViewTest extends GuiTest {
   private SpeakerWindow speaker;
 
   private void present(Demo demo) throws Exception {
+    present(demo, Duration.ZERO);
+  }
+
+  private void present(Demo demo, Duration stallAfterOpening) throws Exception {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1000, 700);
     awaitLeader(NodeId.of(1));
@@ -55,6 +61,7 @@ class SpeakerViewTest extends GuiTest {
                   _ -> {},
                   reopened::add,
                   link -> speaker = new SpeakerWindow(link, () -> screens));
+          Uninterruptibles.sleepUninterruptibly(stallAfterOpening);
           return null;
         });
   }
@@ -119,6 +126,13 @@ class SpeakerViewTest extends GuiTest {
 
     click("speaker-section-3");
     await("the end", () -> isThere("closing-card") && textOf("speaker-next").contains("over"));
+  }
+
+  @Test
+  void stageReachesProjectorAfterLongFrame() throws Exception {
+    present(DemoParser.parse("talk.json", TALK), Duration.ofSeconds(1));
+
+    awaitStageOn(PROJECTOR);
   }
 
   @Test

@@ -2,11 +2,11 @@ package io.lifeboat.console.ui.speaker;
 
 import io.lifeboat.console.application.training.speaker.ScreenChoice;
 import io.lifeboat.console.application.training.speaker.ScreenChoice.Area;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
-import javafx.animation.KeyFrame;
-import javafx.animation.Timeline;
+import javafx.animation.PauseTransition;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.util.Duration;
@@ -18,11 +18,20 @@ final class WindowPlacer {
 
   private final Stage stage;
   private final Area before;
-  private final Timeline moves = new Timeline();
+  private final Deque<Runnable> steps = new ArrayDeque<>();
+
+  /**
+   * JavaFX sends a move with its next pulse, however late that is. Only then the settling starts.
+   */
+  private final PauseTransition nextPulse = new PauseTransition(Duration.ONE);
+
+  private final PauseTransition settling = new PauseTransition(SETTLING);
 
   WindowPlacer(Stage stage) {
     this.stage = stage;
     before = areaOf(stage);
+    nextPulse.setOnFinished(_ -> settling.playFromStart());
+    settling.setOnFinished(_ -> runNextStep());
   }
 
   /** The usable areas of the screens, the primary one first. */
@@ -48,8 +57,7 @@ final class WindowPlacer {
 
   /** Replaces a move that is under way. */
   void place(ScreenChoice choice, Runnable afterwards) {
-    moves.stop();
-    List<Runnable> steps = new ArrayList<>();
+    stop();
     if (!choice.isFullScreen() || !choice.stage().containsCentreOf(areaOf(stage))) {
       if (stage.isFullScreen() || stage.isMaximized()) {
         steps.add(
@@ -64,22 +72,25 @@ final class WindowPlacer {
       steps.add(() -> stage.setFullScreen(true));
     }
     steps.add(afterwards);
+    runNextStep();
+  }
+
+  private void runNextStep() {
     steps.removeFirst().run();
-    moves.getKeyFrames().clear();
-    for (int i = 0; i < steps.size(); i++) {
-      Runnable step = steps.get(i);
-      moves.getKeyFrames().add(new KeyFrame(SETTLING.multiply(i + 1), _ -> step.run()));
+    if (!steps.isEmpty()) {
+      nextPulse.playFromStart();
     }
-    moves.playFromStart();
   }
 
   void stop() {
-    moves.stop();
+    nextPulse.stop();
+    settling.stop();
+    steps.clear();
   }
 
   /** Takes the window off the projector, unless its earlier screen is gone. */
   void restore() {
-    moves.stop();
+    stop();
     if (!stage.isFullScreen() && screens().stream().anyMatch(it -> it.containsCentreOf(before))) {
       move(stage, before);
     }
