@@ -5,7 +5,7 @@ import io.lifeboat.console.application.diagnostics.bench.Sleeper;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.PreferencesStore;
-import io.lifeboat.console.ui.fx.FxThread;
+import io.lifeboat.console.ui.kit.fx.FxThread;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -14,19 +14,19 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.text.Phrases;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.fx.FxThread;
-import io.lifeboat.console.ui.fx.FxWatchdog;
-import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.UiMsg;
-import io.lifeboat.console.ui.policy.FilePicker;
-import io.lifeboat.console.ui.replay.LiveReplay;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.fx.FxThread;
+import io.lifeboat.console.ui.kit.fx.FxWatchdog;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import io.lifeboat.console.ui.kit.files.FilePicker;
+import io.lifeboat.console.ui.shell.replay.LiveReplay;
 import io.lifeboat.console.ui.shell.ConsoleWindow;
 import io.lifeboat.console.ui.shell.Dialogs;
-import io.lifeboat.console.ui.theme.Appearance;
-import io.lifeboat.console.ui.theme.Fonts;
+import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.kit.theme.Fonts;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -263,7 +263,7 @@ public final class CompositionRoot {
         i18n.text(failure.headline()),
         cause.getMessage() == null
             ? ""
-            : i18n.text(SurroundingsMsg.PLAIN, Phrases.toText(Phrase.of(cause))),
+            : i18n.text(DeploymentMsg.PLAIN, Phrases.toText(Phrase.of(cause))),
         quit);
   }
 

@@ -23,20 +23,20 @@ import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillFiles;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import io.lifeboat.console.application.training.drill.DrillSession;
-import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillStatus;
 import io.lifeboat.console.application.training.drill.TraineeName;
 import io.lifeboat.console.application.training.instructor.CheckpointStore;
 import io.lifeboat.console.application.training.instructor.ClusterCheckpoint;
 import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.application.training.join.ExerciseSocket;
 import io.lifeboat.console.application.training.join.JoinedExercise;
-import io.lifeboat.console.ui.frame.Page;
-import io.lifeboat.console.ui.fx.FxThread;
-import io.lifeboat.console.ui.policy.NativeFilePicker;
+import io.lifeboat.console.ui.shell.frame.Page;
+import io.lifeboat.console.ui.kit.fx.FxThread;
+import io.lifeboat.console.ui.kit.files.NativeFilePicker;
 import io.lifeboat.console.ui.shell.StageDialogs;
 import io.lifeboat.console.ui.shell.WindowSelection;
-import io.lifeboat.console.ui.speaker.SpeakerWindow;
-import io.lifeboat.console.ui.speaker.StageLink;
+import io.lifeboat.console.ui.stage.speaker.SpeakerWindow;
+import io.lifeboat.console.ui.stage.speaker.StageLink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -477,8 +477,8 @@ public final class ConsoleApplication {
 
   private static boolean isInProgress(@Nullable DrillSession drill) {
     return drill != null
-        && drill.view().phase() != DrillView.Phase.OVER
-        && drill.view().phase() != DrillView.Phase.FAILED;
+        && drill.view().phase() != DrillStatus.Phase.OVER
+        && drill.view().phase() != DrillStatus.Phase.FAILED;
   }
 
   /** Does nothing if the session has been replaced in the meantime. */

@@ -1,7 +1,7 @@
 package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.cluster.datadir.DataDirectoryException;
-import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
 
 /** The console's failures, each with a short, stable code. */
 enum Failure {

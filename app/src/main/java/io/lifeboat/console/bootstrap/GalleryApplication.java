@@ -1,10 +1,10 @@
 package io.lifeboat.console.bootstrap;
 
-import io.lifeboat.console.ui.gallery.ControlGallery;
-import io.lifeboat.console.ui.theme.Fonts;
-import io.lifeboat.console.ui.theme.StyleSheetReloader;
-import io.lifeboat.console.ui.theme.Theme;
-import io.lifeboat.console.ui.theme.Themes;
+import io.lifeboat.console.ui.kit.gallery.ControlGallery;
+import io.lifeboat.console.ui.kit.theme.Fonts;
+import io.lifeboat.console.ui.kit.theme.StyleSheetReloader;
+import io.lifeboat.console.ui.kit.theme.Theme;
+import io.lifeboat.console.ui.kit.theme.Themes;
 import java.util.concurrent.CountDownLatch;
 import javafx.scene.Scene;
 import javafx.scene.control.ChoiceBox;

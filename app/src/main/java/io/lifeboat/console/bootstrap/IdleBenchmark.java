@@ -5,7 +5,7 @@ import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
 import io.lifeboat.console.application.diagnostics.bench.ProcessReading;
 import io.lifeboat.console.application.diagnostics.bench.Sleeper;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.ui.fx.FxThread;
+import io.lifeboat.console.ui.kit.fx.FxThread;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.join.JoinedExercise;
-import io.lifeboat.console.ui.fx.FxThread;
+import io.lifeboat.console.ui.kit.fx.FxThread;
 
 /** Connects a trainee's window to an exercise on another machine. */
 final class JoinedWindow {

@@ -7,7 +7,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeStep;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.ui.fx.FxThread;
+import io.lifeboat.console.ui.kit.fx.FxThread;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.console.application.diagnostics.NoWindowException;
-import io.lifeboat.console.ui.fx.FxThread;
+import io.lifeboat.console.ui.kit.fx.FxThread;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.util.Objects;

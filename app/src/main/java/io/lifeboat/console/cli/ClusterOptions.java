@@ -38,7 +38,7 @@ final class ClusterOptions {
 
   @Mixin private final HostingOptions hosting = new HostingOptions();
 
-  @Option(names = "--role", paramLabel = "ROLE", description = "${surroundings.option-role}")
+  @Option(names = "--role", paramLabel = "ROLE", description = "${deployment.option-role}")
   private AccessRole role = AccessRole.INSTRUCTOR;
 
   @Option(names = "--data", paramLabel = "DIR", description = "${cli.option-data}")

@@ -109,7 +109,7 @@ final class ConsoleRules {
   static ArchRule shortcutKeyIsReadInOneClass(String root) {
     return noClasses()
         .that()
-        .doNotHaveFullyQualifiedName(root + ".ui.control.Keystrokes")
+        .doNotHaveFullyQualifiedName(root + ".ui.kit.control.Keystrokes")
         .should()
         .callMethod(KeyEvent.class, "isShortcutDown")
         .orShould()

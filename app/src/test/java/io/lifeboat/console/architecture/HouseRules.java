@@ -20,9 +20,9 @@ final class HouseRules {
   static ArchRule runLaterOnlyInFx(String root) {
     return noClasses()
         .that()
-        .resideOutsideOfPackage(root + ".ui.fx..")
+        .resideOutsideOfPackage(root + ".ui.kit.fx..")
         .should(access("Platform.runLater", "javafx.application.Platform", "runLater"))
-        .because("there is one gateway to the FX thread: ui.fx");
+        .because("there is one gateway to the FX thread: ui.kit.fx");
   }
 
   static ArchRule animationTimersOnlyInFx(String root) {
@@ -30,7 +30,7 @@ final class HouseRules {
         .that()
         .resideInAPackage(root + ".ui..")
         .and()
-        .resideOutsideOfPackage(root + ".ui.fx..")
+        .resideOutsideOfPackage(root + ".ui.kit.fx..")
         .should()
         .beAssignableTo("javafx.animation.AnimationTimer")
         .because("one that runs has the window laid out and painted 60 times a second");

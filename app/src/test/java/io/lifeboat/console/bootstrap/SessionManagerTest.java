@@ -24,7 +24,7 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
-import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.terminal.TerminalClient;
 import io.lifeboat.console.application.terminal.TerminalReply;
 import io.lifeboat.console.application.terminal.TerminalRequest;
@@ -93,7 +93,7 @@ class SessionManagerTest {
   }
 
   private List<FaultKind> faults() {
-    return own.store().latest().faults().stream().map(FaultView::kind).toList();
+    return own.store().latest().faults().stream().map(InjectedFault::kind).toList();
   }
 
   private Session exerciseAfter(Session current) throws Exception {

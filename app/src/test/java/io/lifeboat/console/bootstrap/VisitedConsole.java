@@ -8,7 +8,7 @@ import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.PreferencesStore;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.ui.fx.FxThread;
+import io.lifeboat.console.ui.kit.fx.FxThread;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

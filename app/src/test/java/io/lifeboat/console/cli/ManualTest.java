@@ -79,7 +79,7 @@ class ManualTest {
     assertThat(inAllPages((page, text) -> checker.unknownPaths(text))).isEmpty();
 
     String planted =
-        "`cluster/Cluster`, `raft/Cluster`, `sh packaging/gone.sh`, `ui.fx`, `ui.gone`";
+        "`cluster/Cluster`, `raft/Cluster`, `sh packaging/gone.sh`, `ui.kit.fx`, `ui.gone`";
     assertThat(checker.unknownPaths(planted))
         .containsExactly("raft/Cluster", "packaging/gone.sh", "ui/gone");
   }

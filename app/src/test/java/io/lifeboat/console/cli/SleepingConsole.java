@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
@@ -19,7 +19,7 @@ import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillCluster;
 import io.lifeboat.console.application.training.drill.DrillParser;
 import io.lifeboat.console.application.training.drill.DrillSession;
-import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillStatus;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -83,10 +83,10 @@ public final class SleepingConsole {
     }
   }
 
-  private static Report report(ConsoleState state, DrillView drill) {
+  private static Report report(ConsoleState state, DrillStatus drill) {
     return new Report(
         state.service().status(),
-        state.nodes().stream().mapToLong(NodeView::term).max().orElse(0),
+        state.nodes().stream().mapToLong(ObservedNode::term).max().orElse(0),
         state.run().pause() == null ? 0 : state.run().pause().forMs(),
         state.alarms().history().stream()
             .filter(each -> each.reason() == AlarmTransition.Reason.RAISED)

@@ -6,14 +6,14 @@ import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.MessageKey;
-import io.lifeboat.console.ui.i18n.FrameMsg;
-import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.kit.i18n.FrameMsg;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -61,7 +61,7 @@ final class BandClaims {
         HeadlineMsg.NORMAL,
         it ->
             leads(it.get(0))
-                && number(it, 1) == members().stream().filter(NodeView::isAvailable).count()
+                && number(it, 1) == members().stream().filter(ObservedNode::isAvailable).count()
                 && number(it, 2) == state.members().all().size());
     claim(HeadlineMsg.ELECTING, it -> spare() >= 0);
   }
@@ -171,11 +171,11 @@ final class BandClaims {
     return Long.parseLong(arguments.get(index).replace(",", ""));
   }
 
-  private NodeView node(String name) {
+  private ObservedNode node(String name) {
     return state.node(NodeId.of(Integer.parseInt(name.substring(1)))).orElseThrow();
   }
 
-  private List<NodeView> members() {
+  private List<ObservedNode> members() {
     return state.nodes().stream().filter(node -> state.members().isMember(node.node())).toList();
   }
 
@@ -183,12 +183,12 @@ final class BandClaims {
     return state.members().voters().size();
   }
 
-  private boolean isDamaged(NodeView node) {
+  private boolean isDamaged(ObservedNode node) {
     return state.detection().isDamaged(node.node());
   }
 
   private boolean leads(String name) {
-    NodeView node = node(name);
+    ObservedNode node = node(name);
     return node.role() == Role.LEADER && node.canParticipate() && !node.staleLeader();
   }
 

@@ -10,7 +10,7 @@ import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

@@ -7,7 +7,7 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.SlotState;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.headline.WriteCount;
@@ -59,7 +59,7 @@ final class CaptionClaims {
   private static final Predicate<ConsoleState> STORM =
       WHOLE.and(traffic(now -> now.retryFactor() > 3 && now.total().served() == 0));
   private static final Predicate<ConsoleState> ONE_LEADER =
-      LED.and(state -> state.nodes().stream().noneMatch(NodeView::staleLeader));
+      LED.and(state -> state.nodes().stream().noneMatch(ObservedNode::staleLeader));
   private static final Predicate<ConsoleState> HOLES =
       state ->
           state.logs().slots().rows().values().stream()
@@ -154,7 +154,7 @@ final class CaptionClaims {
   private CaptionClaims() {}
 
   private static Predicate<ConsoleState> running(int count) {
-    return state -> state.nodes().stream().filter(NodeView::canParticipate).count() == count;
+    return state -> state.nodes().stream().filter(ObservedNode::canParticipate).count() == count;
   }
 
   private static Predicate<ConsoleState> cutOff(int count) {

@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.RingMoment;
 import io.lifeboat.console.application.scenario.comparison.ComparedRuns;
-import io.lifeboat.console.ui.comparison.ComparisonPanel;
+import io.lifeboat.console.ui.pages.comparison.ComparisonPanel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.lifeboat.console.gui;
 
 import io.lifeboat.console.application.scenario.comparison.ComparedRuns;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.theme.Theme;
+import io.lifeboat.console.ui.kit.theme.Theme;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 

@@ -2,11 +2,11 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.console.ui.control.ActionButton;
-import io.lifeboat.console.ui.control.Mark;
-import io.lifeboat.console.ui.control.RoleMark;
-import io.lifeboat.console.ui.control.Switch;
-import io.lifeboat.console.ui.gallery.ControlGallery;
+import io.lifeboat.console.ui.kit.control.ActionButton;
+import io.lifeboat.console.ui.kit.control.Mark;
+import io.lifeboat.console.ui.kit.control.RoleMark;
+import io.lifeboat.console.ui.kit.control.Switch;
+import io.lifeboat.console.ui.kit.gallery.ControlGallery;
 import java.util.Set;
 import javafx.scene.Node;
 import org.junit.jupiter.api.Test;

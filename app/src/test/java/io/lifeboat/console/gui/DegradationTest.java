@@ -15,7 +15,7 @@ import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.control.Switch;
+import io.lifeboat.console.ui.kit.control.Switch;
 import java.util.Map;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.ToggleButton;

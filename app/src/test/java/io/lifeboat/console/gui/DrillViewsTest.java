@@ -14,16 +14,16 @@ import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillFiles;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import io.lifeboat.console.application.training.drill.DrillSession;
-import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillStatus;
 import io.lifeboat.console.application.training.drill.PlayedCluster;
 import io.lifeboat.console.application.training.drill.PlayedSession;
-import io.lifeboat.console.ui.drill.DrillFrame;
-import io.lifeboat.console.ui.drill.DrillPane;
-import io.lifeboat.console.ui.drill.DrillPanel;
-import io.lifeboat.console.ui.fx.FxThread;
-import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.theme.Appearance;
-import io.lifeboat.console.ui.theme.Theme;
+import io.lifeboat.console.ui.pages.drills.DrillFrame;
+import io.lifeboat.console.ui.pages.drills.DrillPane;
+import io.lifeboat.console.ui.pages.drills.DrillPanel;
+import io.lifeboat.console.ui.kit.fx.FxThread;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.kit.theme.Theme;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -103,7 +103,7 @@ class DrillViewsTest extends GuiTest {
     chooseFirst();
     until("the briefing", () -> isThere("drill-begin"));
     click("drill-begin");
-    until("it prepares", () -> session.view().phase() == DrillView.Phase.PREPARING);
+    until("it prepares", () -> session.view().phase() == DrillStatus.Phase.PREPARING);
     pass(2_000);
     until("it runs", () -> isThere("drill-task-serve"));
   }
@@ -131,7 +131,7 @@ class DrillViewsTest extends GuiTest {
 
     click("drill-begin");
 
-    until("it prepares", () -> session.view().phase() == DrillView.Phase.PREPARING);
+    until("it prepares", () -> session.view().phase() == DrillStatus.Phase.PREPARING);
     assertThat(onFx(desk::recordedName)).isEqualTo("Ada");
   }
 

@@ -3,7 +3,7 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.shell.StageDialogs;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

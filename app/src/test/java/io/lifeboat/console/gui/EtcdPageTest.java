@@ -8,10 +8,10 @@ import io.lifeboat.console.application.recording.replay.RecordedCluster;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.etcd.EtcdPanel;
-import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.pages.hosts.etcd.EtcdPanel;
+import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.List;
 import javafx.scene.control.Label;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class EtcdPageTest extends GuiTest {
         900,
         600);
 
-    assertThat(onFx(() -> ((Label) find("etcd").lookup(".surroundings-summary")).getText()))
+    assertThat(onFx(() -> ((Label) find("etcd").lookup(".deployment-summary")).getText()))
         .startsWith("The members ran etcd 3.4.23.");
     assertThat(onFx(() -> find("etcd").lookup("#etcd-endpoints").isVisible())).isFalse();
   }

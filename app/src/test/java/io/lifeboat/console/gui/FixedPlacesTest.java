@@ -14,7 +14,7 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.Degradations;
-import io.lifeboat.console.ui.frame.Page;
+import io.lifeboat.console.ui.shell.frame.Page;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;

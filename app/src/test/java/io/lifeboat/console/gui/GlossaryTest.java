@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.theme.Theme;
+import io.lifeboat.console.ui.kit.theme.Theme;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.ListCell;
 import javafx.scene.input.KeyCode;

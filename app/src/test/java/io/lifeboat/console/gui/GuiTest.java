@@ -11,8 +11,8 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.bootstrap.CompositionRoot;
 import io.lifeboat.console.bootstrap.ConsoleStores;
 import io.lifeboat.console.bootstrap.RunRecording;
-import io.lifeboat.console.ui.theme.Fonts;
-import io.lifeboat.console.ui.theme.Themes;
+import io.lifeboat.console.ui.kit.theme.Fonts;
+import io.lifeboat.console.ui.kit.theme.Themes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,7 +136,7 @@ abstract class GuiTest {
           Fonts.load();
           stage = new Stage();
           Scene scene = new Scene(new StackPane(part.call()), width, height);
-          Themes.apply(scene, io.lifeboat.console.ui.theme.Theme.LIGHT, 1);
+          Themes.apply(scene, io.lifeboat.console.ui.kit.theme.Theme.LIGHT, 1);
           stage.setScene(scene);
           stage.setX(0);
           stage.setY(0);
@@ -161,7 +161,7 @@ abstract class GuiTest {
           if (styleKeeper == null) {
             Fonts.load();
             styleKeeper = new Scene(new Pane());
-            Themes.apply(styleKeeper, io.lifeboat.console.ui.theme.Theme.LIGHT, 1);
+            Themes.apply(styleKeeper, io.lifeboat.console.ui.kit.theme.Theme.LIGHT, 1);
             styleKeeper.getRoot().applyCss();
           }
           return null;
@@ -324,7 +324,7 @@ abstract class GuiTest {
     return Objects.requireNonNullElse(find("node-" + node).getAccessibleText(), "");
   }
 
-  void theme(io.lifeboat.console.ui.theme.Theme theme) throws Exception {
+  void theme(io.lifeboat.console.ui.kit.theme.Theme theme) throws Exception {
     onFx(
         () -> {
           console().look().themeProperty().set(theme);

@@ -3,8 +3,8 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.incident.IncidentsPage;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.pages.incidents.IncidentsPage;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.input.KeyCode;

@@ -7,7 +7,7 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillSession;
-import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillStatus;
 import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
 import io.lifeboat.console.application.training.join.ExerciseSocket;
 import io.lifeboat.console.application.training.join.JoinedExercise;
@@ -56,7 +56,7 @@ class JoinedWindowTest extends GuiTest {
       size(1000, 700);
       until(this::listsTeam);
       assertThat(textOf("team-state")).contains("one cluster and one score");
-      until(() -> session.view().phase() == DrillView.Phase.RUNNING);
+      until(() -> session.view().phase() == DrillStatus.Phase.RUNNING);
       shot("joined-team");
 
       exercise.setTraineePaused(true);

@@ -12,7 +12,7 @@ import io.lifeboat.cluster.model.ReplicationProgress;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.control.Switch;
+import io.lifeboat.console.ui.kit.control.Switch;
 import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.policy.NeedsPython;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.theme.Theme;
+import io.lifeboat.console.ui.kit.theme.Theme;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

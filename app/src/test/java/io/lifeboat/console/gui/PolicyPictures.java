@@ -2,7 +2,7 @@ package io.lifeboat.console.gui;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.theme.Theme;
+import io.lifeboat.console.ui.kit.theme.Theme;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 

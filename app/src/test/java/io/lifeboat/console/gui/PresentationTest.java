@@ -18,7 +18,7 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.SampleDemo;
-import io.lifeboat.console.ui.theme.Theme;
+import io.lifeboat.console.ui.kit.theme.Theme;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.control.Labeled;

@@ -15,11 +15,11 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.scenario.comparison.ComparedRuns;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.frame.MessageLine;
-import io.lifeboat.console.ui.i18n.UiMsg;
-import io.lifeboat.console.ui.overview.OverviewView;
-import io.lifeboat.console.ui.palette.ButtonEntries;
-import io.lifeboat.console.ui.status.Healed;
+import io.lifeboat.console.ui.shell.frame.MessageLine;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import io.lifeboat.console.ui.pages.cluster.RingView;
+import io.lifeboat.console.ui.shell.palette.ButtonEntries;
+import io.lifeboat.console.ui.shell.status.Healed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -383,7 +383,7 @@ class RandomWalkTest extends WholeWindowTest {
   /** The messages on the ring move by themselves. */
   private static int pixelsOf(Canvas canvas) {
     for (Node at = canvas; at != null; at = at.getParent()) {
-      if (at instanceof OverviewView) {
+      if (at instanceof RingView) {
         return 0;
       }
     }

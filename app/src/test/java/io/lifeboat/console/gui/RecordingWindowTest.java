@@ -56,7 +56,7 @@ class RecordingWindowTest extends GuiTest {
     Preferences preferences = Preferences.defaults(Locale.ENGLISH).withTheme(ThemeChoice.LIGHT);
     onFx(
         () -> {
-          io.lifeboat.console.ui.theme.Fonts.load();
+          io.lifeboat.console.ui.kit.theme.Fonts.load();
           windows =
               new RecordingWindows(
                   new Recordings(folder),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.WindowBounds;
-import io.lifeboat.console.ui.frame.Screens;
+import io.lifeboat.console.ui.shell.frame.Screens;
 import java.util.List;
 import java.util.Locale;
 import javafx.stage.Stage;

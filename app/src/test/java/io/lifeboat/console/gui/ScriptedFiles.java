@@ -1,6 +1,6 @@
 package io.lifeboat.console.gui;
 
-import io.lifeboat.console.ui.policy.FilePicker;
+import io.lifeboat.console.ui.kit.files.FilePicker;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -14,7 +14,7 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.status.Healed;
+import io.lifeboat.console.ui.shell.status.Healed;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.Label;

@@ -8,7 +8,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.theme.Theme;
+import io.lifeboat.console.ui.kit.theme.Theme;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -13,7 +13,7 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
-import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.text.DegradationMsg;
 import java.util.Optional;
@@ -104,7 +104,7 @@ class TrafficWindowTest extends GuiTest {
         .degradation()
         .gateway()
         .lastOperatorFlip()
-        .map(DegradationView.Flip::before)
+        .map(DegradationState.Flip::before)
         .filter(before -> Math.abs(before.total().offered() / OVERLOAD_PER_SECOND - 1) < 0.2)
         .isPresent();
   }
@@ -178,7 +178,7 @@ class TrafficWindowTest extends GuiTest {
                 > 2);
     assertThat(state().degradation().trace())
         .filteredOn(entry -> entry.atMicros() > since)
-        .flatMap(DegradationView.TraceEntry::changes)
+        .flatMap(DegradationState.TraceEntry::changes)
         .noneMatch(change -> change.to() == Treatment.READ_ONLY);
   }
 

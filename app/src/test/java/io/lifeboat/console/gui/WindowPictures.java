@@ -13,7 +13,7 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.theme.Theme;
+import io.lifeboat.console.ui.kit.theme.Theme;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.text.CheckMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Phrases;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -50,7 +50,7 @@ public record Diagnostic(Mistakes.Position position, boolean isError, Object wor
 
   /** One line in the form that editors and terminals link to the place. */
   public String format(String file, Messages messages) {
-    String text = messages.get(isError ? SurroundingsMsg.PLAIN : CheckMsg.WARNING, words);
+    String text = messages.get(isError ? DeploymentMsg.PLAIN : CheckMsg.WARNING, words);
     return PlainLine.of(file + ":" + position.line() + ":" + position.column() + ": " + text);
   }
 }

@@ -2,7 +2,7 @@ package io.lifeboat.console.application.classroom;
 
 import io.lifeboat.console.application.training.drill.DrillReducer;
 import io.lifeboat.console.application.training.drill.DrillSession;
-import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillStatus;
 import io.lifeboat.console.application.training.drill.TaskState;
 
 /** One run of a class's drill on the trainee's machine. Thread-safe. */
@@ -25,15 +25,15 @@ final class ClassAttempt {
   }
 
   synchronized TraineeProgress progress() {
-    DrillView.Phase phase = session.view().phase();
-    if (phase == DrillView.Phase.FAILED) {
+    DrillStatus.Phase phase = session.view().phase();
+    if (phase == DrillStatus.Phase.FAILED) {
       return TraineeProgress.at(round, TraineeProgress.Stage.FAILED);
     }
     DrillReducer.DrillProgress course = session.reducer().course();
     if (course == null) {
       return TraineeProgress.at(
           round,
-          phase == DrillView.Phase.BRIEFING
+          phase == DrillStatus.Phase.BRIEFING
               ? TraineeProgress.Stage.BRIEFING
               : TraineeProgress.Stage.PREPARING);
     }

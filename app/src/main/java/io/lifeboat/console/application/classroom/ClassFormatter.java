@@ -7,7 +7,7 @@ import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ResultMsg;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
 import java.io.IOException;
@@ -32,7 +32,7 @@ public final class ClassFormatter {
     OptionalInt number = CourseNumbers.of(drill.id());
     return number.isPresent()
         ? Text.of(ClassMsg.NUMBERED, number.getAsInt(), drill.title())
-        : Text.of(SurroundingsMsg.PLAIN, drill.title());
+        : Text.of(DeploymentMsg.PLAIN, drill.title());
   }
 
   public static Text round(ClassPlan.Round round, ClassPlan plan) {

@@ -4,7 +4,7 @@ import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillSession;
-import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillStatus;
 import io.lifeboat.console.application.training.drill.TraineeName;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -174,7 +174,7 @@ public final class TraineeClassController implements AutoCloseable {
   /** Whether the trainee starts a class's drill again after it could not start. */
   private boolean isRetry(@Nullable DrillSession next) {
     return session != null
-        && session.view().phase() == DrillView.Phase.FAILED
+        && session.view().phase() == DrillStatus.Phase.FAILED
         && next != null
         && next.drill().text().equals(session.drill().text())
         && next.seed() == session.seed();

@@ -6,7 +6,7 @@ import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.WorkloadSettings;
-import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.InjectedFault;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ public final class BackgroundLoad {
    *
    * @param faults the active faults of the cluster
    */
-  public static BackgroundLoad limit(Cluster cluster, List<FaultView> faults) {
+  public static BackgroundLoad limit(Cluster cluster, List<InjectedFault> faults) {
     faults.stream()
         .filter(fault -> fault.kind() == FaultKind.LOAD_BURST || fault.kind() == FaultKind.OVERLOAD)
         .forEach(burst -> cluster.submit(new RevertFault(burst.id()), Actor.SCRIPT));

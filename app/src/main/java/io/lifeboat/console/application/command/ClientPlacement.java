@@ -6,9 +6,9 @@ import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.Comparator;
@@ -30,10 +30,10 @@ public final class ClientPlacement {
   }
 
   private final ConsoleState state;
-  private final FaultView fault;
+  private final InjectedFault fault;
   private final PartitionNodes partition;
 
-  private ClientPlacement(ConsoleState state, FaultView fault, PartitionNodes partition) {
+  private ClientPlacement(ConsoleState state, InjectedFault fault, PartitionNodes partition) {
     this.state = state;
     this.fault = fault;
     this.partition = partition;
@@ -41,7 +41,7 @@ public final class ClientPlacement {
 
   /** Empty without a partition, and in a drill, which must be able to end the faults it began. */
   public static Optional<ClientPlacement> of(ConsoleState state) {
-    for (FaultView fault : state.faults().reversed()) {
+    for (InjectedFault fault : state.faults().reversed()) {
       if (fault.phase() != FaultPhase.REVERTING
           && state.commandOf(fault).orElse(null) instanceof PartitionNodes partition
           && groups(partition).noneMatch(Set.of(NodeId.CLIENT)::equals)
@@ -55,7 +55,7 @@ public final class ClientPlacement {
   private static boolean isInDrill(ConsoleState state) {
     return state.ledger().hidden()
         || state.commands().reversed().stream()
-            .map(CommandView::command)
+            .map(LoggedCommand::command)
             .takeWhile(command -> !(command instanceof LogbookCommand.EndDrill))
             .anyMatch(LogbookCommand.BeginDrill.class::isInstance);
   }
@@ -155,7 +155,7 @@ public final class ClientPlacement {
             each ->
                 state.commandOf(each).orElse(null) instanceof PartitionNodes other
                     && split(other).equals(split(partition)))
-        .map(FaultView::id)
+        .map(InjectedFault::id)
         .toList();
   }
 

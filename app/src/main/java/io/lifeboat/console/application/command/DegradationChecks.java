@@ -12,8 +12,8 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DegradationView.LevelView;
-import io.lifeboat.console.application.state.DegradationView.SwitchView;
+import io.lifeboat.console.application.state.DegradationState.LevelState;
+import io.lifeboat.console.application.state.DegradationState.SwitchState;
 import io.lifeboat.console.application.text.DegradationMsg;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +52,7 @@ final class DegradationChecks {
    * count.
    */
   private static boolean wouldChange(ForceSwitch command, ConsoleState state) {
-    SwitchView now = state.degradation().switches().get(command.name());
+    SwitchState now = state.degradation().switches().get(command.name());
     SwitchPosition position =
         now == null || hasExpired(now.untilMicros(), state) ? SwitchPosition.AUTO : now.position();
     boolean endless = command.durationMs() == null && (now == null || now.untilMillis() == null);
@@ -60,7 +60,7 @@ final class DegradationChecks {
   }
 
   private static boolean wouldChange(ChooseLevel command, ConsoleState state) {
-    LevelView now = state.degradation().level();
+    LevelState now = state.degradation().level();
     ServiceLevel chosen = now == null || hasExpired(now.untilMicros(), state) ? null : now.chosen();
     boolean endless = command.durationMs() == null && (now == null || now.untilMillis() == null);
     return chosen != command.level() || (chosen != null && !endless);

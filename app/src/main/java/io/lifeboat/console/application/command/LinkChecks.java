@@ -12,7 +12,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.FactsMsg;
 import java.util.Set;
 
@@ -30,7 +30,7 @@ final class LinkChecks {
         : ALLOWED;
   }
 
-  static Availability requireIsolated(NodeView node, ConsoleState state) {
+  static Availability requireIsolated(ObservedNode node, ConsoleState state) {
     return state.isIsolated(node)
         ? ALLOWED
         : refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOT_ISOLATED, node.node());

@@ -22,7 +22,7 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.state.narration.CommandKey;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
@@ -308,7 +308,7 @@ final class PreviewFormatter {
         .orElseGet(() -> Text.of(CommandMsg.PREVIEW_REVERT, fault));
   }
 
-  private static Text describeRevert(FaultView fault) {
+  private static Text describeRevert(InjectedFault fault) {
     return Text.of(
         CommandMsg.PREVIEW_REVERT_OF,
         fault.id(),

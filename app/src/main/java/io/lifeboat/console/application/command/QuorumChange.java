@@ -11,7 +11,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.InjectedFault;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -102,7 +102,7 @@ record QuorumChange(Effect effect, Topology after) {
   private static Topology afterRevert(String id, Topology now, ConsoleState state) {
     Set<Link> staysCut = new HashSet<>();
     Topology next = now;
-    for (FaultView fault : state.faults()) {
+    for (InjectedFault fault : state.faults()) {
       if (fault.id().equals(id)) {
         next = withProcessesRestored(next, fault);
       } else {
@@ -120,13 +120,13 @@ record QuorumChange(Effect effect, Topology after) {
   /** The state without any fault: all links work, and killed and frozen nodes run again. */
   private static Topology afterHealing(Topology now, ConsoleState state) {
     Topology next = now.withOnlyCut(Set.of());
-    for (FaultView fault : state.faults()) {
+    for (InjectedFault fault : state.faults()) {
       next = withProcessesRestored(next, fault);
     }
     return next;
   }
 
-  private static Topology withProcessesRestored(Topology topology, FaultView fault) {
+  private static Topology withProcessesRestored(Topology topology, InjectedFault fault) {
     if (fault.kind() != FaultKind.KILL && fault.kind() != FaultKind.FREEZE) {
       return topology;
     }

@@ -3,7 +3,7 @@ package io.lifeboat.console.application.command;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DetectionView;
+import io.lifeboat.console.application.state.DetectionState;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
@@ -16,7 +16,7 @@ final class RestorePreview {
     if (!backup.equals(OperatorCommand.LATEST_BACKUP)) {
       return Text.of(CommandMsg.PREVIEW_RESTORE_OVER, backup, describeEffect(backup, state));
     }
-    List<DetectionView.BackupView> backups = state.detection().backups();
+    List<DetectionState.BackupState> backups = state.detection().backups();
     return Text.of(
         CommandMsg.PREVIEW_RESTORE_LATEST,
         backups.isEmpty()
@@ -25,14 +25,14 @@ final class RestorePreview {
   }
 
   private static Text describeEffect(String backup, ConsoleState state) {
-    if (state.detection().backupNamed(backup).map(DetectionView.BackupView::damage).isPresent()) {
+    if (state.detection().backupNamed(backup).map(DetectionState.BackupState::damage).isPresent()) {
       return Text.of(CommandMsg.PREVIEW_RESTORE_DAMAGED);
     }
     Text loss = describeLoss(backup, state);
     return state
         .detection()
         .backupNamed(backup)
-        .filter(DetectionView.BackupView::isFromAbandonedLog)
+        .filter(DetectionState.BackupState::isFromAbandonedLog)
         .map(_ -> Text.of(CommandMsg.PREVIEW_RESTORE_ABANDONED, loss))
         .orElse(loss);
   }

@@ -3,7 +3,7 @@ package io.lifeboat.console.application.command;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TargetRole;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
@@ -49,10 +49,10 @@ public final class RoleTargets {
    * among running ones.
    */
   public static Targets resolve(
-      TargetRole role, ConsoleState state, Predicate<NodeView> canBeMeant, long seed) {
+      TargetRole role, ConsoleState state, Predicate<ObservedNode> canBeMeant, long seed) {
     TargetRole.View cluster =
         new TargetRole.View(
-            state.nodes().stream().filter(canBeMeant).map(NodeView::node).sorted().toList(),
+            state.nodes().stream().filter(canBeMeant).map(ObservedNode::node).sorted().toList(),
             state.topology().voters(),
             state.service().leader());
     List<NodeId> nodes = role.choose(cluster, new Random(seed));
@@ -67,7 +67,7 @@ public final class RoleTargets {
                 node.isAvailable()
                     && state.topology().isLinked(leader, node.node())
                     && !state.detection().isDamaged(node.node()))
-        .map(NodeView::node)
+        .map(ObservedNode::node)
         .filter(node -> !node.equals(leader) && state.links().link(leader, node).isHealthy())
         .filter(
             node ->

@@ -8,7 +8,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeLog;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.Text;
@@ -21,7 +21,7 @@ final class SurvivorPreview {
   private SurvivorPreview() {}
 
   static Text of(NodeId survivor, ConsoleState state) {
-    List<NodeView> others =
+    List<ObservedNode> others =
         state.nodes().stream()
             .filter(node -> node.status() != NodeStatus.REMOVED && !node.node().equals(survivor))
             .toList();
@@ -31,7 +31,7 @@ final class SurvivorPreview {
             : Text.of(
                 CommandMsg.PREVIEW_RECOVER,
                 survivor,
-                Wording.of(others.stream().map(NodeView::node).toList()));
+                Wording.of(others.stream().map(ObservedNode::node).toList()));
     long valid = validIndex(survivor, state);
     Text effect =
         state.topology().isLinked(NodeId.CLIENT, survivor)
@@ -40,7 +40,7 @@ final class SurvivorPreview {
     Text loss = joinSentences(effect, describeLoss(valid, state));
     return others.stream()
         .filter(node -> node.status() != NodeStatus.QUARANTINED)
-        .map(NodeView::node)
+        .map(ObservedNode::node)
         .max(Comparator.comparingLong(node -> validIndex(node, state)))
         .filter(best -> validIndex(best, state) > valid)
         .map(best -> Text.of(CommandMsg.PREVIEW_RECOVER_FURTHER, best, validIndex(best, state)))

@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
-import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.state.DegradationState;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,7 +24,7 @@ public final class SwitchForecast {
   }
 
   /** The new handling of each class that would change; empty while the present one is not known. */
-  public static Map<RequestClass, Treatment> afterToggle(DegradeSwitch name, DegradationView view) {
+  public static Map<RequestClass, Treatment> afterToggle(DegradeSwitch name, DegradationState view) {
     Map<RequestClass, Decision> now = new HashMap<>();
     for (ClassTreatment each : view.treatments()) {
       now.put(

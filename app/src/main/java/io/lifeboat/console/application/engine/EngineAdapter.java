@@ -6,7 +6,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.etcd.EtcdAdapter;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PaxosMsg;
@@ -38,7 +38,7 @@ public interface EngineAdapter {
   }
 
   /** Whether the reason why a node does not run shows that its files are gone. */
-  default boolean hasLostFiles(NodeView node) {
+  default boolean hasLostFiles(ObservedNode node) {
     return false;
   }
 

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
@@ -35,7 +35,7 @@ public final class EtcdAdapter implements EngineAdapter {
 
   /** etcd has no scan. It exits with one of these errors when a member's files are gone. */
   @Override
-  public boolean hasLostFiles(NodeView node) {
+  public boolean hasLostFiles(ObservedNode node) {
     String reason = String.valueOf(node.statusReason());
     return reason.contains("has already been bootstrapped") || reason.contains("tocommit(");
   }

@@ -6,7 +6,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.ExternalView;
+import io.lifeboat.console.application.state.ExternalState;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ public final class EtcdctlCommands {
 
   /** The lines for a POSIX shell; none if there are none, or the engine is not etcd. */
   public static List<String> of(Command command, ConsoleState state) {
-    ExternalView etcd = state.run().surroundings().external();
+    ExternalState etcd = state.run().surroundings().external();
     if (etcd.setUp() == null) {
       return List.of();
     }
@@ -80,15 +80,15 @@ public final class EtcdctlCommands {
     return "lifeboat member " + action + " " + node;
   }
 
-  private static String id(NodeId node, ExternalView etcd) {
+  private static String id(NodeId node, ExternalState etcd) {
     return etcd.settingsOf(node).map(MemberSettings::id).orElse("ID");
   }
 
-  private static String remove(NodeId node, ExternalView etcd) {
+  private static String remove(NodeId node, ExternalState etcd) {
     return ETCDCTL + "member remove " + id(node, etcd);
   }
 
-  private static List<String> add(NodeId node, ExternalView etcd) {
+  private static List<String> add(NodeId node, ExternalState etcd) {
     return List.of(
         ETCDCTL
             + "member add "

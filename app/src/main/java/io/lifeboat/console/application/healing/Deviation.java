@@ -14,8 +14,8 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DegradationView.LevelView;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.DegradationState.LevelState;
+import io.lifeboat.console.application.state.ObservedNode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -63,7 +63,7 @@ record Deviation(Kind kind, String what, Command command) {
     if (state.areFaultsLocked()) {
       all.add(new Deviation(Kind.LOCK, "", new RearmFaults()));
     }
-    for (NodeView node : state.nodes()) {
+    for (ObservedNode node : state.nodes()) {
       boolean down = node.status() == NodeStatus.KILLED || node.status() == NodeStatus.STOPPED;
       if (down && !state.isDamaged(node) && !state.members().isAdding(node.node())) {
         all.add(new Deviation(Kind.DOWN, node.node().toString(), new StartNode(node.node())));
@@ -76,11 +76,11 @@ record Deviation(Kind kind, String what, Command command) {
         all.add(new Deviation(Kind.SWITCH, name.name(), release));
       }
     }
-    LevelView level = state.degradation().level();
+    LevelState level = state.degradation().level();
     if (level != null && level.chosen() != null) {
       all.add(new Deviation(Kind.LEVEL, "", new ChooseLevel(null, by, reason, null, false)));
     }
-    for (NodeView node : state.nodes()) {
+    for (ObservedNode node : state.nodes()) {
       if (state.isDamaged(node) || state.isUnderRepair(node.node())) {
         all.add(new Deviation(Kind.DAMAGE, node.node().toString(), new RebuildNode(node.node())));
       }

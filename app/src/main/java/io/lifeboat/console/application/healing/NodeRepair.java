@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the command that solves a node's current problem. */
@@ -18,7 +18,7 @@ public final class NodeRepair {
 
   /** The command; null when the node has no known problem. */
   public static @Nullable Command of(NodeId id, ConsoleState state) {
-    NodeView node = state.node(id).orElse(null);
+    ObservedNode node = state.node(id).orElse(null);
     if (node == null || node.status() == NodeStatus.REMOVED) {
       return null;
     }

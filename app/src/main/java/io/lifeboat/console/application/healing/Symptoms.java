@@ -11,9 +11,9 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DegradationView;
-import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
@@ -50,13 +50,13 @@ final class Symptoms {
 
   static List<Text> ofNodes(ConsoleState state) {
     List<Text> parts = new ArrayList<>();
-    ServiceView service = state.service();
+    ServiceState service = state.service();
     if (service.leader() == null || !service.leaderReady()) {
       parts.add(Text.of(HealingMsg.LEFT_NO_LEADER));
     } else if (service.downSinceMicros() != null) {
       parts.add(Text.of(HealingMsg.LEFT_UNSERVED));
     }
-    for (NodeView node : state.nodes()) {
+    for (ObservedNode node : state.nodes()) {
       boolean joining = node.status() == NodeStatus.STARTING || node.role() == Role.PROMOTABLE;
       if (node.canParticipate() && node.unreachable()) {
         if (!state.cluster().links().silent().contains(node.node())) {
@@ -96,7 +96,7 @@ final class Symptoms {
 
   /** The way back, which replaces a choice of the user and so is only offered; null for none. */
   static @Nullable Command remedy(ConsoleState state) {
-    DegradationView view = state.degradation();
+    DegradationState view = state.degradation();
     if (!ofNodes(state).isEmpty() && WriteRefusal.of(state).isEmpty()) {
       return null;
     }

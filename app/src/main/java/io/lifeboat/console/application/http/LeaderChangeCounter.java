@@ -2,7 +2,7 @@ package io.lifeboat.console.application.http;
 
 import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.state.timeline.LeadershipSpan;
-import io.lifeboat.console.application.state.timeline.TimelineView;
+import io.lifeboat.console.application.state.timeline.TimelineState;
 
 /** Counts the leaders after the first. The timeline forgets old ones, but a counter never falls. */
 final class LeaderChangeCounter {
@@ -10,7 +10,7 @@ final class LeaderChangeCounter {
   private long term = -1;
   private long leaders;
 
-  synchronized long count(TimelineView timeline) {
+  synchronized long count(TimelineState timeline) {
     for (Interval<LeadershipSpan> span : timeline.leadership().within(0, Long.MAX_VALUE)) {
       if (span.beganBy() > countedSequence
           && span.value().leader() != null

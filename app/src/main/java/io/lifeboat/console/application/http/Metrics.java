@@ -13,12 +13,12 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ServiceStatus;
-import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmState;
-import io.lifeboat.console.application.state.alarm.AlarmsView;
+import io.lifeboat.console.application.state.alarm.AlarmSummary;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -78,7 +78,7 @@ final class Metrics {
         .with("Content-Type", PrometheusTextFormatWriter.CONTENT_TYPE);
   }
 
-  private void addService(ServiceView service, long leaderChanges) {
+  private void addService(ServiceState service, long leaderChanges) {
     gauge(
         "service_status",
         "1 for the status of the service.",
@@ -96,7 +96,7 @@ final class Metrics {
             .build());
   }
 
-  private void addNodes(List<NodeView> nodes) {
+  private void addNodes(List<ObservedNode> nodes) {
     gauge(
         "node_status",
         "1 for the status of the node's process.",
@@ -112,15 +112,15 @@ final class Metrics {
         "node_up",
         "1 while the node runs and responds.",
         perNode(nodes, node -> node.isAvailable() && !node.silent() ? 1 : 0));
-    gauge("node_term", "The node's term or ballot.", perNode(nodes, NodeView::term));
-    gauge("node_commit_index", "The node's commit index.", perNode(nodes, NodeView::commitIndex));
+    gauge("node_term", "The node's term or ballot.", perNode(nodes, ObservedNode::term));
+    gauge("node_commit_index", "The node's commit index.", perNode(nodes, ObservedNode::commitIndex));
     gauge(
         "node_applied_index",
         "The last index that the node applied.",
-        perNode(nodes, NodeView::appliedIndex));
+        perNode(nodes, ObservedNode::appliedIndex));
   }
 
-  private static Stream<GaugeDataPointSnapshot> roles(NodeView node) {
+  private static Stream<GaugeDataPointSnapshot> roles(ObservedNode node) {
     return flags(
         labelOf(node), "role", Role.values(), role -> node.status().isUp() && role == node.role());
   }
@@ -171,7 +171,7 @@ final class Metrics {
         flags(Labels.EMPTY, "switch", SwitchName.values(), state.switchesOn()::contains));
   }
 
-  private void addAlarms(AlarmsView alarms) {
+  private void addAlarms(AlarmSummary alarms) {
     gauge(
         "alarm_active",
         "1 for each alarm that is neither cleared nor shelved.",
@@ -199,11 +199,11 @@ final class Metrics {
   }
 
   private static Stream<GaugeDataPointSnapshot> perNode(
-      List<NodeView> nodes, ToLongFunction<NodeView> figure) {
+      List<ObservedNode> nodes, ToLongFunction<ObservedNode> figure) {
     return nodes.stream().map(node -> point(labelOf(node), figure.applyAsLong(node)));
   }
 
-  private static Labels labelOf(NodeView node) {
+  private static Labels labelOf(ObservedNode node) {
     return Labels.of("node", node.node().toString());
   }
 

@@ -8,7 +8,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.HttpMsg;
 import io.lifeboat.console.application.text.Messages;
@@ -67,7 +67,7 @@ final class Routes {
   }
 
   private static Response health(ConsoleState state, Messages messages) {
-    ServiceView service = state.service();
+    ServiceState service = state.service();
     NodeId leader = service.leader();
     String json =
         JsonMappers.ONE_LINE

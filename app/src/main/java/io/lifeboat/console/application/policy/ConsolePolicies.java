@@ -6,8 +6,8 @@ import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DegradationView.HealthSnapshot;
-import io.lifeboat.console.application.state.DegradationView.PolicyView;
+import io.lifeboat.console.application.state.DegradationState.HealthSnapshot;
+import io.lifeboat.console.application.state.DegradationState.PolicyState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public final class ConsolePolicies implements Measurements, PolicyActivation {
 
   /** The active policy according to the facts. */
   public Optional<PolicyVersion> active() {
-    PolicyView policy = latest.get().degradation().policy();
+    PolicyState policy = latest.get().degradation().policy();
     PolicySource source = policy.source();
     Long since = policy.sinceMillis();
     if (source == null || since == null) {

@@ -2,7 +2,7 @@ package io.lifeboat.console.application.policy;
 
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyLanguage;
-import io.lifeboat.console.application.state.DegradationView.HealthSnapshot;
+import io.lifeboat.console.application.state.DegradationState.HealthSnapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -7,7 +7,7 @@ import io.lifeboat.cluster.degradation.policy.PolicyReview;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyFault;
-import io.lifeboat.console.application.state.DegradationView.HealthSnapshot;
+import io.lifeboat.console.application.state.DegradationState.HealthSnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -13,8 +13,8 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.cluster.quorum.Topology;
-import io.lifeboat.console.application.state.alarm.AlarmsView;
-import io.lifeboat.console.application.state.timeline.TimelineView;
+import io.lifeboat.console.application.state.alarm.AlarmSummary;
+import io.lifeboat.console.application.state.timeline.TimelineState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,25 +31,25 @@ import org.jspecify.annotations.Nullable;
  * @param alarms the alarms, which also change without facts
  */
 public record ConsoleState(
-    RunView run,
+    RunInfo run,
     long lastSequence,
     long nowMicros,
-    List<NodeView> nodes,
+    List<ObservedNode> nodes,
     ClusterState cluster,
-    ServiceView service,
-    ElectionsView elections,
-    LogsView logs,
-    LinksView links,
-    FaultsView ledger,
+    ServiceState service,
+    ElectionsState elections,
+    LogsState logs,
+    LinksState links,
+    FaultsState ledger,
     Set<SwitchName> switchesOn,
     WorkloadSettings workload,
-    ClientView client,
-    TimelineView timeline,
-    SafetyView safety,
-    DetectionView detection,
-    DegradationView degradation,
-    AlarmsView alarms,
-    RecordView record) {
+    ClientRates client,
+    TimelineState timeline,
+    SafetyState safety,
+    DetectionState detection,
+    DegradationState degradation,
+    AlarmSummary alarms,
+    RunHistory record) {
 
   /** The phases of a run. */
   public enum Phase {
@@ -67,37 +67,37 @@ public record ConsoleState(
   }
 
   /** The state before the first fact. */
-  public static final ConsoleState BLANK = empty(FaultsView.NONE);
+  public static final ConsoleState BLANK = empty(FaultsState.NONE);
 
   /** The trainee's state before the first fact. */
-  public static final ConsoleState BLANK_OF_TRAINEE = empty(FaultsView.OF_TRAINEE);
+  public static final ConsoleState BLANK_OF_TRAINEE = empty(FaultsState.OF_TRAINEE);
 
-  private static ConsoleState empty(FaultsView ledger) {
+  private static ConsoleState empty(FaultsState ledger) {
     return new ConsoleState(
-        RunView.NONE,
+        RunInfo.NONE,
         0,
         0,
         List.of(),
         ClusterState.BLANK,
-        ServiceView.NONE,
-        ElectionsView.NONE,
-        LogsView.NONE,
-        LinksView.NONE,
+        ServiceState.NONE,
+        ElectionsState.NONE,
+        LogsState.NONE,
+        LinksState.NONE,
         ledger,
         Set.of(),
         WorkloadSettings.DEFAULT,
-        ClientView.NONE,
-        TimelineView.NONE,
-        SafetyView.NONE,
-        DetectionView.NONE,
-        DegradationView.NONE,
-        AlarmsView.NONE,
-        RecordView.NONE);
+        ClientRates.NONE,
+        TimelineState.NONE,
+        SafetyState.NONE,
+        DetectionState.NONE,
+        DegradationState.NONE,
+        AlarmSummary.NONE,
+        RunHistory.NONE);
   }
 
   /** Returns a copy with different alarms and their events. */
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
-  public ConsoleState withAlarms(AlarmsView next, Chronicle<ClusterEvent> events) {
+  public ConsoleState withAlarms(AlarmSummary next, Chronicle<ClusterEvent> events) {
     boolean sameEvents = events == record.occurrences();
     if (sameEvents && next == alarms) {
       return this;
@@ -121,11 +121,11 @@ public record ConsoleState(
         detection,
         degradation,
         next,
-        sameEvents ? record : new RecordView(events, record.failovers(), record.commands()));
+        sameEvents ? record : new RunHistory(events, record.failovers(), record.commands()));
   }
 
   /** The alarms to show, one for each cause. A trainee must also acknowledge brief ones. */
-  public AlarmsView visibleAlarms() {
+  public AlarmSummary visibleAlarms() {
     return alarms.groupedByCause(ledger.hidden());
   }
 
@@ -157,11 +157,11 @@ public record ConsoleState(
     return links.cut();
   }
 
-  public TrafficView traffic() {
+  public MessageRates traffic() {
     return links.traffic();
   }
 
-  public List<FaultView> faults() {
+  public List<InjectedFault> faults() {
     return ledger.active();
   }
 
@@ -191,15 +191,15 @@ public record ConsoleState(
     return record.failovers();
   }
 
-  public List<CommandView> commands() {
+  public List<LoggedCommand> commands() {
     return record.commands();
   }
 
   /** The command that caused a fault, as long as it is in the log. */
-  public Optional<Command> commandOf(FaultView fault) {
+  public Optional<Command> commandOf(InjectedFault fault) {
     return commands().stream()
         .filter(each -> each.id().equals(fault.cause()))
-        .map(CommandView::command)
+        .map(LoggedCommand::command)
         .findFirst();
   }
 
@@ -223,8 +223,8 @@ public record ConsoleState(
         || TrafficSummary.of(this).filter(TrafficSummary::isCongested).isPresent();
   }
 
-  public Optional<NodeView> node(NodeId id) {
-    for (NodeView node : nodes) {
+  public Optional<ObservedNode> node(NodeId id) {
+    for (ObservedNode node : nodes) {
       if (node.node().equals(id)) {
         return Optional.of(node);
       }
@@ -238,7 +238,7 @@ public record ConsoleState(
   }
 
   /** Whether a node's data is known to be damaged, or a visible fault has damaged it. */
-  public boolean isDamaged(NodeView node) {
+  public boolean isDamaged(ObservedNode node) {
     return cluster.isDamaged(node.node());
   }
 
@@ -246,14 +246,14 @@ public record ConsoleState(
    * Whether a node has an isolation to end. A partition is a different fault. A trainee does not
    * see the faults, so any cut link may be one.
    */
-  public boolean isIsolated(NodeView node) {
+  public boolean isIsolated(ObservedNode node) {
     return ledger.hidden()
         ? node.cutOff() || node.partlyCut()
         : isolationOf(node.node()).isPresent();
   }
 
   /** The fault that isolates a node, if this console may know it. */
-  public Optional<FaultView> isolationOf(NodeId node) {
+  public Optional<InjectedFault> isolationOf(NodeId node) {
     return faults().stream()
         .filter(fault -> fault.kind() == FaultKind.ISOLATE && fault.targets().contains(node))
         .findFirst();
@@ -262,8 +262,8 @@ public record ConsoleState(
   /** Whether two running replicas report different digests for one index. */
   public boolean hasDifferentDigests() {
     return nodes.stream()
-            .filter(NodeView::canParticipate)
-            .map(NodeView::digest)
+            .filter(ObservedNode::canParticipate)
+            .map(ObservedNode::digest)
             .filter(Objects::nonNull)
             .distinct()
             .count()
@@ -272,7 +272,7 @@ public record ConsoleState(
 
   /** Whether a repair has started and not ended. The node may be no member meanwhile. */
   public boolean isUnderRepair(NodeId node) {
-    DetectionView.RepairView repair = detection.repairs().get(node);
+    DetectionState.RepairState repair = detection.repairs().get(node);
     return repair != null && repair.last().phase() == RepairPhase.STARTED;
   }
 
@@ -294,7 +294,7 @@ public record ConsoleState(
   private long commitIndexOfFollowers(NodeId leader) {
     return nodes.stream()
         .filter(node -> node.term() == service.term() && leader.equals(node.leaderBelief()))
-        .mapToLong(NodeView::commitIndex)
+        .mapToLong(ObservedNode::commitIndex)
         .max()
         .orElse(0);
   }

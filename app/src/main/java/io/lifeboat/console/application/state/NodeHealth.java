@@ -18,7 +18,7 @@ public record NodeHealth(Answer runs, Answer reports, Answer isHeard) {
     }
   }
 
-  public static NodeHealth of(ConsoleState state, NodeView node) {
+  public static NodeHealth of(ConsoleState state, ObservedNode node) {
     if (node.status() == NodeStatus.STARTING) {
       Answer runs = node.canParticipate() ? Answer.YES : Answer.NOT_KNOWN;
       return new NodeHealth(runs, Answer.NOT_KNOWN, Answer.NOT_KNOWN);
@@ -30,7 +30,7 @@ public record NodeHealth(Answer runs, Answer reports, Answer isHeard) {
     return new NodeHealth(Answer.YES, Answer.of(reports), isHeardByLeader(state, node));
   }
 
-  private static Answer isHeardByLeader(ConsoleState state, NodeView node) {
+  private static Answer isHeardByLeader(ConsoleState state, ObservedNode node) {
     NodeId leader = state.service().leader();
     if (node.node().equals(leader)) {
       return Answer.IS_LEADER;

@@ -24,7 +24,7 @@ public record RecentService(Requests requests, Requests aged, Requests ended) {
     long nowMicros = state.nowMicros();
     long from = nowMicros - WINDOW_MICROS;
     ServiceAccount news = ServiceAccount.EMPTY;
-    for (DegradationView.GatewaySample each : state.degradation().gateway().since(from)) {
+    for (DegradationState.GatewaySample each : state.degradation().gateway().since(from)) {
       news = news.next(each.figures(), each.atMicros());
     }
     // Age counts up to the newest slot, so that a late report makes no request overdue.

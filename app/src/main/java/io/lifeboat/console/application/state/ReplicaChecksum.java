@@ -52,8 +52,8 @@ public record ReplicaChecksum(Standing standing, @Nullable String digits, long b
     }
   }
 
-  public static ReplicaChecksum of(ConsoleState state, NodeView node) {
-    FilesView files = state.detection().filesOf(node.node());
+  public static ReplicaChecksum of(ConsoleState state, ObservedNode node) {
+    NodeScans files = state.detection().filesOf(node.node());
     if (files.isDiskEmpty()) {
       return new ReplicaChecksum(Standing.MISSING, null, 0);
     }
@@ -64,7 +64,7 @@ public record ReplicaChecksum(Standing standing, @Nullable String digits, long b
         : memory;
   }
 
-  private static ReplicaChecksum ofMemory(ConsoleState state, NodeView node) {
+  private static ReplicaChecksum ofMemory(ConsoleState state, ObservedNode node) {
     if (!node.canParticipate() && node.status() != NodeStatus.FROZEN) {
       return new ReplicaChecksum(
           node.status().isUp() ? Standing.NOT_COMPARED : Standing.NOT_RUNNING, null, 0);
@@ -79,8 +79,8 @@ public record ReplicaChecksum(Standing standing, @Nullable String digits, long b
     if (digest == null) {
       long behind =
           state.nodes().stream()
-                  .filter(NodeView::canParticipate)
-                  .mapToLong(NodeView::commitIndex)
+                  .filter(ObservedNode::canParticipate)
+                  .mapToLong(ObservedNode::commitIndex)
                   .max()
                   .orElse(0)
               - node.appliedIndex();
@@ -112,12 +112,12 @@ public record ReplicaChecksum(Standing standing, @Nullable String digits, long b
     return same == most ? Standing.AGREES : Standing.DIFFERS;
   }
 
-  private static boolean isSuspect(ConsoleState state, NodeView node) {
+  private static boolean isSuspect(ConsoleState state, ObservedNode node) {
     return state.detection().stateOf(node.node()).integrity() == Integrity.DAMAGED
         || state.ledger().hasDamaged(node.node(), FaultKind.STATE);
   }
 
-  private static List<String> digests(ConsoleState state, Predicate<NodeView> filter) {
+  private static List<String> digests(ConsoleState state, Predicate<ObservedNode> filter) {
     return state.nodes().stream()
         .filter(filter)
         .flatMap(node -> Stream.ofNullable(node.digest()))

@@ -27,7 +27,7 @@ public final class RequestOutcomes {
   }
 
   public static Outcome explain(
-      @Nullable Command command, Outcome outcome, Topology topology, FaultsView ledger) {
+      @Nullable Command command, Outcome outcome, Topology topology, FaultsState ledger) {
     boolean usesGateway =
         command instanceof OperatorCommand.ClientWrite
             || command instanceof OperatorCommand.ClientRead;
@@ -43,7 +43,7 @@ public final class RequestOutcomes {
   }
 
   /** The reason to show for a request through the gateway. */
-  public static Phrase explain(Phrase why, Topology topology, FaultsView ledger) {
+  public static Phrase explain(Phrase why, Topology topology, FaultsState ledger) {
     // A trainee does not know the links, and gets the gateway's own words.
     if (ledger.hidden() || topology.voters().isEmpty() || !isSymptom(why, topology)) {
       return why;

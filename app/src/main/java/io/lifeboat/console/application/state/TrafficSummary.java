@@ -10,8 +10,8 @@ import io.lifeboat.cluster.model.PriorityFigures;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
-import io.lifeboat.console.application.state.DegradationView.GatewaySample;
-import io.lifeboat.console.application.state.DegradationView.GatewayView;
+import io.lifeboat.console.application.state.DegradationState.GatewaySample;
+import io.lifeboat.console.application.state.DegradationState.GatewayState;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -60,7 +60,7 @@ public record TrafficSummary(
    * The last two seconds, or the time since the last flip, so that its effect shows at once. Empty
    * while the gateway reports nothing.
    */
-  public static Optional<TrafficSummary> of(GatewayView gateway, long nowMicros) {
+  public static Optional<TrafficSummary> of(GatewayState gateway, long nowMicros) {
     long flipped = gateway.flips().isEmpty() ? 0 : gateway.flips().getLast().atMicros();
     List<GatewaySample> recent = gateway.since(nowMicros - WINDOW_MICROS);
     List<GatewaySample> sinceFlip =

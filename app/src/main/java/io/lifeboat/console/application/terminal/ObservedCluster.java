@@ -11,7 +11,7 @@ import io.lifeboat.cluster.scenario.ClusterPicture;
 import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.cluster.scenario.StepOrder;
 import io.lifeboat.cluster.scenario.TargetResolver;
-import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import java.time.Duration;
@@ -57,7 +57,7 @@ final class ObservedCluster {
           completions.pollFirstEntry();
         }
       } else if (record.fact() instanceof Fact.CommandRequested asked
-          && CommandView.isMutating(asked.command())) {
+          && LoggedCommand.isMutating(asked.command())) {
         changes++;
       }
     }

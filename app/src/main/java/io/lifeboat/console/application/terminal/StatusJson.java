@@ -6,7 +6,7 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.headline.Headline;
@@ -59,7 +59,7 @@ final class StatusJson {
     return JsonMappers.INDENTED.writeValueAsString(root);
   }
 
-  private static void describe(NodeView node, ReplicaChecksum checksum, ObjectNode row) {
+  private static void describe(ObservedNode node, ReplicaChecksum checksum, ObjectNode row) {
     row.put("node", node.node().value())
         .put("status", kebabCase(node.status()))
         .put("available", node.isAvailable() && !node.cutOff());

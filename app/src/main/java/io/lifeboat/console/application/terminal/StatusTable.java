@@ -3,7 +3,7 @@ package io.lifeboat.console.application.terminal;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.headline.Headline;
@@ -38,7 +38,7 @@ final class StatusTable {
                 TerminalMsg.CHECKSUM)
             .map(messages::get)
             .toList());
-    for (NodeView node : state.nodes()) {
+    for (ObservedNode node : state.nodes()) {
       rows.add(
           List.of(
               node.node().value(),
@@ -84,7 +84,7 @@ final class StatusTable {
   }
 
   /** The last report of a node that is down says nothing about the present. */
-  static boolean hasFigures(NodeView node) {
+  static boolean hasFigures(ObservedNode node) {
     return node.status().isUp() || node.status() == NodeStatus.FROZEN;
   }
 

@@ -11,7 +11,7 @@ import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.DataLoss;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.engine.EngineAdapter;
-import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.terminal.TerminalReply.Result;
@@ -143,7 +143,7 @@ public final class TerminalService {
     if (restriction.get() == Restriction.ON_HOLD) {
       return Text.of(TerminalMsg.ON_HOLD);
     }
-    return restriction.get() == Restriction.DEMONSTRATION && CommandView.isMutating(command)
+    return restriction.get() == Restriction.DEMONSTRATION && LoggedCommand.isMutating(command)
         ? Text.of(TerminalMsg.DEMONSTRATION)
         : commands.check(command, state).reason();
   }

@@ -3,7 +3,7 @@ package io.lifeboat.console.cli.audit;
 import io.lifeboat.cluster.security.AuditCheck;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.console.application.settings.UserDirectories;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** The commands {@code audit} and {@code audit verify}. */
-@Command(description = "${surroundings.audit-about}")
+@Command(description = "${deployment.audit-about}")
 public final class AuditCommands extends BaseCommand {
   private static final int MAX_BYTES = 128 * 1024 * 1024;
 
@@ -43,7 +43,7 @@ public final class AuditCommands extends BaseCommand {
       List<Path> logs = files.filter(file -> file.toString().endsWith(".jsonl")).sorted().toList();
       logs.forEach(terminal.out()::println);
       if (logs.isEmpty()) {
-        terminal.out().println(messages.get(SurroundingsMsg.AUDIT_NONE, folder.toString()));
+        terminal.out().println(messages.get(DeploymentMsg.AUDIT_NONE, folder.toString()));
       }
       return ExitCode.HOLDS;
     } catch (IOException e) {
@@ -53,15 +53,15 @@ public final class AuditCommands extends BaseCommand {
 
   @Command(
       name = "verify",
-      description = "${surroundings.verify-about}",
+      description = "${deployment.verify-about}",
       exitCodeList = {
-        "0:${surroundings.exit-intact}",
-        "1:${surroundings.exit-broken}",
+        "0:${deployment.exit-intact}",
+        "1:${deployment.exit-broken}",
         "2:${cli.exit-usage}",
-        "3:${surroundings.exit-not-closed}"
+        "3:${deployment.exit-not-closed}"
       })
   private static final class Verify extends BaseCommand {
-    @Parameters(paramLabel = "FILE", description = "${surroundings.parameter-audit}")
+    @Parameters(paramLabel = "FILE", description = "${deployment.parameter-audit}")
     private String asked = "";
 
     Verify(CommandContext context) {
@@ -82,16 +82,16 @@ public final class AuditCommands extends BaseCommand {
         throw UserErrorException.unreadable(asked, e);
       }
       return switch (check.result()) {
-        case INTACT -> print(SurroundingsMsg.AUDIT_INTACT, asked, check, ExitCode.HOLDS);
-        case BROKEN -> print(SurroundingsMsg.AUDIT_BROKEN, asked, check, ExitCode.BROKEN);
+        case INTACT -> print(DeploymentMsg.AUDIT_INTACT, asked, check, ExitCode.HOLDS);
+        case BROKEN -> print(DeploymentMsg.AUDIT_BROKEN, asked, check, ExitCode.BROKEN);
         case NOT_CLOSED ->
-            print(SurroundingsMsg.AUDIT_NOT_CLOSED, asked, check, ExitCode.NOT_KNOWN);
+            print(DeploymentMsg.AUDIT_NOT_CLOSED, asked, check, ExitCode.NOT_KNOWN);
         case NOT_AN_AUDIT_LOG ->
-            throw new UserErrorException(SurroundingsMsg.AUDIT_OTHER_FILE, asked);
+            throw new UserErrorException(DeploymentMsg.AUDIT_OTHER_FILE, asked);
       };
     }
 
-    private int print(SurroundingsMsg text, String file, AuditCheck check, int exitCode) {
+    private int print(DeploymentMsg text, String file, AuditCheck check, int exitCode) {
       terminal.out().println(messages.get(text, file, check.line(), check.signer()));
       return exitCode;
     }

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.ToleranceLevel;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ public record DataOption(@Nullable Path directory, @Nullable StoredCluster store
       throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
     }
     if (hosting.placement() == Placement.HOSTS) {
-      throw new UserErrorException(SurroundingsMsg.HOSTS_KEEP_NO_DATA);
+      throw new UserErrorException(DeploymentMsg.HOSTS_KEEP_NO_DATA);
     }
     try {
       return new DataOption(path, StoredCluster.read(path).orElse(null));

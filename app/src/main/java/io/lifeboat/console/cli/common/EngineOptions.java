@@ -7,7 +7,7 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.text.Phrases;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -40,7 +40,7 @@ public final class EngineOptions {
     programs.apply();
     if (engine != null && algorithm != null && engine.algorithm() != algorithm) {
       throw new UserErrorException(
-          SurroundingsMsg.PLAIN,
+          DeploymentMsg.PLAIN,
           Phrases.toText(FileError.ENGINE_RUNS.of(engine.word(), engine.algorithm().word())));
     }
     return engine != null || algorithm == null ? engine : EngineKind.of(algorithm);
@@ -51,7 +51,7 @@ public final class EngineOptions {
     Optional<Phrase> reason =
         NotOffered.cluster(config.engine(), config.tolerance(), config.hosting().placement());
     if (reason.isPresent()) {
-      throw new UserErrorException(SurroundingsMsg.PLAIN, Phrases.toText(reason.get()));
+      throw new UserErrorException(DeploymentMsg.PLAIN, Phrases.toText(reason.get()));
     }
     return config;
   }

@@ -10,10 +10,10 @@ import picocli.CommandLine.Option;
 
 /** Reads {@code --processes} and {@code --hosts}. */
 public final class HostingOptions {
-  @Option(names = "--processes", arity = "0", description = "${surroundings.option-processes}")
+  @Option(names = "--processes", arity = "0", description = "${deployment.option-processes}")
   private boolean processes;
 
-  @Option(names = "--hosts", paramLabel = "FILE", description = "${surroundings.option-hosts}")
+  @Option(names = "--hosts", paramLabel = "FILE", description = "${deployment.option-hosts}")
   private @Nullable String asked;
 
   public Hosting orElse(Hosting byDefault) throws UserErrorException, BadScenarioException {

@@ -3,7 +3,7 @@ package io.lifeboat.console.cli.common;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.MessageKey;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.util.Arrays;
@@ -45,6 +45,6 @@ public final class UserErrorException extends Exception {
 
   /** A file or folder that describes a cluster cannot be read. */
   public static UserErrorException unreadable(String file, IOException cause) {
-    return ofFile(SurroundingsMsg.UNREADABLE, file, cause);
+    return ofFile(DeploymentMsg.UNREADABLE, file, cause);
   }
 }

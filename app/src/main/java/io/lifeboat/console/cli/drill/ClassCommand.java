@@ -13,7 +13,7 @@ import io.lifeboat.console.application.results.ScoreFormat;
 import io.lifeboat.console.application.results.ScoreTable;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.CsvSeparator;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.cli.check.FileChecker;
@@ -92,7 +92,7 @@ public final class ClassCommand extends BaseCommand {
         asked.isEmpty() ? null : DrillFinder.find(asked, seed, new FileChecker(terminal, messages));
     Text refusal = drill == null ? null : ClassDrills.refusalReason(drill, seed);
     if (refusal != null) {
-      throw new UserErrorException(SurroundingsMsg.PLAIN, refusal);
+      throw new UserErrorException(DeploymentMsg.PLAIN, refusal);
     }
     CsvSeparator separator = csv.separator(save != null);
     Path target = save == null ? null : WriteProbe.requireFolder(save);

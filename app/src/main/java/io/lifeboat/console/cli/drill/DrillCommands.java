@@ -37,7 +37,7 @@ public abstract class DrillCommands extends BaseCommand {
   @Option(
       names = "--processes",
       arity = "0",
-      description = "${surroundings.option-processes}",
+      description = "${deployment.option-processes}",
       order = 3)
   boolean processes;
 

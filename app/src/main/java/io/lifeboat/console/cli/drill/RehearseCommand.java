@@ -48,7 +48,7 @@ final class RehearseCommand extends BaseCommand {
   @Option(names = "--seed", paramLabel = "N", description = "${cli.option-drill-seed}")
   private long seed = anySeed();
 
-  @Option(names = "--processes", arity = "0", description = "${surroundings.option-processes}")
+  @Option(names = "--processes", arity = "0", description = "${deployment.option-processes}")
   private boolean processes;
 
   @Option(names = "--verbose", arity = "0", description = "${cli.option-verbose}")

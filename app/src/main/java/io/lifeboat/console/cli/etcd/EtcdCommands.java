@@ -13,7 +13,7 @@ import io.lifeboat.console.application.terminal.TerminalRequest;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Phrases;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -49,7 +49,7 @@ public final class EtcdCommands {
 
   private static EtcdEnvironment environmentIn(TerminalReply reply) throws UserErrorException {
     if (reply.result() != TerminalReply.Result.DONE) {
-      throw new UserErrorException(SurroundingsMsg.PLAIN, reply.notes().getFirst());
+      throw new UserErrorException(DeploymentMsg.PLAIN, reply.notes().getFirst());
     }
     return EtcdRequests.parseAnswer(reply.output())
         .map(EtcdRequests.Answer::environment)
@@ -140,7 +140,7 @@ public final class EtcdCommands {
           new MemberStart(
               flags,
               System.getenv(),
-              note -> terminal.err().println(messages.get(SurroundingsMsg.PLAIN, note)));
+              note -> terminal.err().println(messages.get(DeploymentMsg.PLAIN, note)));
       String name =
           hasNode ? words.getFirst() : start.name().filter(_ -> asked == Action.START).orElse("");
       String word = name.strip().toLowerCase(Locale.ROOT);
@@ -177,7 +177,7 @@ public final class EtcdCommands {
       }
       terminal
           .err()
-          .println(messages.get(SurroundingsMsg.PLAIN, Phrases.toText(outcome.explanation())));
+          .println(messages.get(DeploymentMsg.PLAIN, Phrases.toText(outcome.explanation())));
       if (asked == Action.STOP
           && (outcome.explanation().is(Explanation.IS_FROZEN)
               || outcome.explanation().is(Explanation.DOES_NOT_ANSWER))) {

@@ -70,7 +70,7 @@ public final class HuntCommand extends BaseCommand {
   @Range(min = 1, max = ClusterConfig.MAX_SIZE)
   private @Nullable Integer nodes;
 
-  @Option(names = "--processes", arity = "0", description = "${surroundings.option-processes}")
+  @Option(names = "--processes", arity = "0", description = "${deployment.option-processes}")
   private boolean processes;
 
   @Option(

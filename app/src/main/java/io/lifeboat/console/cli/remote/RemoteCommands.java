@@ -6,7 +6,7 @@ import io.lifeboat.cluster.scenario.HostsFile;
 import io.lifeboat.console.application.classroom.JoinLine;
 import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.ClassMsg;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.training.join.ExerciseSocket;
 import io.lifeboat.console.application.training.join.JoinedExercise;
 import io.lifeboat.console.application.training.join.Relay;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 public final class RemoteCommands {
   private RemoteCommands() {}
 
-  @Command(description = "${surroundings.agent-about}")
+  @Command(description = "${deployment.agent-about}")
   public static final class AgentCommand extends BaseCommand {
     public AgentCommand(CommandContext context) {
       super(context);
@@ -54,7 +54,7 @@ public final class RemoteCommands {
     }
   }
 
-  @Command(description = "${surroundings.relay-about}")
+  @Command(description = "${deployment.relay-about}")
   public static final class RelayCommand extends BaseCommand {
     public RelayCommand(CommandContext context) {
       super(context);
@@ -68,7 +68,7 @@ public final class RemoteCommands {
     @Override
     protected int run() throws UserErrorException {
       if (!Relay.run(ExerciseSocket.pathIn(UserDirectories.ofCurrentUser().data()))) {
-        throw new UserErrorException(SurroundingsMsg.NO_EXERCISE);
+        throw new UserErrorException(DeploymentMsg.NO_EXERCISE);
       }
       return ExitCode.HOLDS;
     }
@@ -82,7 +82,7 @@ public final class RemoteCommands {
     @Option(
         names = "--lifeboat",
         paramLabel = "PATH",
-        description = "${surroundings.option-program}")
+        description = "${deployment.option-program}")
     private String program = "lifeboat";
 
     @Option(names = "--theme", paramLabel = "THEME", description = "${cli.option-theme}")

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.ComparisonReport;
 import io.lifeboat.console.application.scenario.comparison.ComparisonMetric;
 import io.lifeboat.console.application.scenario.comparison.ComparisonSummary;
-import io.lifeboat.console.application.scenario.comparison.ComparisonView;
+import io.lifeboat.console.application.scenario.comparison.ComparisonResults;
 import io.lifeboat.console.application.scenario.comparison.RingTimeline;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.Messages;
@@ -32,7 +32,7 @@ final class ComparisonTable {
   void print(ComparisonReport report) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(row("", report, run -> run.variant().name()));
-    ComparisonView view = ComparisonView.of(report);
+    ComparisonResults view = ComparisonResults.of(report);
     for (ComparisonMetric figure : view.figures()) {
       rows.add(row(messages.get(figure.message()), report, run -> number(figure.of(run))));
     }

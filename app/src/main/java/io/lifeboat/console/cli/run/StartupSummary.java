@@ -3,7 +3,7 @@ package io.lifeboat.console.cli.run;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class StartupSummary {
     if (events.isEmpty() || leader == null) {
       return events;
     }
-    long running = state.nodes().stream().filter(NodeView::isAvailable).count();
+    long running = state.nodes().stream().filter(ObservedNode::isAvailable).count();
     return List.of(Text.of(CliMsg.RUN_STARTED, leader, running, state.members().all().size()));
   }
 

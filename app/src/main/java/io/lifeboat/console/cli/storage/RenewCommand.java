@@ -3,7 +3,7 @@ package io.lifeboat.console.cli.storage;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.security.IdentityFiles;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
@@ -17,9 +17,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code renew-certificates}. */
-@Command(description = "${surroundings.renew-about}")
+@Command(description = "${deployment.renew-about}")
 public final class RenewCommand extends BaseCommand {
-  @Parameters(paramLabel = "DIR", description = "${surroundings.parameter-data}")
+  @Parameters(paramLabel = "DIR", description = "${deployment.parameter-data}")
   private String asked = "";
 
   public RenewCommand(CommandContext context) {
@@ -36,16 +36,16 @@ public final class RenewCommand extends BaseCommand {
     Path root = PathArgument.of(asked);
     try {
       if (DataDirectory.isInUse(root)) {
-        throw new UserErrorException(SurroundingsMsg.RENEW_IN_USE, asked);
+        throw new UserErrorException(DeploymentMsg.RENEW_IN_USE, asked);
       }
       List<NodeId> owners = IdentityFiles.in(root).renewAll(Instant.now());
       if (owners.isEmpty()) {
-        throw new UserErrorException(SurroundingsMsg.RENEW_NONE, asked);
+        throw new UserErrorException(DeploymentMsg.RENEW_NONE, asked);
       }
-      terminal.out().println(messages.get(SurroundingsMsg.RENEWED, owners));
+      terminal.out().println(messages.get(DeploymentMsg.RENEWED, owners));
       return ExitCode.HOLDS;
     } catch (IOException e) {
-      throw UserErrorException.ofFile(SurroundingsMsg.RENEW_FAILED, asked, e);
+      throw UserErrorException.ofFile(DeploymentMsg.RENEW_FAILED, asked, e);
     }
   }
 }

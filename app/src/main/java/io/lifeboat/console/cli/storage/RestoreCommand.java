@@ -11,7 +11,7 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.recovery.BackupDamagedException;
 import io.lifeboat.cluster.recovery.BackupFolder;
 import io.lifeboat.console.application.text.Phrases;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -124,7 +124,7 @@ public final class RestoreCommand extends BaseCommand {
           CliMsg.MISTAKE_BACKUPS_INSIDE,
           asked,
           found.stream().map(each -> String.valueOf(each.getFileName())).toList(),
-          Text.of(SurroundingsMsg.PLAIN, command));
+          Text.of(DeploymentMsg.PLAIN, command));
     } catch (IOException e) {
       throw UserErrorException.cannotRead(asked, e);
     }

@@ -6,16 +6,16 @@ import io.lifeboat.console.application.state.alarm.AlarmDisplay;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
-import io.lifeboat.console.application.state.alarm.AlarmsView;
+import io.lifeboat.console.application.state.alarm.AlarmSummary;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.alarm.AlarmOperator;
-import io.lifeboat.console.ui.data.DataTab;
-import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.frame.WindowLayout;
-import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
-import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.palette.PaletteEntry;
+import io.lifeboat.console.ui.dock.alarms.AlarmOperator;
+import io.lifeboat.console.ui.pages.data.DataTab;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.shell.frame.WindowLayout;
+import io.lifeboat.console.ui.kit.i18n.AlarmBoardMsg;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.search.PaletteEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -54,7 +54,7 @@ final class AlarmActions implements AlarmOperator {
   /** An action on an alarm also applies to the consequences grouped under it. */
   @Override
   public void submit(AlarmAction action) {
-    AlarmsView shown = display.latest().visibleAlarms();
+    AlarmSummary shown = display.latest().visibleAlarms();
     boolean taken = true;
     for (AlarmAction each : shown.withConsequences(action)) {
       taken &= store.test(each);
@@ -99,7 +99,7 @@ final class AlarmActions implements AlarmOperator {
 
   /** The palette entries for the current alarms. */
   List<PaletteEntry> entries() {
-    AlarmsView alarms = display.latest().visibleAlarms();
+    AlarmSummary alarms = display.latest().visibleAlarms();
     List<PaletteEntry> entries = new ArrayList<>();
     for (AlarmLine line : alarms.listedAlarms()) {
       if (line.state().needsAcknowledgement()) {

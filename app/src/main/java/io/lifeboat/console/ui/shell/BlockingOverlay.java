@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.MessageKey;
-import io.lifeboat.console.ui.control.Labels;
-import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.i18n.I18n;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.css.PseudoClass;

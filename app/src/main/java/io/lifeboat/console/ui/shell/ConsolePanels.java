@@ -7,45 +7,45 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.failover.FailoverRow;
 import io.lifeboat.console.application.text.ClientsMsg;
 import io.lifeboat.console.application.text.ComparisonMsg;
-import io.lifeboat.console.application.text.SurroundingsMsg;
-import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.alarm.AlarmListView;
-import io.lifeboat.console.ui.clients.ClientsPanel;
-import io.lifeboat.console.ui.comparison.ComparisonPanel;
-import io.lifeboat.console.ui.control.Deck;
-import io.lifeboat.console.ui.control.Lazy;
-import io.lifeboat.console.ui.control.TabGroup;
-import io.lifeboat.console.ui.control.TabbedPage;
-import io.lifeboat.console.ui.data.DataPage;
-import io.lifeboat.console.ui.data.DataTab;
-import io.lifeboat.console.ui.data.HttpBar;
-import io.lifeboat.console.ui.degradation.DegradationPage;
-import io.lifeboat.console.ui.degradation.DegradationTab;
-import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.events.EventLogView;
-import io.lifeboat.console.ui.failover.FailoverView;
-import io.lifeboat.console.ui.faults.FaultForm;
-import io.lifeboat.console.ui.frame.Panels;
-import io.lifeboat.console.ui.frame.WindowLayout;
-import io.lifeboat.console.ui.hosts.ProcessesOffer;
-import io.lifeboat.console.ui.hosts.SurroundingsPanel;
-import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
-import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
-import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
-import io.lifeboat.console.ui.i18n.FailoverMsg;
-import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.SafetyPanelMsg;
-import io.lifeboat.console.ui.i18n.TimelineMsg;
-import io.lifeboat.console.ui.i18n.UiMsg;
-import io.lifeboat.console.ui.links.LinksPane;
-import io.lifeboat.console.ui.overview.ClusterPage;
-import io.lifeboat.console.ui.overview.OverviewView;
-import io.lifeboat.console.ui.palette.PaletteEntry;
-import io.lifeboat.console.ui.policy.FilePicker;
-import io.lifeboat.console.ui.policy.PolicyPanel;
-import io.lifeboat.console.ui.safety.SafetyPanel;
-import io.lifeboat.console.ui.theme.Appearance;
-import io.lifeboat.console.ui.timeline.TimelineChart;
+import io.lifeboat.console.application.text.DeploymentMsg;
+import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.dock.alarms.AlarmListView;
+import io.lifeboat.console.ui.dock.clients.ClientsPanel;
+import io.lifeboat.console.ui.pages.comparison.ComparisonPanel;
+import io.lifeboat.console.ui.kit.control.Deck;
+import io.lifeboat.console.ui.kit.control.Lazy;
+import io.lifeboat.console.ui.kit.control.TabGroup;
+import io.lifeboat.console.ui.kit.control.TabbedPage;
+import io.lifeboat.console.ui.pages.data.DataPage;
+import io.lifeboat.console.ui.pages.data.DataTab;
+import io.lifeboat.console.ui.pages.data.HttpBar;
+import io.lifeboat.console.ui.pages.degradation.DegradationPage;
+import io.lifeboat.console.ui.pages.degradation.DegradationTab;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.dock.events.EventLogView;
+import io.lifeboat.console.ui.dock.failover.FailoverView;
+import io.lifeboat.console.ui.side.faults.FaultForm;
+import io.lifeboat.console.ui.shell.frame.Panels;
+import io.lifeboat.console.ui.shell.frame.WindowLayout;
+import io.lifeboat.console.ui.pages.hosts.ProcessesOffer;
+import io.lifeboat.console.ui.pages.hosts.DeploymentPanel;
+import io.lifeboat.console.ui.kit.i18n.AlarmBoardMsg;
+import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
+import io.lifeboat.console.ui.kit.i18n.DetectionPanelMsg;
+import io.lifeboat.console.ui.kit.i18n.FailoverMsg;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.SafetyPanelMsg;
+import io.lifeboat.console.ui.kit.i18n.TimelineMsg;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import io.lifeboat.console.ui.dock.links.LinksPane;
+import io.lifeboat.console.ui.pages.cluster.ClusterPage;
+import io.lifeboat.console.ui.pages.cluster.RingView;
+import io.lifeboat.console.ui.kit.search.PaletteEntry;
+import io.lifeboat.console.ui.kit.files.FilePicker;
+import io.lifeboat.console.ui.pages.degradation.policy.PolicyPanel;
+import io.lifeboat.console.ui.dock.safety.SafetyPanel;
+import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.dock.timeline.TimelineChart;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -75,7 +75,7 @@ final class ConsolePanels {
   private final TabGroup dock;
   private final TabGroup dataTabs;
   private final TabGroup degradationTabs;
-  private final OverviewView overview;
+  private final RingView overview;
   private final EventLogView events;
   private final ClientsPanel clients;
   private final Lazy<TimelineChart> timeline;
@@ -83,7 +83,7 @@ final class ConsolePanels {
   private final PolicyController policyDesk;
   private final PageEntries pages;
   private @Nullable HttpBar http;
-  private ProcessesOffer processes = new ProcessesOffer(SurroundingsMsg.HOSTS_NOT_YOURS, null);
+  private ProcessesOffer processes = new ProcessesOffer(DeploymentMsg.HOSTS_NOT_YOURS, null);
 
   /**
    * Registers all panels.
@@ -110,7 +110,7 @@ final class ConsolePanels {
     centre.setId("page");
     dock = panels.registerDeck(WindowLayout.DOCK, new TabGroup(WindowLayout.DOCK));
 
-    overview = new OverviewView(display, actions, i18n, look.theme().palette());
+    overview = new RingView(display, actions, i18n, look.theme().palette());
     overview.setOnOpenFaultForm(setUpFault);
     cluster =
         new ClusterPage(
@@ -143,14 +143,14 @@ final class ConsolePanels {
         centre, "comparison", ComparisonMsg.PANEL, comparison, (s, now) -> comparison.get().show());
     Lazy<HostsPage> hosts =
         new Lazy<>(() -> new HostsPage(display, actions, i18n, () -> processes));
-    panels.add(centre, "hosts", SurroundingsMsg.HOSTS, hosts, (s, now) -> hosts.get().show(s));
-    Lazy<SurroundingsPanel> security =
+    panels.add(centre, "hosts", DeploymentMsg.HOSTS, hosts, (s, now) -> hosts.get().show(s));
+    Lazy<DeploymentPanel> security =
         new Lazy<>(
             () ->
-                new SurroundingsPanel(
-                    SurroundingsPanel.Topic.SECURITY, display, actions, i18n, () -> processes));
+                new DeploymentPanel(
+                    DeploymentPanel.Topic.SECURITY, display, actions, i18n, () -> processes));
     panels.add(
-        centre, "security", SurroundingsMsg.SECURITY, security, (s, now) -> security.get().show(s));
+        centre, "security", DeploymentMsg.SECURITY, security, (s, now) -> security.get().show(s));
 
     clients = new ClientsPanel(i18n, look);
     panels.add(dock, CLIENTS, ClientsMsg.PANEL, clients, clients::show);
@@ -198,7 +198,7 @@ final class ConsolePanels {
   }
 
   /** Sets what the Hosts page offers while the nodes are threads. */
-  void setProcessesOffer(SurroundingsMsg note, @Nullable Runnable open) {
+  void setProcessesOffer(DeploymentMsg note, @Nullable Runnable open) {
     processes = new ProcessesOffer(note, open);
   }
 
@@ -219,7 +219,7 @@ final class ConsolePanels {
     return dock;
   }
 
-  OverviewView overview() {
+  RingView overview() {
     return overview;
   }
 

@@ -5,21 +5,21 @@ import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.training.drill.DrillClock;
 import io.lifeboat.console.application.training.drill.DrillController;
-import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillStatus;
 import io.lifeboat.console.application.training.drill.Workplace;
 import io.lifeboat.console.application.training.oncall.OnCall;
-import io.lifeboat.console.ui.control.Deck;
-import io.lifeboat.console.ui.control.Lazy;
-import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.drill.DrillFrame;
-import io.lifeboat.console.ui.drill.DrillPane;
-import io.lifeboat.console.ui.drill.DrillPanel;
-import io.lifeboat.console.ui.drill.TerminalOnlyPage;
-import io.lifeboat.console.ui.frame.Panels;
-import io.lifeboat.console.ui.fx.FxThread;
-import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.palette.PaletteEntry;
-import io.lifeboat.console.ui.theme.Appearance;
+import io.lifeboat.console.ui.kit.control.Deck;
+import io.lifeboat.console.ui.kit.control.Lazy;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.pages.drills.DrillFrame;
+import io.lifeboat.console.ui.pages.drills.DrillPane;
+import io.lifeboat.console.ui.pages.drills.DrillPanel;
+import io.lifeboat.console.ui.pages.drills.TerminalOnlyPage;
+import io.lifeboat.console.ui.shell.frame.Panels;
+import io.lifeboat.console.ui.kit.fx.FxThread;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.search.PaletteEntry;
+import io.lifeboat.console.ui.kit.theme.Appearance;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
@@ -110,7 +110,7 @@ final class DrillUiCoordinator {
 
   /** Whether the window must show nothing of the cluster. */
   boolean hidesCluster() {
-    DrillView view = frame == null ? null : desk.view();
+    DrillStatus view = frame == null ? null : desk.view();
     return view != null && view.workplace() == Workplace.TERMINAL_ONLY;
   }
 

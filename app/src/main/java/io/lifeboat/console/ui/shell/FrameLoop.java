@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.frame.Panels;
-import io.lifeboat.console.ui.fx.FrameClock;
-import io.lifeboat.console.ui.present.Presentation;
-import io.lifeboat.console.ui.status.HealingController;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.shell.frame.Panels;
+import io.lifeboat.console.ui.kit.fx.FrameClock;
+import io.lifeboat.console.ui.stage.Presentation;
+import io.lifeboat.console.ui.shell.status.HealingController;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javafx.scene.Scene;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 
 /**
  * Decides how often to draw. During events or user input, messages move and figures update ten
@@ -44,7 +44,7 @@ final class FrameRatePolicy {
     }
     awaitingNodes =
         state.phase() == ConsoleState.Phase.STARTING
-            && state.nodes().stream().noneMatch(NodeView::canParticipate);
+            && state.nodes().stream().noneMatch(ObservedNode::canParticipate);
     alarmed = state.visibleAlarms().unacknowledgedCount() > 0;
   }
 

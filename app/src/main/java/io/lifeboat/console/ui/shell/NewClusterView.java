@@ -4,13 +4,13 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.application.engine.EngineAdapter;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.control.Buttons;
-import io.lifeboat.console.ui.control.Converters;
-import io.lifeboat.console.ui.control.Labels;
-import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.kit.control.Buttons;
+import io.lifeboat.console.ui.kit.control.Converters;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,7 +42,7 @@ final class NewClusterView extends StackPane {
       I18n i18n, NewClusterSettings now, Consumer<NewClusterSettings> start, Runnable cancel) {
     this.i18n = i18n;
     processes.setId("new-cluster-processes");
-    processes.setText(i18n.text(SurroundingsMsg.NEW_PROCESSES));
+    processes.setText(i18n.text(DeploymentMsg.NEW_PROCESSES));
     processes.setSelected(now.processes());
     setId("new-cluster");
     getStyleClass().add("overlay");

@@ -1,15 +1,15 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.ReplayMsg;
-import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.palette.PaletteEntry;
-import io.lifeboat.console.ui.replay.LiveReplay;
-import io.lifeboat.console.ui.replay.RecordingReplay;
-import io.lifeboat.console.ui.replay.ReplayBar;
-import io.lifeboat.console.ui.replay.ReplayController;
-import io.lifeboat.console.ui.replay.ReplayKeyHandler;
-import io.lifeboat.console.ui.theme.Appearance;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.search.PaletteEntry;
+import io.lifeboat.console.ui.shell.replay.LiveReplay;
+import io.lifeboat.console.ui.shell.replay.RecordingReplay;
+import io.lifeboat.console.ui.shell.replay.ReplayBar;
+import io.lifeboat.console.ui.shell.replay.ReplayController;
+import io.lifeboat.console.ui.shell.replay.ReplayKeyHandler;
+import io.lifeboat.console.ui.kit.theme.Appearance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -2,28 +2,28 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.control.Boxes;
-import io.lifeboat.console.ui.control.Buttons;
-import io.lifeboat.console.ui.control.Labels;
-import io.lifeboat.console.ui.control.Lazy;
-import io.lifeboat.console.ui.control.LiveScrollPane;
-import io.lifeboat.console.ui.control.TabGroup;
-import io.lifeboat.console.ui.data.DataTab;
-import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.faults.DurationChooser;
-import io.lifeboat.console.ui.faults.FaultForm;
-import io.lifeboat.console.ui.faults.NemesisView;
-import io.lifeboat.console.ui.frame.Panels;
-import io.lifeboat.console.ui.frame.WindowLayout;
-import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.PictureMsg;
-import io.lifeboat.console.ui.i18n.UiMsg;
-import io.lifeboat.console.ui.log.LogTailsView;
-import io.lifeboat.console.ui.node.FaceplateView;
-import io.lifeboat.console.ui.status.HealingController;
-import io.lifeboat.console.ui.theme.Appearance;
-import io.lifeboat.console.ui.workload.WorkloadView;
+import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Buttons;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.Lazy;
+import io.lifeboat.console.ui.kit.control.LiveScrollPane;
+import io.lifeboat.console.ui.kit.control.TabGroup;
+import io.lifeboat.console.ui.pages.data.DataTab;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.side.faults.DurationChooser;
+import io.lifeboat.console.ui.side.faults.FaultForm;
+import io.lifeboat.console.ui.side.faults.FaultsPanel;
+import io.lifeboat.console.ui.shell.frame.Panels;
+import io.lifeboat.console.ui.shell.frame.WindowLayout;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.PictureMsg;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import io.lifeboat.console.ui.pages.data.log.LogTailsView;
+import io.lifeboat.console.ui.side.node.NodePanel;
+import io.lifeboat.console.ui.shell.status.HealingController;
+import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.side.load.WorkloadView;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.control.Hyperlink;
@@ -47,8 +47,8 @@ final class SideTabs {
   private final I18n i18n;
   private final Consumer<String> say;
   private final TabGroup tabs;
-  private final FaceplateView faceplate;
-  private final Lazy<NemesisView> nemesis;
+  private final NodePanel faceplate;
+  private final Lazy<FaultsPanel> nemesis;
   private final Hyperlink openLog = new Hyperlink();
   private final LogTailsView logEnds;
   private final VBox pane;
@@ -70,10 +70,10 @@ final class SideTabs {
     this.i18n = i18n;
     this.say = say;
     faceplate =
-        new FaceplateView(
+        new NodePanel(
             display, actions, i18n, DurationChooser.create("face-duration", display, i18n));
     faceplate.setOnOpenFaultForm(node -> openFaultForm(FaultForm.withTargetNode(node)));
-    nemesis = new Lazy<>(() -> new NemesisView(display, actions, healing, i18n));
+    nemesis = new Lazy<>(() -> new FaultsPanel(display, actions, healing, i18n));
     Lazy<WorkloadView> workload =
         new Lazy<>(
             () -> {

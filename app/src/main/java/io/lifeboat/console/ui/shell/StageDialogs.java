@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.shell;
 
-import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import javafx.scene.control.Alert;
 import javafx.scene.control.Alert.AlertType;
 import javafx.scene.control.ButtonBar.ButtonData;

@@ -1,16 +1,16 @@
 package io.lifeboat.console.ui.shell;
 
-import io.lifeboat.console.ui.control.Labels;
-import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.frame.FooterView;
-import io.lifeboat.console.ui.frame.NavigationRail;
-import io.lifeboat.console.ui.frame.Panels;
-import io.lifeboat.console.ui.frame.WorkspaceLayout;
-import io.lifeboat.console.ui.i18n.FrameMsg;
-import io.lifeboat.console.ui.present.PresentationHost;
-import io.lifeboat.console.ui.status.StatusBand;
-import io.lifeboat.console.ui.theme.Appearance;
-import io.lifeboat.console.ui.theme.Themes;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.shell.frame.FooterView;
+import io.lifeboat.console.ui.shell.frame.NavigationRail;
+import io.lifeboat.console.ui.shell.frame.Panels;
+import io.lifeboat.console.ui.shell.frame.WorkspaceLayout;
+import io.lifeboat.console.ui.kit.i18n.FrameMsg;
+import io.lifeboat.console.ui.stage.PresentationHost;
+import io.lifeboat.console.ui.shell.status.StatusBand;
+import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.kit.theme.Themes;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -6,27 +6,27 @@ import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.instructor.InstructorController;
-import io.lifeboat.console.ui.classroom.ClassBanner;
-import io.lifeboat.console.ui.classroom.ClassPage;
-import io.lifeboat.console.ui.control.Lazy;
-import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.drill.DrillPane;
-import io.lifeboat.console.ui.drill.InstructorPanel;
-import io.lifeboat.console.ui.frame.Page;
-import io.lifeboat.console.ui.i18n.FrameMsg;
-import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.incident.IncidentsPage;
-import io.lifeboat.console.ui.palette.PaletteEntry;
-import io.lifeboat.console.ui.replay.NotLiveBanner;
-import io.lifeboat.console.ui.replay.RecordingOrigin;
-import io.lifeboat.console.ui.replay.RecordingsView;
-import io.lifeboat.console.ui.status.StatusBand;
-import io.lifeboat.console.ui.theme.Appearance;
+import io.lifeboat.console.ui.pages.classroom.ClassBanner;
+import io.lifeboat.console.ui.pages.classroom.ClassPage;
+import io.lifeboat.console.ui.kit.control.Lazy;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.pages.drills.DrillPane;
+import io.lifeboat.console.ui.pages.drills.InstructorPanel;
+import io.lifeboat.console.ui.shell.frame.Page;
+import io.lifeboat.console.ui.kit.i18n.FrameMsg;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.pages.incidents.IncidentsPage;
+import io.lifeboat.console.ui.kit.search.PaletteEntry;
+import io.lifeboat.console.ui.shell.replay.NotLiveBanner;
+import io.lifeboat.console.ui.shell.replay.RecordingOrigin;
+import io.lifeboat.console.ui.pages.recordings.RecordingsView;
+import io.lifeboat.console.ui.shell.status.StatusBand;
+import io.lifeboat.console.ui.kit.theme.Appearance;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -133,7 +133,7 @@ final class WindowRoleController {
     body.markNotLive(
         new NotLiveBanner(origin, i18n),
         origin.trainee() ? FrameMsg.SECTION_TRAINEE : FrameMsg.SECTION_RECORDED);
-    panels.setProcessesOffer(SurroundingsMsg.HOSTS_RECORDED, null);
+    panels.setProcessesOffer(DeploymentMsg.HOSTS_RECORDED, null);
     panels.removePolicyTab();
     panels.registry().remove("comparison");
     status.hideFreeze();
@@ -159,7 +159,7 @@ final class WindowRoleController {
         new DrillUiCoordinator(desk, panels.registry(), panels.centre(), i18n, look, who);
     drills = place;
     if (who != WindowRole.OPERATOR) {
-      panels.setProcessesOffer(SurroundingsMsg.HOSTS_IN_DRILL, null);
+      panels.setProcessesOffer(DeploymentMsg.HOSTS_IN_DRILL, null);
     }
     if (who == WindowRole.TRAINEE || who == WindowRole.LED) {
       body.showAbovePage(place.addTasks(side.tabs(), display));

@@ -14,7 +14,7 @@ import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillParser;
 import io.lifeboat.console.application.training.drill.DrillSession;
-import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillStatus;
 import io.lifeboat.console.application.training.drill.PlayedCluster;
 import io.lifeboat.console.application.training.drill.PlayedSession;
 import java.io.IOException;
@@ -145,12 +145,12 @@ class TraineeClassControllerTest {
   private void startDrill() throws IOException {
     trainee.join(network.line().command(), "Ada");
     server.roster().start(BuiltInDrills.load("the-leader-dies"), 7);
-    until("the drill", () -> sessions.size() == 1 && phase() == DrillView.Phase.PREPARING);
+    until("the drill", () -> sessions.size() == 1 && phase() == DrillStatus.Phase.PREPARING);
     pass(2_000);
     untilRowSays("working");
   }
 
-  private DrillView.Phase phase() {
+  private DrillStatus.Phase phase() {
     return sessions.getLast().view().phase();
   }
 
@@ -175,7 +175,7 @@ class TraineeClassControllerTest {
     assertThat(trainee.banner().key()).isEqualTo(ClassMsg.STATUS_LOST);
     record("x".repeat(3 * ClassMessage.Chunk.MAX_BYTES));
     sessions.getFirst().giveUp();
-    until("the end", () -> phase() == DrillView.Phase.OVER);
+    until("the end", () -> phase() == DrillStatus.Phase.OVER);
     server.roster().hold(false);
     server.roster().send("Well done.", seat -> true);
 
@@ -234,7 +234,7 @@ class TraineeClassControllerTest {
     untilStatus(ClassMsg.STATUS_LOST);
     record("written offline\n");
     sessions.getFirst().giveUp();
-    until("the end", () -> phase() == DrillView.Phase.OVER);
+    until("the end", () -> phase() == DrillStatus.Phase.OVER);
   }
 
   @Test
@@ -339,7 +339,7 @@ class TraineeClassControllerTest {
 
   /** The cluster refuses the drill's fault. */
   private void failToStart(int attempt) {
-    until("the drill", () -> sessions.size() == attempt && phase() == DrillView.Phase.PREPARING);
+    until("the drill", () -> sessions.size() == attempt && phase() == DrillStatus.Phase.PREPARING);
     cluster.refuse(KillNode.class);
     pass(2_000);
     untilRowSays("working");
@@ -347,7 +347,7 @@ class TraineeClassControllerTest {
         "the failure",
         () -> {
           pass(1_000);
-          return phase() == DrillView.Phase.FAILED;
+          return phase() == DrillStatus.Phase.FAILED;
         });
     untilRowSays("could not start");
   }
@@ -395,7 +395,7 @@ class TraineeClassControllerTest {
 
     untilStatus(ClassMsg.STATUS_ENDED);
     until("the hold ends", () -> !blocked);
-    assertThat(phase()).isEqualTo(DrillView.Phase.RUNNING);
+    assertThat(phase()).isEqualTo(DrillStatus.Phase.RUNNING);
   }
 
   @Test

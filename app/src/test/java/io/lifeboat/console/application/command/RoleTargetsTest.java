@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.TargetRole;
 import io.lifeboat.console.application.command.RoleTargets.Targets;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
@@ -48,7 +48,7 @@ class RoleTargetsTest {
     if (killed > 0) {
       facts.killed(killed);
     }
-    Targets targets = RoleTargets.resolve(role, facts.state(), NodeView::canParticipate, 1);
+    Targets targets = RoleTargets.resolve(role, facts.state(), ObservedNode::canParticipate, 1);
     Text reason = targets.reason();
     String told =
         reason == null
@@ -64,11 +64,11 @@ class RoleTargetsTest {
     ConsoleState state = Facts.healthy(size).state();
     for (long seed = 0; seed < 20; seed++) {
       assertThat(
-              RoleTargets.resolve(TargetRole.MINORITY, state, NodeView::canParticipate, seed)
+              RoleTargets.resolve(TargetRole.MINORITY, state, ObservedNode::canParticipate, seed)
                   .nodes())
           .hasSize(minority);
       assertThat(
-              RoleTargets.resolve(TargetRole.MAJORITY, state, NodeView::canParticipate, seed)
+              RoleTargets.resolve(TargetRole.MAJORITY, state, ObservedNode::canParticipate, seed)
                   .nodes())
           .hasSize(majority)
           .isSorted()
@@ -81,8 +81,8 @@ class RoleTargetsTest {
     ConsoleState state = Facts.healthy(5).state();
     Set<List<NodeId>> seen = new HashSet<>();
     for (long seed = 0; seed < 50; seed++) {
-      Targets one = RoleTargets.resolve(TargetRole.ONE, state, NodeView::canParticipate, seed);
-      assertThat(RoleTargets.resolve(TargetRole.ONE, state, NodeView::canParticipate, seed))
+      Targets one = RoleTargets.resolve(TargetRole.ONE, state, ObservedNode::canParticipate, seed);
+      assertThat(RoleTargets.resolve(TargetRole.ONE, state, ObservedNode::canParticipate, seed))
           .isEqualTo(one);
       seen.add(one.nodes());
     }
@@ -100,7 +100,7 @@ class RoleTargetsTest {
   @Test
   void ignoresFrozenLeader() {
     ConsoleState state = Facts.healthy(3).add(new Fact.NodeFrozen(N1)).state();
-    assertThat(RoleTargets.resolve(TargetRole.LEADER, state, NodeView::canParticipate, 1).isEmpty())
+    assertThat(RoleTargets.resolve(TargetRole.LEADER, state, ObservedNode::canParticipate, 1).isEmpty())
         .isTrue();
   }
 

@@ -11,7 +11,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
-import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -60,7 +60,7 @@ class TraineesPictureTest {
 
   @Test
   void healthyClusterToleratesTwoFailures() {
-    ServiceView service = picture(healthy()).service();
+    ServiceState service = picture(healthy()).service();
     assertThat(service.margin()).isEqualTo(2);
     assertThat(service.marginKnown()).isTrue();
   }
@@ -156,7 +156,7 @@ class TraineesPictureTest {
                       new LinkSuspicion(NodeId.of(1), NodeId.of(2), 500L * i, 30),
                       new LinkSuspicion(NodeId.of(1), NodeId.of(3), 500L * i, 30))));
     }
-    ServiceView service = picture(facts).service();
+    ServiceState service = picture(facts).service();
     assertThat(service.available()).isEqualTo(1);
     assertThat(service.margin()).isEqualTo(-1);
     assertThat(service.marginKnown()).isTrue();

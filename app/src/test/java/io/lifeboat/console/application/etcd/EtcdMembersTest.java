@@ -9,7 +9,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -102,7 +102,7 @@ class EtcdMembersTest {
   }
 
   private static String reasonOf(ConsoleState state, NodeId node) {
-    return state.node(node).map(NodeView::statusReason).map(Object::toString).orElse("");
+    return state.node(node).map(ObservedNode::statusReason).map(Object::toString).orElse("");
   }
 
   @Test

@@ -7,9 +7,9 @@ import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
-import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.SafetyView.Property;
-import io.lifeboat.console.application.state.SafetyView.Verdict;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.SafetyState.Property;
+import io.lifeboat.console.application.state.SafetyState.Verdict;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.application.state.headline.WriteCount;
@@ -180,7 +180,7 @@ class EtcdRestoreTest {
         state -> state.safety().verdict(Property.STATE_MACHINE_SAFETY) == Verdict.BROKEN);
     etcd.awaitState(
         state ->
-            state.nodes().stream().map(NodeView::digest).filter(Objects::nonNull).distinct().count()
+            state.nodes().stream().map(ObservedNode::digest).filter(Objects::nonNull).distinct().count()
                 == 3);
   }
 }

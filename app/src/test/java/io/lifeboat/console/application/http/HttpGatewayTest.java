@@ -16,7 +16,7 @@ import io.lifeboat.console.application.http.Programs.Reply;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.timeline.LeadershipSpan;
 import io.lifeboat.console.application.state.timeline.TimelineReducer;
-import io.lifeboat.console.application.state.timeline.TimelineView;
+import io.lifeboat.console.application.state.timeline.TimelineState;
 import io.lifeboat.console.cli.CommandRun;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBucket;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -181,9 +181,9 @@ class HttpGatewayTest {
   @Test
   void leaderChangesOutliveTimeline() {
     LeaderChangeCounter counter = new LeaderChangeCounter();
-    TimelineView timeline = TimelineView.NONE;
+    TimelineState timeline = TimelineState.NONE;
     long at = 0;
-    for (int term = 1; term <= TimelineView.INTERVALS; term++) {
+    for (int term = 1; term <= TimelineState.INTERVALS; term++) {
       for (boolean ready : List.of(false, true)) {
         at++;
         timeline =

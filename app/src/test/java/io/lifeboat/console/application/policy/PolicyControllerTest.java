@@ -15,7 +15,7 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.console.application.policy.PolicyEditor.CheckState;
-import io.lifeboat.console.application.state.DegradationView.HealthSnapshot;
+import io.lifeboat.console.application.state.DegradationState.HealthSnapshot;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;

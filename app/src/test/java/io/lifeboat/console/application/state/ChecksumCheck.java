@@ -13,17 +13,17 @@ import java.util.function.BiFunction;
 
 /** Compares the checksums that stand together on the screen with the facts, after every fact. */
 public final class ChecksumCheck {
-  private final BiFunction<ConsoleState, NodeView, ReplicaChecksum> display;
+  private final BiFunction<ConsoleState, ObservedNode, ReplicaChecksum> display;
   private final Map<Long, Map<NodeId, String>> reported = new HashMap<>();
   private final Map<String, Long> untrue = new LinkedHashMap<>();
 
-  private ChecksumCheck(BiFunction<ConsoleState, NodeView, ReplicaChecksum> display) {
+  private ChecksumCheck(BiFunction<ConsoleState, ObservedNode, ReplicaChecksum> display) {
     this.display = display;
   }
 
   /** The false claims, each with the number of the fact after which it was first made. */
   public static Map<String, Long> untrueIn(
-      List<FactRecord> facts, BiFunction<ConsoleState, NodeView, ReplicaChecksum> display) {
+      List<FactRecord> facts, BiFunction<ConsoleState, ObservedNode, ReplicaChecksum> display) {
     ChecksumCheck check = new ChecksumCheck(display);
     ConsoleReducer reducer = ConsoleReducer.initial();
     for (FactRecord record : facts) {
@@ -38,7 +38,7 @@ public final class ChecksumCheck {
 
   private void inspect(ConsoleState state, Fact fact) {
     Map<NodeId, String> digits = new HashMap<>();
-    for (NodeView node : state.nodes()) {
+    for (ObservedNode node : state.nodes()) {
       ReplicaChecksum shown = display.apply(state, node);
       require(
           shown.standing() != ReplicaChecksum.Standing.AGREES

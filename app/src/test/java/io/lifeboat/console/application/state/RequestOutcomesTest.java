@@ -40,7 +40,7 @@ class RequestOutcomesTest {
     Outcome expected = new Outcome.Fail(FailReason.SHED, NO_QUORUM);
     assertThat(state.commands().getLast().outcome()).isEqualTo(expected);
     assertThat(state.detection().replicas().request())
-        .extracting(ReplicasView.HandRequest::outcome)
+        .extracting(ReplicasState.HandRequest::outcome)
         .isEqualTo(expected);
   }
 
@@ -65,7 +65,7 @@ class RequestOutcomesTest {
   void traineeLearnsNothingAboutTheLinks() {
     assertThat(
             RequestOutcomes.explain(
-                WRITE, BREAKER, clientWithMinority().state().topology(), FaultsView.OF_TRAINEE))
+                WRITE, BREAKER, clientWithMinority().state().topology(), FaultsState.OF_TRAINEE))
         .isEqualTo(BREAKER);
   }
 

@@ -17,7 +17,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.text.JsonMappers;
-import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.terminal.TerminalReply.Result;
 import io.lifeboat.console.application.terminal.TerminalRequest.Kind;
@@ -169,7 +169,7 @@ class TerminalServiceTest {
             CONFIG.withSize(1).withAccess(CONFIG.access().withRole(AccessRole.VIEWER))));
     expect(Result.REFUSED, Kind.STEP, "stop n1");
     assertThat(store.latest().commands())
-        .extracting(CommandView::command)
+        .extracting(LoggedCommand::command)
         .contains(new OperatorCommand.StopNode(NodeId.of(1)));
   }
 

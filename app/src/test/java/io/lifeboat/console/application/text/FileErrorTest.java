@@ -182,7 +182,7 @@ class FileErrorTest {
   }
 
   private static String in(Messages messages, Phrase phrase) {
-    return messages.get(SurroundingsMsg.PLAIN, Phrases.toText(phrase));
+    return messages.get(DeploymentMsg.PLAIN, Phrases.toText(phrase));
   }
 
   private static void assertKnown(List<Phrase> problems) {

@@ -15,7 +15,7 @@ import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.console.application.state.alarm.AlarmMsg;
 import io.lifeboat.console.application.state.narration.CommandKey;
 import io.lifeboat.console.architecture.House;
-import io.lifeboat.console.ui.faults.FaultType;
+import io.lifeboat.console.ui.side.faults.FaultType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;

@@ -3,7 +3,7 @@ package io.lifeboat.console.application.recording.linearizability;
 import io.lifeboat.cluster.checker.linearizability.StartingValue;
 import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
-import io.lifeboat.console.application.state.timeline.TimelineView;
+import io.lifeboat.console.application.state.timeline.TimelineState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,7 @@ public record ClientHistory(
   public record FaultBand(Object name, long fromMicros, @Nullable Long toMicros) {}
 
   /** The faults of a run, for the diagram. */
-  public static List<FaultBand> faults(TimelineView timeline) {
+  public static List<FaultBand> faults(TimelineState timeline) {
     return timeline.faultsWithin(0, Long.MAX_VALUE).stream()
         .map(
             fault ->

@@ -13,7 +13,7 @@ import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -70,7 +70,7 @@ public final class RecordedCluster implements Cluster {
         state.workload());
   }
 
-  private static NodeReport report(NodeView node) {
+  private static NodeReport report(ObservedNode node) {
     return new NodeReport(
         node.node(),
         node.status(),

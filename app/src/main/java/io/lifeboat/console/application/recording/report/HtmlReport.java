@@ -14,7 +14,7 @@ import io.lifeboat.console.application.recording.report.RunReport.Repair;
 import io.lifeboat.console.application.recording.report.RunReport.SubmittedCommand;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.SafetyView.PropertyResult;
+import io.lifeboat.console.application.state.SafetyState.PropertyResult;
 import io.lifeboat.console.application.state.narration.ConflictFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.HtmlPage;

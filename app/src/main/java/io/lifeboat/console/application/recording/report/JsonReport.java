@@ -10,7 +10,7 @@ import io.lifeboat.console.application.recording.report.RunReport.RaisedAlarm;
 import io.lifeboat.console.application.recording.report.RunReport.Repair;
 import io.lifeboat.console.application.recording.report.RunReport.SubmittedCommand;
 import io.lifeboat.console.application.state.ClusterEvent;
-import io.lifeboat.console.application.state.SafetyView.PropertyResult;
+import io.lifeboat.console.application.state.SafetyState.PropertyResult;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.Lesson;
 import java.util.LinkedHashMap;

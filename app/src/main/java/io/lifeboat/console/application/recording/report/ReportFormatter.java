@@ -11,9 +11,9 @@ import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.console.application.recording.report.RunReport.ServiceStatistics;
 import io.lifeboat.console.application.recording.report.RunReport.SubmittedCommand;
-import io.lifeboat.console.application.state.SafetyView;
-import io.lifeboat.console.application.state.SafetyView.PropertyResult;
-import io.lifeboat.console.application.state.SafetyView.Verdict;
+import io.lifeboat.console.application.state.SafetyState;
+import io.lifeboat.console.application.state.SafetyState.PropertyResult;
+import io.lifeboat.console.application.state.SafetyState.Verdict;
 import io.lifeboat.console.application.state.narration.AccountFormatter;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
@@ -167,7 +167,7 @@ final class ReportFormatter {
     return Duration.ofMillis(Math.round(ms));
   }
 
-  private static ReportMsg safety(SafetyView safety) {
+  private static ReportMsg safety(SafetyState safety) {
     if (safety.hasViolation()) {
       return ReportMsg.SUMMARY_SAFETY_BROKEN;
     }

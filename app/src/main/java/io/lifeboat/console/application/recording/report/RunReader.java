@@ -20,7 +20,7 @@ import io.lifeboat.console.application.recording.report.RunReport.RaisedAlarm;
 import io.lifeboat.console.application.recording.report.RunReport.Repair;
 import io.lifeboat.console.application.recording.report.RunReport.ServiceStatistics;
 import io.lifeboat.console.application.recording.report.RunReport.SubmittedCommand;
-import io.lifeboat.console.application.state.ClientView;
+import io.lifeboat.console.application.state.ClientRates;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
@@ -302,7 +302,7 @@ public final class RunReader {
         outage = 0;
       }
     }
-    ClientView client = last.client();
+    ClientRates client = last.client();
     return new ServiceStatistics(
         roundToMicros(ms[ClientAvailability.SERVED.ordinal()]),
         roundToMicros(ms[ClientAvailability.UNAVAILABLE.ordinal()]),

@@ -13,7 +13,7 @@ import io.lifeboat.console.application.state.timeline.IsolationSpan;
 import io.lifeboat.console.application.state.timeline.Lane;
 import io.lifeboat.console.application.state.timeline.NodeLanes;
 import io.lifeboat.console.application.state.timeline.RoleBand;
-import io.lifeboat.console.application.state.timeline.TimelineView;
+import io.lifeboat.console.application.state.timeline.TimelineState;
 import io.lifeboat.console.application.text.ReportMsg;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,7 +53,7 @@ final class TimelineSvg {
           new Sample("fault", ReportMsg.LEGEND_FAULT));
 
   private final ReportFormatter words;
-  private final TimelineView timeline;
+  private final TimelineState timeline;
   private final long end;
   private final List<Row> lanes = new ArrayList<>();
 

@@ -43,7 +43,7 @@ public final class ComparisonController {
   private boolean looked;
   private @Nullable Progress progress;
   private @Nullable ComparisonReport report;
-  private @Nullable ComparisonView shown;
+  private @Nullable ComparisonResults shown;
   private @Nullable Note note;
   private Runnable onChange = () -> {};
   private volatile @Nullable RunningTask work;
@@ -116,7 +116,7 @@ public final class ComparisonController {
   }
 
   /** The last result, or the results so far while a comparison runs. */
-  public @Nullable ComparisonView view() {
+  public @Nullable ComparisonResults view() {
     return shown;
   }
 
@@ -199,7 +199,7 @@ public final class ComparisonController {
         runs.add(runner.run(scenario, config, cluster.variant(scenario.tolerance())));
         ComparisonReport soFar =
             new ComparisonReport(scenario.name(), order.seed(), policy.fileName(), runs);
-        ComparisonView view = ComparisonView.of(soFar);
+        ComparisonResults view = ComparisonResults.of(soFar);
         home.execute(() -> publishResult(soFar, view));
       }
       return new Note(Text.of(ComparisonMsg.NOTE_DONE, all), false);
@@ -228,7 +228,7 @@ public final class ComparisonController {
     }
   }
 
-  private void publishResult(ComparisonReport next, ComparisonView view) {
+  private void publishResult(ComparisonReport next, ComparisonResults view) {
     report = next;
     shown = view;
     onChange.run();
@@ -245,7 +245,7 @@ public final class ComparisonController {
         () -> {
           try {
             ComparisonReport read = ReportFiles.read(file);
-            ComparisonView view = ComparisonView.of(read);
+            ComparisonResults view = ComparisonResults.of(read);
             home.execute(() -> publishResult(read, view));
             return new Note(Text.of(ComparisonMsg.NOTE_OPENED, ReportFiles.name(file)), false);
           } catch (RefusedFileException e) {

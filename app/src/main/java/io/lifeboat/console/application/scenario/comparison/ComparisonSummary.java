@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.scenario.comparison;
 
-import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
+import io.lifeboat.console.application.scenario.comparison.ComparisonResults.Column;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
@@ -93,7 +93,7 @@ public final class ComparisonSummary {
   private ComparisonSummary() {}
 
   /** Empty unless at least two of the runs took place. */
-  public static Optional<Text> of(ComparisonView view) {
+  public static Optional<Text> of(ComparisonResults view) {
     List<Column> run = view.columns().stream().filter(column -> column.obstacle() == null).toList();
     if (run.size() < 2) {
       return Optional.empty();

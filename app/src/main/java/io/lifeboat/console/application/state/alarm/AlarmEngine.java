@@ -31,7 +31,7 @@ public final class AlarmEngine {
   /** The state after a step, and the transitions, oldest first. */
   public record Step(AlarmEngine desk, List<AlarmTransition> transitions) {}
 
-  public AlarmsView view() {
+  public AlarmSummary view() {
     return book.view();
   }
 

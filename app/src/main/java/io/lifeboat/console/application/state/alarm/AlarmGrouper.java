@@ -42,11 +42,11 @@ final class AlarmGrouper {
           .thenComparingLong(AlarmLine::raisedMicros)
           .thenComparing(line -> line.key().id());
 
-  private final AlarmsView all;
+  private final AlarmSummary all;
   private final boolean keepsBrief;
   private final Map<AlarmKey, Span> spans = new LinkedHashMap<>();
 
-  private AlarmGrouper(AlarmsView all, boolean keepsBrief) {
+  private AlarmGrouper(AlarmSummary all, boolean keepsBrief) {
     this.all = all;
     this.keepsBrief = keepsBrief;
   }
@@ -56,7 +56,7 @@ final class AlarmGrouper {
    *
    * @param keepsBrief whether every cleared alarm needs an acknowledgement, as for a trainee
    */
-  static AlarmsView of(AlarmsView all, boolean keepsBrief) {
+  static AlarmSummary of(AlarmSummary all, boolean keepsBrief) {
     if (all.active().isEmpty() && all.shelved().isEmpty() && !all.flood()) {
       return all;
     }
@@ -67,10 +67,10 @@ final class AlarmGrouper {
         all.flood()
             ? folding.recentCauseCount()
             : Math.max(Math.min(active.size(), all.recent()), all.recent() - folded);
-    return new AlarmsView(
+    return new AlarmSummary(
         active,
         folding.groupByCause(all.shelved()),
-        all.flood() && recent > AlarmsView.FLOOD_BEGINS,
+        all.flood() && recent > AlarmSummary.FLOOD_BEGINS,
         recent,
         all.history());
   }

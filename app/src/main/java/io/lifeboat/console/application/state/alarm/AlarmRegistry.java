@@ -35,21 +35,21 @@ final class AlarmRegistry {
 
   static final AlarmRegistry EMPTY =
       new AlarmRegistry(
-          Map.of(), Map.of(), new Flood(List.of(), false), Long.MIN_VALUE, AlarmsView.NONE);
+          Map.of(), Map.of(), new Flood(List.of(), false), Long.MIN_VALUE, AlarmSummary.NONE);
 
   private final Map<AlarmKey, AlarmInstance> alarms;
   private final Map<AlarmKey, Signal> signals;
   private final Flood flood;
   private final long nowMicros;
   private final long nextDueMicros;
-  private final AlarmsView view;
+  private final AlarmSummary view;
 
   private AlarmRegistry(
       Map<AlarmKey, AlarmInstance> alarms,
       Map<AlarmKey, Signal> signals,
       Flood flood,
       long nowMicros,
-      AlarmsView view) {
+      AlarmSummary view) {
     this.alarms = alarms;
     this.signals = signals;
     this.flood = flood;
@@ -62,7 +62,7 @@ final class AlarmRegistry {
   record Step(AlarmRegistry book, List<AlarmTransition> transitions) {}
 
   /** Returns the same object as before the step when nothing has changed. */
-  AlarmsView view() {
+  AlarmSummary view() {
     return view;
   }
 
@@ -154,7 +154,7 @@ final class AlarmRegistry {
     List<AlarmTransition> transitions = new ArrayList<>(fallenDue);
     transitions.addAll(caused);
     Flood after = flood.next(transitions, now);
-    AlarmsView shown =
+    AlarmSummary shown =
         mayShow || !transitions.isEmpty() ? viewOf(next.values(), after, transitions, now) : view;
     return new Step(
         new AlarmRegistry(next, nextSignals, after, now, shown), List.copyOf(transitions));
@@ -199,7 +199,7 @@ final class AlarmRegistry {
     }
 
     private static boolean isFlood(boolean flooding, int count) {
-      return flooding ? count >= AlarmsView.FLOOD_ENDS : count > AlarmsView.FLOOD_BEGINS;
+      return flooding ? count >= AlarmSummary.FLOOD_ENDS : count > AlarmSummary.FLOOD_BEGINS;
     }
   }
 
@@ -216,7 +216,7 @@ final class AlarmRegistry {
   }
 
   /** The view after a step; the same object if nothing in it has changed. */
-  private AlarmsView viewOf(
+  private AlarmSummary viewOf(
       Collection<AlarmInstance> all, Flood after, List<AlarmTransition> transitions, long now) {
     List<AlarmLine> active = new ArrayList<>();
     List<AlarmLine> shelved = new ArrayList<>();
@@ -229,8 +229,8 @@ final class AlarmRegistry {
     }
     active.sort(AlarmRegistry::compareByUrgency);
     shelved.sort(AlarmRegistry::compareByUrgency);
-    AlarmsView next =
-        new AlarmsView(
+    AlarmSummary next =
+        new AlarmSummary(
             active, shelved, after.on(), after.raises().size(), updatedHistory(transitions));
     return transitions.isEmpty() && next.equals(view) ? view : next;
   }

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.state.clients;
 
-import io.lifeboat.console.application.state.ClientView;
+import io.lifeboat.console.application.state.ClientRates;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.RecentService;
 import java.util.OptionalLong;
@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 public record ServiceFigures(double servedPercent, double p99Ms, long notServed) {
 
   public static ServiceFigures of(ConsoleState state) {
-    ClientView client = state.client();
+    ClientRates client = state.client();
     RecentService now = RecentService.of(state);
     OptionalLong p99 = now.p99Ms();
     return new ServiceFigures(

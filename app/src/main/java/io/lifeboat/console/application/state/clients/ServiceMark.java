@@ -7,7 +7,7 @@ import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.SwitchPosition;
-import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.narration.CommandText;
@@ -49,15 +49,15 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
   }
 
   private static Stream<ServiceMark> commands(ConsoleState state, long fromMicros) {
-    List<CommandView> shown =
+    List<LoggedCommand> shown =
         state.commands().stream()
             .filter(each -> each.requestedAtMicros() >= fromMicros)
             .filter(each -> !(each.outcome() instanceof Outcome.Fail))
-            .filter(each -> CommandView.isMutating(each.command()))
+            .filter(each -> LoggedCommand.isMutating(each.command()))
             .filter(each -> each.isWorthShowing(state.ledger()))
             .toList();
-    List<List<CommandView>> steps = new ArrayList<>();
-    for (CommandView each : shown) {
+    List<List<LoggedCommand>> steps = new ArrayList<>();
+    for (LoggedCommand each : shown) {
       if (steps.isEmpty() || !isSameStep(steps.getLast().getLast(), each)) {
         steps.add(new ArrayList<>());
       }
@@ -69,10 +69,10 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
                 new ServiceMark(
                     step.getFirst().requestedAtMicros(),
                     kindOf(step.getFirst().command()),
-                    CommandText.name(step.stream().map(CommandView::command).toList())));
+                    CommandText.name(step.stream().map(LoggedCommand::command).toList())));
   }
 
-  private static boolean isSameStep(CommandView earlier, CommandView later) {
+  private static boolean isSameStep(LoggedCommand earlier, LoggedCommand later) {
     CommandKind kind = CommandKind.of(later.command());
     return kind == CommandKind.of(earlier.command())
         && kind.description().targets() == Description.Targets.NODES

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DetectionView;
+import io.lifeboat.console.application.state.DetectionState;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmSubject;
@@ -39,7 +39,7 @@ final class DifferenceHeadline {
   }
 
   /** Whether the event reports a difference that is gone, for instance through a later write. */
-  static boolean hasEnded(ClusterEvent event, DetectionView detection) {
+  static boolean hasEnded(ClusterEvent event, DetectionState detection) {
     MessageKey key = event.title().key();
     return detection.difference() == null
         && (key == DetectionMsg.REPLICAS_DIFFER
@@ -47,7 +47,7 @@ final class DifferenceHeadline {
             || key == DetectionMsg.KEYS_DIFFER);
   }
 
-  private static Text describe(NodeId node, DetectionView detection) {
+  private static Text describe(NodeId node, DetectionState detection) {
     Fact.ReplicasDiffer difference = detection.difference();
     String changedKey = detection.stateOf(node).changedKey();
     if (difference == null || !difference.suspects().contains(node)) {

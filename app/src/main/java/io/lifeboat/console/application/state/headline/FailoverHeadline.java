@@ -8,8 +8,8 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.SafetyView;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.SafetyState;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
@@ -84,7 +84,7 @@ final class FailoverHeadline {
 
   /** A stop, a restart and a transfer count from their request, when nothing has happened yet. */
   private static boolean isHandingOver(Failover failover, ConsoleState state) {
-    NodeView lost = state.node(failover.lost()).orElse(null);
+    ObservedNode lost = state.node(failover.lost()).orElse(null);
     boolean runs = lost != null && lost.canParticipate();
     return switch (failover.cause()) {
       case TRANSFER -> failover.leader() == null;
@@ -165,10 +165,10 @@ final class FailoverHeadline {
     if (!state.service().leaderReady() && !state.safety().hasViolation()) {
       return Text.of(HeadlineMsg.WRITES_NOT_KNOWN);
     }
-    SafetyView.Property proof =
+    SafetyState.Property proof =
         state.run().algorithm() == Algorithm.RAFT
-            ? SafetyView.Property.LEADER_COMPLETENESS
-            : SafetyView.Property.ONE_DECREE_PER_SLOT;
+            ? SafetyState.Property.LEADER_COMPLETENESS
+            : SafetyState.Property.ONE_DECREE_PER_SLOT;
     return Text.of(
         switch (state.safety().verdict(proof)) {
           case HOLDS ->

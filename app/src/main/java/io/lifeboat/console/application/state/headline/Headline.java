@@ -17,7 +17,7 @@ import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
@@ -242,7 +242,7 @@ public record Headline(
   }
 
   private static Headline ofStartup(ConsoleState state) {
-    int running = (int) state.nodes().stream().filter(NodeView::isAvailable).count();
+    int running = (int) state.nodes().stream().filter(ObservedNode::isAvailable).count();
     if (state.nodes().isEmpty()) {
       return new Headline(Text.of(HeadlineMsg.NOTHING_YET), null, false, null);
     }
@@ -456,14 +456,14 @@ public record Headline(
   }
 
   private static Optional<Text> describeIsolation(ClusterEvent event, ConsoleState state) {
-    List<NodeView> alone =
+    List<ObservedNode> alone =
         state.nodes().stream()
             .filter(node -> node.cutOff() && event.nodes().contains(node.node()))
             .toList();
     if (alone.size() != 1) {
       return Optional.empty();
     }
-    NodeView node = alone.getFirst();
+    ObservedNode node = alone.getFirst();
     boolean polls =
         node.isAvailable() && node.role() == Role.FOLLOWER && state.service().leader() != null;
     return Optional.of(

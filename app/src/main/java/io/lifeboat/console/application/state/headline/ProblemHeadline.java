@@ -5,11 +5,11 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.refusal.Refusals;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.alarm.AlarmSubject;
-import io.lifeboat.console.application.state.alarm.AlarmsView;
+import io.lifeboat.console.application.state.alarm.AlarmSummary;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
@@ -25,11 +25,11 @@ final class ProblemHeadline {
 
   /** Damage has left intact data on less than a quorum. No news is more important. */
   static Optional<Headline> ofFewCopies(ConsoleState state, Headline news) {
-    List<NodeView> running =
+    List<ObservedNode> running =
         state.nodes().stream()
             .filter(node -> node.canParticipate() && state.members().isMember(node.node()))
             .toList();
-    List<NodeId> damaged = running.stream().filter(state::isDamaged).map(NodeView::node).toList();
+    List<NodeId> damaged = running.stream().filter(state::isDamaged).map(ObservedNode::node).toList();
     int intact = running.size() - damaged.size();
     if (damaged.isEmpty() || intact >= state.service().quorum()) {
       return Optional.empty();
@@ -46,7 +46,7 @@ final class ProblemHeadline {
 
   /** The most urgent cause of alarms. It is still wrong after it is acknowledged or shelved. */
   static Optional<Headline> ofAlarm(ConsoleState state, AlarmPriority least) {
-    AlarmsView alarms = state.visibleAlarms();
+    AlarmSummary alarms = state.visibleAlarms();
     return Stream.concat(alarms.active().stream(), alarms.shelved().stream())
         .filter(line -> line.raises() > 0 && line.clearedMicros() == null && !line.clearing())
         .filter(

@@ -2,9 +2,9 @@ package io.lifeboat.console.application.state.headline;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ServiceStatus;
-import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
@@ -19,7 +19,7 @@ final class ServiceHeadline {
   static int runningCount(ConsoleState state) {
     return (int)
         state.nodes().stream()
-            .filter(NodeView::isAvailable)
+            .filter(ObservedNode::isAvailable)
             .filter(node -> state.members().isMember(node.node()))
             .count();
   }
@@ -51,7 +51,7 @@ final class ServiceHeadline {
 
   /** Why no leader is ready; empty if one is. */
   static Optional<Text> describeMissingLeader(ConsoleState state) {
-    ServiceView service = state.service();
+    ServiceState service = state.service();
     if (service.marginKnown() && service.margin() < 0) {
       return Optional.of(
           Text.of(HeadlineMsg.NO_QUORUM, service.available(), service.voters(), service.quorum()));
@@ -86,7 +86,7 @@ final class ServiceHeadline {
   }
 
   private static Text describeMargin(ConsoleState state) {
-    ServiceView service = state.service();
+    ServiceState service = state.service();
     if (!service.marginKnown() || service.status() == ServiceStatus.UNKNOWN) {
       return Text.of(HeadlineMsg.ELECTED_UNTIMED, leader(state));
     }

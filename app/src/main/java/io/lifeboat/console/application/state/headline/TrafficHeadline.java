@@ -6,7 +6,7 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.TrafficSummary;
@@ -59,11 +59,11 @@ final class TrafficHeadline {
 
   /** The switches or the level by which the service does less than usual. */
   static Optional<Headline> ofDegradation(ConsoleState state) {
-    DegradationView view = state.degradation();
+    DegradationState view = state.degradation();
     if (!view.isDegraded()) {
       return Optional.empty();
     }
-    DegradationView.LevelView level = view.level();
+    DegradationState.LevelState level = view.level();
     Long since = level == null || level.level() == ServiceLevel.NORMAL ? null : level.sinceMicros();
     List<Text> switchesOn =
         Stream.of(DegradeSwitch.values()).filter(view::isOn).map(DegradationFormatter::of).toList();

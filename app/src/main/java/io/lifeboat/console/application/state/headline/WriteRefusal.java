@@ -10,8 +10,8 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DegradationView;
-import io.lifeboat.console.application.state.ExternalView;
+import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
@@ -53,7 +53,7 @@ public enum WriteRefusal {
     if (leader == null || !state.service().leaderReady()) {
       return Optional.empty();
     }
-    ExternalView store = state.run().surroundings().external();
+    ExternalState store = state.run().surroundings().external();
     if (store.has(StoreAlarmKind.NO_CREDENTIALS)) {
       return Optional.of(NO_CREDENTIALS);
     }
@@ -69,7 +69,7 @@ public enum WriteRefusal {
     return ofGateway(state.degradation());
   }
 
-  private static Optional<WriteRefusal> ofGateway(DegradationView view) {
+  private static Optional<WriteRefusal> ofGateway(DegradationState view) {
     List<ClassTreatment> writes =
         view.treatments().stream().filter(each -> each.kind() == RequestKind.WRITE).toList();
     boolean isReadOnly = view.isOn(DegradeSwitch.READ_ONLY); // its writes may be queued first

@@ -7,7 +7,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.Evidence;
-import io.lifeboat.console.application.state.VoteRoundView;
+import io.lifeboat.console.application.state.VoteRound;
 import io.lifeboat.console.application.state.narration.NarrationHistory.ReportedEvent;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -91,7 +91,7 @@ final class CauseFinder {
   }
 
   /** The pre-votes that were granted in this round. */
-  CauseFinder withPreVotes(VoteRoundView poll) {
+  CauseFinder withPreVotes(VoteRound poll) {
     return with(
         reportedEvents()
             .last(
@@ -104,7 +104,7 @@ final class CauseFinder {
     return context.story().log();
   }
 
-  private static boolean isGrantedPreVote(ReportedEvent reported, VoteRoundView poll) {
+  private static boolean isGrantedPreVote(ReportedEvent reported, VoteRound poll) {
     return reported.fact() instanceof Fact.MessageAnswered f
         && f.message() == MessageKind.POLL
         && f.from().equals(poll.candidate())

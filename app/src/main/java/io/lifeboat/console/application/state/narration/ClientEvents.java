@@ -7,7 +7,7 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
@@ -69,7 +69,7 @@ final class ClientEvents {
    * A ready leader that clients cannot reach looks like a failure of the cluster, but is not one.
    */
   private static Text unavailable(ConsoleState state) {
-    ServiceView service = state.service();
+    ServiceState service = state.service();
     NodeId leader = service.leader();
     return leader != null
             && service.leaderReady()
@@ -81,7 +81,7 @@ final class ClientEvents {
   }
 
   /** The state of the leadership while the service is unavailable. */
-  private static Object leadershipState(ServiceView service) {
+  private static Object leadershipState(ServiceState service) {
     if (service.voters() > 0 && service.margin() < 0) {
       return Text.of(
           FactsMsg.SERVICE_NO_QUORUM, service.available(), service.voters(), service.quorum());

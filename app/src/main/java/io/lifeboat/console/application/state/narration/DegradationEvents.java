@@ -13,9 +13,9 @@ import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
-import io.lifeboat.console.application.state.DegradationView.LevelView;
-import io.lifeboat.console.application.state.DegradationView.SwitchView;
-import io.lifeboat.console.application.state.DegradationView.TraceEntry;
+import io.lifeboat.console.application.state.DegradationState.LevelState;
+import io.lifeboat.console.application.state.DegradationState.SwitchState;
+import io.lifeboat.console.application.state.DegradationState.TraceEntry;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.DegradationMsg;
 import io.lifeboat.console.application.text.Text;
@@ -50,7 +50,7 @@ final class DegradationEvents {
 
   /** The first report of a switch in its normal position is not mentioned. */
   static @Nullable EventText switchChanged(NarrationContext context, Fact.DegradeSwitchChanged f) {
-    SwitchView before = context.before().degradation().switches().get(f.name());
+    SwitchState before = context.before().degradation().switches().get(f.name());
     if (before == null && f.position() == SwitchPosition.AUTO && !f.on()) {
       return null;
     }
@@ -69,7 +69,7 @@ final class DegradationEvents {
   }
 
   private static Text describeSwitchChange(
-      @Nullable SwitchView before, Fact.DegradeSwitchChanged f) {
+      @Nullable SwitchState before, Fact.DegradeSwitchChanged f) {
     Text name = DegradationFormatter.of(f.name());
     SwitchPosition was = before == null ? SwitchPosition.AUTO : before.position();
     if (f.position() != was || isForcedAgain(before, f)) {
@@ -95,7 +95,7 @@ final class DegradationEvents {
   }
 
   /** Whether an operator forced the switch again with a different reason or duration. */
-  private static boolean isForcedAgain(@Nullable SwitchView before, Fact.DegradeSwitchChanged f) {
+  private static boolean isForcedAgain(@Nullable SwitchState before, Fact.DegradeSwitchChanged f) {
     Long since = f.sinceMillis();
     return before != null
         && f.position() != SwitchPosition.AUTO
@@ -104,7 +104,7 @@ final class DegradationEvents {
   }
 
   static EventText levelChanged(NarrationContext context, Fact.ServiceLevelChanged f) {
-    LevelView before = context.before().degradation().level();
+    LevelState before = context.before().degradation().level();
     ServiceLevel chosen = f.chosen();
     ServiceLevel was = before == null ? null : before.chosen();
     TreatmentCause cause = f.cause();

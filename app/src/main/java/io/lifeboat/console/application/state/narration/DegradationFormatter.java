@@ -13,7 +13,7 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
-import io.lifeboat.console.application.state.DegradationView.Change;
+import io.lifeboat.console.application.state.DegradationState.Change;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.DegradationMsg;
 import io.lifeboat.console.application.text.HeadlineMsg;

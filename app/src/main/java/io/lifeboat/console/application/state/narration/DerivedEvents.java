@@ -7,9 +7,9 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.ElectionsView;
-import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.VoteRoundView;
+import io.lifeboat.console.application.state.ElectionsState;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.VoteRound;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -42,11 +42,11 @@ final class DerivedEvents {
   /** A node that leads a lower term than the highest one with a winner. */
   private static void addStaleLeaders(NarrationContext context, List<EventText> events) {
     NodeId leader = context.after().service().leader();
-    for (NodeView node : context.after().nodes()) {
+    for (ObservedNode node : context.after().nodes()) {
       if (!node.staleLeader() || leader == null) {
         continue;
       }
-      boolean known = context.before().node(node.node()).map(NodeView::staleLeader).orElse(false);
+      boolean known = context.before().node(node.node()).map(ObservedNode::staleLeader).orElse(false);
       if (!known) {
         events.add(staleLeader(context, node, leader, context.after().service().term()));
       }
@@ -54,7 +54,7 @@ final class DerivedEvents {
   }
 
   private static EventText staleLeader(
-      NarrationContext context, NodeView stale, NodeId leader, long term) {
+      NarrationContext context, ObservedNode stale, NodeId leader, long term) {
     CauseFinder grounds =
         context
             .causeFinder()
@@ -72,17 +72,17 @@ final class DerivedEvents {
   }
 
   private static void addSplitVote(NarrationContext context, List<EventText> events) {
-    ElectionsView.SplitVote split = context.after().elections().splitVote();
-    ElectionsView.SplitVote known = context.before().elections().splitVote();
+    ElectionsState.SplitVote split = context.after().elections().splitVote();
+    ElectionsState.SplitVote known = context.before().elections().splitVote();
     if (split == null || (known != null && known.term() >= split.term())) {
       return;
     }
-    Map<NodeId, VoteRoundView> rounds = rounds(context.after(), split.term());
+    Map<NodeId, VoteRound> rounds = rounds(context.after(), split.term());
     List<Text> votes =
         rounds.values().stream()
             .map(r -> Text.of(FactsMsg.CANDIDATE_VOTES, r.candidate(), r.granted().size()))
             .toList();
-    int needed = rounds.values().stream().mapToInt(VoteRoundView::votesNeeded).max().orElse(0);
+    int needed = rounds.values().stream().mapToInt(VoteRound::votesNeeded).max().orElse(0);
     CauseFinder grounds =
         context
             .causeFinder()
@@ -103,9 +103,9 @@ final class DerivedEvents {
   }
 
   /** The latest round of votes for each candidate in a term. */
-  private static Map<NodeId, VoteRoundView> rounds(ConsoleState state, long term) {
-    Map<NodeId, VoteRoundView> rounds = new TreeMap<>();
-    for (VoteRoundView round : state.elections().rounds()) {
+  private static Map<NodeId, VoteRound> rounds(ConsoleState state, long term) {
+    Map<NodeId, VoteRound> rounds = new TreeMap<>();
+    for (VoteRound round : state.elections().rounds()) {
       if (round.kind() == MessageKind.VOTE && round.term() == term) {
         rounds.put(round.candidate(), round);
       }
@@ -124,9 +124,9 @@ final class DerivedEvents {
       return;
     }
     Set<NodeId> twice = new HashSet<>(context.after().members().voters());
-    Map<NodeId, VoteRoundView> rounds = rounds(context.after(), f.term());
+    Map<NodeId, VoteRound> rounds = rounds(context.after(), f.term());
     for (NodeId leader : leaders) {
-      VoteRoundView round = rounds.get(leader);
+      VoteRound round = rounds.get(leader);
       twice.retainAll(round == null ? Set.of() : round.granted());
     }
     Object voted = twice.isEmpty() ? "" : Text.of(FactsMsg.VOTED_TWICE, Wording.of(twice));

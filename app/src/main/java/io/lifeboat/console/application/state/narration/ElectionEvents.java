@@ -12,9 +12,9 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
-import io.lifeboat.console.application.state.FaultView;
-import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.VoteRoundView;
+import io.lifeboat.console.application.state.InjectedFault;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.VoteRound;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
@@ -60,7 +60,7 @@ final class ElectionEvents {
             .commandAsCause()
             .withAll(Fact.RoleChanged.class, r -> r.term() == term && isRivalCandidacy(r, rivals));
     Text why = Text.of(FactsMsg.BECAME_CANDIDATE_WHY);
-    VoteRoundView poll = wonPreVoteRound(context, node);
+    VoteRound poll = wonPreVoteRound(context, node);
     if (poll != null) {
       why = joinSentences(describePreVote(poll), why);
       grounds.withLastHeartbeat(node).withPreVotes(poll);
@@ -79,8 +79,8 @@ final class ElectionEvents {
   }
 
   /** The round of pre-votes that this node has just won. */
-  private static @Nullable VoteRoundView wonPreVoteRound(NarrationContext context, NodeId node) {
-    VoteRoundView round = context.before().elections().roundOf(node);
+  private static @Nullable VoteRound wonPreVoteRound(NarrationContext context, NodeId node) {
+    VoteRound round = context.before().elections().roundOf(node);
     if (round == null || round.kind() != MessageKind.POLL) {
       round = context.before().elections().lastRoundOf(node);
     }
@@ -90,7 +90,7 @@ final class ElectionEvents {
   /** The other candidates in this term that have not lost yet, as far as is known. */
   private static Set<NodeId> rivals(NarrationContext context, NodeId node, long term) {
     Set<NodeId> rivals = new TreeSet<>();
-    for (NodeView other : context.before().nodes()) {
+    for (ObservedNode other : context.before().nodes()) {
       if (other.role() == Role.CANDIDATE && other.term() == term && other.canParticipate()) {
         rivals.add(other.node());
       }
@@ -100,7 +100,7 @@ final class ElectionEvents {
   }
 
   private static EventText becameFollower(NarrationContext context, NodeId node, long term) {
-    NodeView was = context.before().node(node).orElse(null);
+    ObservedNode was = context.before().node(node).orElse(null);
     Text why = Text.of(FactsMsg.BECAME_FOLLOWER_WHY);
     Role role = was == null ? Role.INACTIVE : was.role();
     Text title =
@@ -121,7 +121,7 @@ final class ElectionEvents {
     return EventText.election(Severity.NORMAL, title, why, node).withCauses(grounds);
   }
 
-  private static long lastTermAsLeader(NarrationContext context, NodeId node, NodeView was) {
+  private static long lastTermAsLeader(NarrationContext context, NodeId node, ObservedNode was) {
     NarrationHistory.ReportedEvent elected =
         context.story().last(Fact.LeaderElected.class, f -> f.node().equals(node));
     return elected != null && elected.fact() instanceof Fact.LeaderElected f
@@ -132,9 +132,9 @@ final class ElectionEvents {
   // Terms
 
   static EventText termAdvanced(NarrationContext context, Fact.TermAdvanced f) {
-    NodeView was = context.before().node(f.node()).orElse(null);
-    NodeView ahead = context.nodeAheadOf(f.node(), f.term());
-    VoteRoundView poll = wonPreVoteRound(context, f.node());
+    ObservedNode was = context.before().node(f.node()).orElse(null);
+    ObservedNode ahead = context.nodeAheadOf(f.node(), f.term());
+    VoteRound poll = wonPreVoteRound(context, f.node());
     Text rule = Text.of(FactsMsg.TERM_ADVANCED_WHY);
     CauseFinder grounds = context.commandAsCause();
     if (ahead != null && ahead.term() == f.term() && ahead.role() == Role.LEADER) {
@@ -184,7 +184,7 @@ final class ElectionEvents {
     return s.message() == MessageKind.VOTE && s.from().equals(candidate) && s.term() == term;
   }
 
-  private static Text describePreVote(VoteRoundView poll) {
+  private static Text describePreVote(VoteRound poll) {
     return Text.of(
         FactsMsg.CANDIDATE_POLLED, poll.granted().size(), poll.voters(), poll.votesNeeded());
   }
@@ -193,7 +193,7 @@ final class ElectionEvents {
 
   static EventText elected(NarrationContext context, Fact.LeaderElected f) {
     int voters = context.before().members().voters().size();
-    VoteRoundView round = context.before().elections().lastRoundOf(f.node());
+    VoteRound round = context.before().elections().lastRoundOf(f.node());
     boolean known = round != null && round.kind() == MessageKind.VOTE && round.term() == f.term();
     Text title =
         known && round != null
@@ -281,7 +281,7 @@ final class ElectionEvents {
   static EventText steppedDown(NarrationContext context, Fact.SteppedDown f) {
     Text why = Text.of(FactsMsg.STEPPED_DOWN_WHY);
     Text reason = reasonToStepDown(context, f);
-    FaultView fault = stepDownFault(context);
+    InjectedFault fault = stepDownFault(context);
     CauseFinder grounds =
         context
             .commandAsCause()
@@ -304,14 +304,14 @@ final class ElectionEvents {
     if (command != null) {
       return Text.of(FactsMsg.STEPPED_DOWN_TOLD, CommandText.of(command).request());
     }
-    FaultView fault = stepDownFault(context);
+    InjectedFault fault = stepDownFault(context);
     if (fault != null) {
       return Text.of(
           FactsMsg.STEPPED_DOWN_FAULT,
           fault.id(),
           FaultKindNames.noun(fault.kind(), fault.targets()));
     }
-    NodeView ahead = context.nodeAheadOf(f.node(), f.term() + 1);
+    ObservedNode ahead = context.nodeAheadOf(f.node(), f.term() + 1);
     if (ahead != null) {
       return Text.of(FactsMsg.STEPPED_DOWN_TERM, ahead.node(), ahead.term());
     }
@@ -326,8 +326,8 @@ final class ElectionEvents {
   }
 
   /** An active fault that makes leaders step down. */
-  private static @Nullable FaultView stepDownFault(NarrationContext context) {
-    for (FaultView fault : context.before().faults()) {
+  private static @Nullable InjectedFault stepDownFault(NarrationContext context) {
+    for (InjectedFault fault : context.before().faults()) {
       switch (fault.kind()) {
         case STEP_DOWN, SPLIT_VOTE, FLAP_LEADER -> {
           return fault;

@@ -13,9 +13,9 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
-import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.state.RequestOutcomes;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -43,7 +43,7 @@ final class FaultEvents {
     if (f.command() instanceof LogbookCommand said) {
       return LogbookEvents.describe(said, f.name());
     }
-    if (!CommandView.isWorthShowing(f.command(), null)) {
+    if (!LoggedCommand.isWorthShowing(f.command(), null)) {
       return null;
     }
     return commandEvent(
@@ -55,7 +55,7 @@ final class FaultEvents {
 
   static @Nullable EventText completed(NarrationContext context, CommandId id, Outcome outcome) {
     Command asked = context.command(id);
-    if (!CommandView.isWorthShowing(asked, outcome)) {
+    if (!LoggedCommand.isWorthShowing(asked, outcome)) {
       return null;
     }
     Text what = asked == null ? Text.of(CommandMsg.DO_UNKNOWN) : CommandText.of(asked).request();
@@ -171,7 +171,7 @@ final class FaultEvents {
 
   /** The command that injected it. */
   private static @Nullable CommandId causeOf(NarrationContext context, Fact.FaultChanged f) {
-    for (FaultView fault : context.before().faults()) {
+    for (InjectedFault fault : context.before().faults()) {
       if (fault.id().equals(f.id()) && fault.cause() != null) {
         return fault.cause();
       }

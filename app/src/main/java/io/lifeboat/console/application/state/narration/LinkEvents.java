@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.HashSet;
@@ -116,7 +116,7 @@ final class LinkEvents {
           : counted;
     }
     Set<NodeId> cutOff = new TreeSet<>();
-    for (NodeView node : context.after().nodes()) {
+    for (ObservedNode node : context.after().nodes()) {
       if (node.cutOff() && links.stream().anyMatch(link -> link.from().equals(node.node()))) {
         cutOff.add(node.node());
       }

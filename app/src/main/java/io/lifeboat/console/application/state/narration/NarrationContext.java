@@ -7,9 +7,9 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
-import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -30,8 +30,8 @@ public record NarrationContext(
     ConsoleState after,
     NarrationHistory story,
     long eventsDropped) {
-  private static final Comparator<NodeView> AHEAD =
-      Comparator.comparingLong(NodeView::term)
+  private static final Comparator<ObservedNode> AHEAD =
+      Comparator.comparingLong(ObservedNode::term)
           .thenComparing(node -> node.role() == Role.LEADER)
           .thenComparing(node -> node.role() == Role.CANDIDATE);
 
@@ -57,7 +57,7 @@ public record NarrationContext(
   /** The command with this id, or null when it is no longer known. */
   @Nullable Command command(@Nullable CommandId id) {
     // The command is usually one of the latest.
-    List<CommandView> commands = after.commands();
+    List<LoggedCommand> commands = after.commands();
     for (int i = commands.size() - 1; id != null && i >= 0; i--) {
       if (commands.get(i).id().equals(id)) {
         return commands.get(i).command();
@@ -84,9 +84,9 @@ public record NarrationContext(
    * Another node that is in this term or a later one and can reach this node. If there are several,
    * prefers the latest term, then a leader, then a candidate.
    */
-  @Nullable NodeView nodeAheadOf(NodeId node, long term) {
-    NodeView ahead = null;
-    for (NodeView other : before.nodes()) {
+  @Nullable ObservedNode nodeAheadOf(NodeId node, long term) {
+    ObservedNode ahead = null;
+    for (ObservedNode other : before.nodes()) {
       if (!other.node().equals(node)
           && other.term() >= term
           && (other.status().isUp() || other.status() == NodeStatus.FROZEN)

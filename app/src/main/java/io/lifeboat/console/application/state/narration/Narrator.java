@@ -55,7 +55,7 @@ public final class Narrator {
     NarrationState chapter = new NarrationState(context.story(), occurrences);
     EventText own = event(context, record.fact());
     if (own != null && !DegradationEvents.isPartOfStartup(context)) {
-      chapter = chapter.plus(record, SurroundingsEvents.withClockAccuracy(context, own));
+      chapter = chapter.plus(record, DeploymentEvents.withClockAccuracy(context, own));
     }
     for (EventText event : DerivedEvents.of(context)) {
       chapter = chapter.plusDerivedEvent(record, event);
@@ -67,8 +67,8 @@ public final class Narrator {
 
   private static @Nullable EventText event(NarrationContext context, Fact fact) {
     return switch (fact) {
-      case Fact.HostClock f -> SurroundingsEvents.describeHostChange(context, f);
-      case Fact.ConnectionRefused f -> SurroundingsEvents.describeRefusal(f);
+      case Fact.HostClock f -> DeploymentEvents.describeHostChange(context, f);
+      case Fact.ConnectionRefused f -> DeploymentEvents.describeRefusal(f);
       case Fact.Level _, Fact.OperationHistory _, Fact.OperationsJudged _ -> null;
       case Fact.ClusterStarting f -> ProcessEvents.starting(f);
       case Fact.ClusterStopped _ -> ProcessEvents.stopped();
@@ -116,7 +116,7 @@ public final class Narrator {
       case Fact.LinkHealed f -> LinkEvents.healed(context, f);
       case Fact.LinkDisturbed f -> LinkEvents.disturbed(context, f);
       case Fact.MessageActedOn f -> MessageEvents.actedOn(context, f);
-      case Fact.DiskLatency f -> SurroundingsEvents.describeDiskLatency(f);
+      case Fact.DiskLatency f -> DeploymentEvents.describeDiskLatency(f);
       case Fact.SpaceAlarm _,
           Fact.StoreAlarm _,
           Fact.KeysDeleted _,

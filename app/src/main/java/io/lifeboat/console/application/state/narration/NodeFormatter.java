@@ -2,7 +2,7 @@ package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -13,7 +13,7 @@ public final class NodeFormatter {
   private NodeFormatter() {}
 
   /** The node's role or process state, plus "cut off" if that applies. */
-  public static Text role(NodeView node) {
+  public static Text role(ObservedNode node) {
     if (node.status() != NodeStatus.RUNNING) {
       return status(node.status());
     }

@@ -10,9 +10,9 @@ import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
-import io.lifeboat.console.application.state.LeaderContactView;
-import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.VoteRoundView;
+import io.lifeboat.console.application.state.LeaderContact;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.VoteRound;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class VoteEvents {
 
   /** All requests of a candidate belong together, even after several failed rounds. */
   static EventText describePreVoteRequest(NarrationContext context, Fact.MessageSent f) {
-    LeaderContactView heard = context.before().elections().heard().get(f.from());
+    LeaderContact heard = context.before().elections().heard().get(f.from());
     long since = heard == null ? 0 : heard.heardAtMicros();
     FactGroup group =
         context.group(
@@ -70,7 +70,7 @@ final class VoteEvents {
             .causeFinder()
             .withLastHeartbeat(f.from())
             .withLeaderLoss(heard == null ? null : heard.leader());
-    if (context.before().node(f.from()).map(NodeView::cutOff).orElse(false)) {
+    if (context.before().node(f.from()).map(ObservedNode::cutOff).orElse(false)) {
       grounds.withLast(
           reported -> reported.links().stream().anyMatch(link -> link.to().equals(f.from())));
     }
@@ -125,7 +125,7 @@ final class VoteEvents {
           case Fact.MessageUnanswered f -> f.from();
           default -> null;
         };
-    VoteRoundView before = asks == null ? null : context.before().elections().roundOf(asks);
+    VoteRound before = asks == null ? null : context.before().elections().roundOf(asks);
     boolean led = context.after().service().leader() != null;
     if (asks == null
         || before == null
@@ -134,12 +134,12 @@ final class VoteEvents {
         || !led) {
       return Optional.empty();
     }
-    VoteRoundView running = context.after().elections().roundOf(asks);
-    VoteRoundView round =
+    VoteRound running = context.after().elections().roundOf(asks);
+    VoteRound round =
         running != null && running.sinceMicros() == before.sinceMicros()
             ? running
             : context.after().elections().lastRoundOf(asks);
-    VoteRoundView earlier = context.before().elections().lastRoundOf(asks);
+    VoteRound earlier = context.before().elections().lastRoundOf(asks);
     boolean known =
         earlier != null
             && earlier.kind() == MessageKind.POLL
@@ -151,7 +151,7 @@ final class VoteEvents {
         : Optional.of(describeFailedPreVote(context, round));
   }
 
-  private static EventText describeFailedPreVote(NarrationContext context, VoteRoundView round) {
+  private static EventText describeFailedPreVote(NarrationContext context, VoteRound round) {
     NodeId asks = round.candidate();
     Set<NodeId> silent = new TreeSet<>(round.nodesWithoutResponse());
     silent.addAll(round.pendingNodes());
@@ -187,7 +187,7 @@ final class VoteEvents {
     Text title;
     Text why;
     if (f.granted()) {
-      VoteRoundView round = context.after().elections().roundOf(f.from());
+      VoteRound round = context.after().elections().roundOf(f.from());
       boolean counts = round != null && round.kind() == MessageKind.POLL;
       title =
           counts && round != null
@@ -201,7 +201,7 @@ final class VoteEvents {
       why = Text.of(FactsMsg.POLL_GRANTED_WHY, f.from(), f.to());
     } else {
       title = Text.of(FactsMsg.POLL_REFUSED, f.from(), f.to());
-      NodeView voter = context.before().node(f.to()).orElse(null);
+      ObservedNode voter = context.before().node(f.to()).orElse(null);
       Text reason =
           voter != null && voter.role() == Role.LEADER && voter.canParticipate()
               ? Text.of(FactsMsg.REFUSED_LEADS, f.from(), f.to(), voter.term())
@@ -217,7 +217,7 @@ final class VoteEvents {
 
   static EventText describeVoteResponse(NarrationContext context, Fact.MessageAnswered f) {
     if (f.granted()) {
-      VoteRoundView round = context.after().elections().roundOf(f.from());
+      VoteRound round = context.after().elections().roundOf(f.from());
       boolean counts =
           round != null && round.kind() == MessageKind.VOTE && round.term() == f.term();
       Text title =
@@ -299,8 +299,8 @@ final class VoteEvents {
 
   /** Explains a refusal by the voter's later term or longer log; null if it reported neither. */
   private static @Nullable Text termOrLogReason(NarrationContext context, Fact.MessageAnswered f) {
-    NodeView asks = context.before().node(f.from()).orElse(null);
-    NodeView voter = context.before().node(f.to()).orElse(null);
+    ObservedNode asks = context.before().node(f.from()).orElse(null);
+    ObservedNode voter = context.before().node(f.to()).orElse(null);
     if (asks == null || voter == null) {
       return null;
     }

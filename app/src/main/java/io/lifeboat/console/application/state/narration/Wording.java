@@ -10,12 +10,12 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.console.application.state.SafetyMsg;
-import io.lifeboat.console.application.state.SafetyView.Property;
+import io.lifeboat.console.application.state.SafetyState.Property;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.ReplayMsg;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -118,7 +118,7 @@ public final class Wording {
           case ENGINE -> FactsMsg.FAIL_ENGINE;
           case CLOSED -> FactsMsg.FAIL_CLOSED;
           case RECORDING -> ReplayMsg.CANNOT_COMMAND;
-          case NOT_ALLOWED -> SurroundingsMsg.NOT_ALLOWED;
+          case NOT_ALLOWED -> DeploymentMsg.NOT_ALLOWED;
         });
   }
 }

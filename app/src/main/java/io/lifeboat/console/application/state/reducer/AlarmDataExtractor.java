@@ -13,11 +13,11 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DetectionView;
-import io.lifeboat.console.application.state.FilesView;
-import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.SafetyView;
-import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.DetectionState;
+import io.lifeboat.console.application.state.NodeScans;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.SafetyState;
+import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.alarm.AlarmContext;
 import io.lifeboat.console.application.state.alarm.AlarmContext.Replica;
@@ -27,7 +27,7 @@ import io.lifeboat.console.application.state.alarm.AlarmMsg;
 import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.application.state.alarm.AlarmSubject;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
-import io.lifeboat.console.application.state.alarm.AlarmsView;
+import io.lifeboat.console.application.state.alarm.AlarmSummary;
 import io.lifeboat.console.application.state.alarm.DamageConditions;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
 import io.lifeboat.console.application.state.narration.Wording;
@@ -49,7 +49,7 @@ final class AlarmDataExtractor {
   private AlarmDataExtractor() {}
 
   static AlarmContext situation(ConsoleState state) {
-    ServiceView service = state.service();
+    ServiceState service = state.service();
     // All nodes are stopped on purpose, so no response is needed.
     boolean rests = state.run().housekeeping();
     return new AlarmContext(
@@ -98,12 +98,12 @@ final class AlarmDataExtractor {
                     || state.cluster().links().isUnresponsive(node.node())));
   }
 
-  static List<ViolatedProperty> violatedProperties(SafetyView safety) {
+  static List<ViolatedProperty> violatedProperties(SafetyState safety) {
     if (!safety.hasViolation()) {
       return List.of();
     }
     return safety.judgements().stream()
-        .filter(judgement -> judgement.verdict() == SafetyView.Verdict.BROKEN)
+        .filter(judgement -> judgement.verdict() == SafetyState.Verdict.BROKEN)
         .map(
             judgement ->
                 new ViolatedProperty(
@@ -114,7 +114,7 @@ final class AlarmDataExtractor {
   }
 
   private static DamageConditions damage(ConsoleState state) {
-    DetectionView view = state.detection();
+    DetectionState view = state.detection();
     Fact.ReplicasDiffer difference = view.difference();
     return new DamageConditions(
         nodes(state, node -> view.filesOf(node.node()).isDamaged()),
@@ -128,8 +128,8 @@ final class AlarmDataExtractor {
 
   private static NodeMap<Long> scannedMicros(ConsoleState state) {
     NodeMap<Long> scanned = NodeMap.empty();
-    for (NodeView node : state.nodes()) {
-      FilesView files = state.detection().filesOf(node.node());
+    for (ObservedNode node : state.nodes()) {
+      NodeScans files = state.detection().filesOf(node.node());
       if (node.canParticipate() && files.scan() != null) {
         scanned = scanned.with(node.node(), files.scannedMicros());
       }
@@ -145,13 +145,13 @@ final class AlarmDataExtractor {
             .collect(Collectors.toSet());
   }
 
-  private static boolean hasRepairFailed(DetectionView.@Nullable RepairView repair) {
+  private static boolean hasRepairFailed(DetectionState.@Nullable RepairState repair) {
     return repair != null && repair.isOutstanding();
   }
 
-  private static Set<NodeId> nodes(ConsoleState state, Predicate<NodeView> which) {
+  private static Set<NodeId> nodes(ConsoleState state, Predicate<ObservedNode> which) {
     NodeSet found = NodeSet.NONE;
-    for (NodeView node : state.nodes()) {
+    for (ObservedNode node : state.nodes()) {
       found = which.test(node) ? found.plus(node.node()) : found;
     }
     return found;
@@ -160,7 +160,7 @@ final class AlarmDataExtractor {
   private static List<Replica> replicas(ConsoleState state) {
     Set<NodeId> silent = state.cluster().links().silent();
     List<Replica> replicas = new ArrayList<>();
-    for (NodeView node : state.nodes()) {
+    for (ObservedNode node : state.nodes()) {
       if (node.status() != NodeStatus.REMOVED) {
         boolean runs = node.canParticipate() && !silent.contains(node.node());
         replicas.add(new Replica(node.node(), runs, node.staleLeader()));
@@ -170,7 +170,7 @@ final class AlarmDataExtractor {
   }
 
   /** The operator's response to alarms in a fact, or null. */
-  static @Nullable AlarmAction action(Fact fact, AlarmsView alarms) {
+  static @Nullable AlarmAction action(Fact fact, AlarmSummary alarms) {
     if (!(fact instanceof Fact.CommandRequested asked)
         || !(asked.command() instanceof LogbookCommand.ActOnAlarm act)) {
       return null;

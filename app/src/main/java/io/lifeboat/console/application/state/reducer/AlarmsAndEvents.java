@@ -4,7 +4,7 @@ import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.SafetyView;
+import io.lifeboat.console.application.state.SafetyState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
@@ -107,7 +107,7 @@ final class AlarmsAndEvents {
   }
 
   /** Whether no further Raft property was found to be violated. */
-  private static boolean hasNoNewViolation(SafetyView after, SafetyView before) {
+  private static boolean hasNoNewViolation(SafetyState after, SafetyState before) {
     return after == before
         || AlarmDataExtractor.violatedProperties(after)
             .equals(AlarmDataExtractor.violatedProperties(before));

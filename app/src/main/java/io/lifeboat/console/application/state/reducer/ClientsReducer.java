@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.console.application.state.ClientView;
+import io.lifeboat.console.application.state.ClientRates;
 
 /** Updates the client statistics. */
 final class ClientsReducer {
@@ -10,10 +10,10 @@ final class ClientsReducer {
 
   private ClientsReducer() {}
 
-  static ClientView onOperations(ClientView before, Fact.ClientOperations f) {
+  static ClientRates onOperations(ClientRates before, Fact.ClientOperations f) {
     double perSecond = f.periodMs() > 0 ? MS_PER_SECOND / f.periodMs() : 0;
     long acknowledged = f.acknowledgedReads() + f.acknowledgedWrites();
-    return new ClientView(
+    return new ClientRates(
         acknowledged * perSecond,
         f.acknowledgedWrites() * perSecond,
         f.refused() * perSecond,

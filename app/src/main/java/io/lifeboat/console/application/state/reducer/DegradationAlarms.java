@@ -3,9 +3,9 @@ package io.lifeboat.console.application.state.reducer;
 import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
-import io.lifeboat.console.application.state.DegradationView;
-import io.lifeboat.console.application.state.DegradationView.GatewaySample;
-import io.lifeboat.console.application.state.DegradationView.LevelView;
+import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.DegradationState.GatewaySample;
+import io.lifeboat.console.application.state.DegradationState.LevelState;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.alarm.DegradationConditions;
 import io.lifeboat.console.application.state.alarm.DegradationConditions.OverrideExpiry;
@@ -30,8 +30,8 @@ final class DegradationAlarms {
 
   private DegradationAlarms() {}
 
-  static DegradationConditions extract(DegradationView view) {
-    LevelView level = view.level();
+  static DegradationConditions extract(DegradationState view) {
+    LevelState level = view.level();
     boolean low = level != null && level.level() != ServiceLevel.NORMAL;
     boolean emergency =
         level != null
@@ -49,7 +49,7 @@ final class DegradationAlarms {
   }
 
   /** A class that the policy sheds still gets the capacity that is left. */
-  private static boolean servesMoreThanCritical(DegradationView.GatewayView gateway) {
+  private static boolean servesMoreThanCritical(DegradationState.GatewayState gateway) {
     return gateway
         .latest()
         .flatMap(last -> TrafficSummary.of(gateway, last.atMicros()))
@@ -57,7 +57,7 @@ final class DegradationAlarms {
         .isPresent();
   }
 
-  private static List<OverrideExpiry> expirations(DegradationView view) {
+  private static List<OverrideExpiry> expirations(DegradationState view) {
     List<OverrideExpiry> ends = new ArrayList<>();
     view.switches()
         .forEach(
@@ -68,7 +68,7 @@ final class DegradationAlarms {
                 ends.add(new OverrideExpiry(id, DegradationFormatter.of(name), until));
               }
             });
-    LevelView level = view.level();
+    LevelState level = view.level();
     if (level != null) {
       ServiceLevel chosen = level.chosen();
       Long until = level.untilMicros();
@@ -80,7 +80,7 @@ final class DegradationAlarms {
     return ends;
   }
 
-  private static @Nullable Long refusedUntil(DegradationView view) {
+  private static @Nullable Long refusedUntil(DegradationState view) {
     List<GatewaySample> recent = view.gateway().recent();
     if (recent.isEmpty()) {
       return null;

@@ -10,17 +10,17 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
-import io.lifeboat.console.application.state.DegradationView;
-import io.lifeboat.console.application.state.DegradationView.Change;
-import io.lifeboat.console.application.state.DegradationView.GatewaySample;
-import io.lifeboat.console.application.state.DegradationView.GatewayView;
-import io.lifeboat.console.application.state.DegradationView.HealthSnapshot;
-import io.lifeboat.console.application.state.DegradationView.HealthView;
-import io.lifeboat.console.application.state.DegradationView.LevelView;
-import io.lifeboat.console.application.state.DegradationView.PolicyFaultView;
-import io.lifeboat.console.application.state.DegradationView.PolicyView;
-import io.lifeboat.console.application.state.DegradationView.SwitchView;
-import io.lifeboat.console.application.state.DegradationView.TraceEntry;
+import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.DegradationState.Change;
+import io.lifeboat.console.application.state.DegradationState.GatewaySample;
+import io.lifeboat.console.application.state.DegradationState.GatewayState;
+import io.lifeboat.console.application.state.DegradationState.HealthSnapshot;
+import io.lifeboat.console.application.state.DegradationState.HealthHistory;
+import io.lifeboat.console.application.state.DegradationState.LevelState;
+import io.lifeboat.console.application.state.DegradationState.LastPolicyFault;
+import io.lifeboat.console.application.state.DegradationState.PolicyState;
+import io.lifeboat.console.application.state.DegradationState.SwitchState;
+import io.lifeboat.console.application.state.DegradationState.TraceEntry;
 import io.lifeboat.console.application.state.TrafficSummary;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -36,7 +36,7 @@ final class DegradationReducer {
 
   private DegradationReducer() {}
 
-  static DegradationView withTolerance(DegradationView before, ToleranceLevel level, long at) {
+  static DegradationState withTolerance(DegradationState before, ToleranceLevel level, long at) {
     return with(
         before,
         draft -> {
@@ -50,20 +50,20 @@ final class DegradationReducer {
         });
   }
 
-  static DegradationView onSwitchChanged(
-      DegradationView before, Fact.DegradeSwitchChanged f, long at) {
+  static DegradationState onSwitchChanged(
+      DegradationState before, Fact.DegradeSwitchChanged f, long at) {
     return with(
         before,
         draft -> {
           draft.refineEpoch(f.sinceMillis(), at);
-          SwitchView was = draft.switches.get(f.name());
+          SwitchState was = draft.switches.get(f.name());
           boolean isOn = f.on() || f.position() == SwitchPosition.FORCED_ON;
           if (was != null && was.isTurnedOn() != isOn) {
             draft.addFlip(at, was.position() != f.position(), isOn ? f.name() : null);
           }
           draft.switches.put(
               f.name(),
-              new SwitchView(
+              new SwitchState(
                   f.position(),
                   f.computedOn(),
                   f.on(),
@@ -76,9 +76,9 @@ final class DegradationReducer {
         });
   }
 
-  static DegradationView onServiceLevelChanged(
-      DegradationView before, Fact.ServiceLevelChanged f, long at) {
-    LevelView was = before.level();
+  static DegradationState onServiceLevelChanged(
+      DegradationState before, Fact.ServiceLevelChanged f, long at) {
+    LevelState was = before.level();
     long since = was != null && was.level() == f.level() ? was.sinceMicros() : at;
     return with(
         before,
@@ -87,7 +87,7 @@ final class DegradationReducer {
             draft.addFlip(at, true, null);
           }
           draft.level =
-              new LevelView(
+              new LevelState(
                   f.level(),
                   f.cause(),
                   f.chosen(),
@@ -100,8 +100,8 @@ final class DegradationReducer {
         });
   }
 
-  static DegradationView onHandlingChanged(
-      DegradationView before, Fact.TreatmentsChanged f, long sequence, long at) {
+  static DegradationState onHandlingChanged(
+      DegradationState before, Fact.TreatmentsChanged f, long sequence, long at) {
     TraceEntry entry =
         new TraceEntry(
             sequence, at, changes(before, f.classes()), before.trace().isEmpty(), f.basis());
@@ -113,7 +113,7 @@ final class DegradationReducer {
         });
   }
 
-  private static List<Change> changes(DegradationView before, List<ClassTreatment> classes) {
+  private static List<Change> changes(DegradationState before, List<ClassTreatment> classes) {
     List<Change> changes = new ArrayList<>();
     for (ClassTreatment cell : classes) {
       Optional<ClassTreatment> was = before.treatment(cell.kind(), cell.priority());
@@ -128,31 +128,31 @@ final class DegradationReducer {
     return changes;
   }
 
-  static DegradationView withHealth(DegradationView before, Health health, long at) {
+  static DegradationState withHealth(DegradationState before, Health health, long at) {
     return with(
         before,
         draft ->
             draft.health =
-                new HealthView(draft.health.recent().plus(new HealthSnapshot(at, health))));
+                new HealthHistory(draft.health.recent().plus(new HealthSnapshot(at, health))));
   }
 
-  static DegradationView withBreaker(DegradationView before, BreakerView breaker) {
+  static DegradationState withBreaker(DegradationState before, BreakerView breaker) {
     return with(before, draft -> draft.setBreaker(breaker));
   }
 
-  static DegradationView onGatewayFigures(DegradationView before, Fact.GatewayFigures f, long at) {
+  static DegradationState onGatewayFigures(DegradationState before, Fact.GatewayFigures f, long at) {
     return with(
         before,
         draft ->
             draft.gateway =
-                new GatewayView(
+                new GatewayState(
                     f.hasLimits() ? f.breaker() : null,
                     draft.gateway.recent().plus(new GatewaySample(at, f)),
                     draft.gateway.flips()));
   }
 
-  static DegradationView onPolicyActivated(
-      DegradationView before, Fact.PolicyActivated f, long at) {
+  static DegradationState onPolicyActivated(
+      DegradationState before, Fact.PolicyActivated f, long at) {
     return with(
         before,
         draft -> {
@@ -160,26 +160,26 @@ final class DegradationReducer {
           if (draft.policy.source() != null) {
             draft.addFlip(at, true, null);
           }
-          draft.policy = new PolicyView(f.policy(), f.by(), f.sinceMillis(), null);
+          draft.policy = new PolicyState(f.policy(), f.by(), f.sinceMillis(), null);
         });
   }
 
-  static DegradationView onPolicyFaulted(DegradationView before, Fact.PolicyFaulted f, long at) {
-    return withPolicyFault(before, new PolicyFaultView(f.fault(), at));
+  static DegradationState onPolicyFaulted(DegradationState before, Fact.PolicyFaulted f, long at) {
+    return withPolicyFault(before, new LastPolicyFault(f.fault(), at));
   }
 
-  static DegradationView onPolicyRecovered(DegradationView before) {
+  static DegradationState onPolicyRecovered(DegradationState before) {
     return withPolicyFault(before, null);
   }
 
-  private static DegradationView withPolicyFault(
-      DegradationView before, @Nullable PolicyFaultView trouble) {
-    PolicyView was = before.policy();
-    PolicyView now = new PolicyView(was.source(), was.by(), was.sinceMillis(), trouble);
+  private static DegradationState withPolicyFault(
+      DegradationState before, @Nullable LastPolicyFault trouble) {
+    PolicyState was = before.policy();
+    PolicyState now = new PolicyState(was.source(), was.by(), was.sinceMillis(), trouble);
     return with(before, draft -> draft.policy = now);
   }
 
-  private static DegradationView with(DegradationView before, Consumer<Draft> change) {
+  private static DegradationState with(DegradationState before, Consumer<Draft> change) {
     Draft draft = new Draft(before);
     change.accept(draft);
     return draft.view();
@@ -188,16 +188,16 @@ final class DegradationReducer {
   /** A mutable copy of the state. */
   private static final class Draft {
     private @Nullable ToleranceLevel tolerance;
-    private @Nullable LevelView level;
-    private final Map<DegradeSwitch, SwitchView> switches = new EnumMap<>(DegradeSwitch.class);
+    private @Nullable LevelState level;
+    private final Map<DegradeSwitch, SwitchState> switches = new EnumMap<>(DegradeSwitch.class);
     private List<ClassTreatment> treatments;
-    private HealthView health;
-    private GatewayView gateway;
-    private PolicyView policy;
+    private HealthHistory health;
+    private GatewayState gateway;
+    private PolicyState policy;
     private Chronicle<TraceEntry> trace;
     private @Nullable Long epochMicros;
 
-    Draft(DegradationView view) {
+    Draft(DegradationState view) {
       tolerance = view.tolerance();
       level = view.level();
       switches.putAll(view.switches());
@@ -210,13 +210,13 @@ final class DegradationReducer {
     }
 
     void setBreaker(@Nullable BreakerView breaker) {
-      gateway = new GatewayView(breaker, gateway.recent(), gateway.flips());
+      gateway = new GatewayState(breaker, gateway.recent(), gateway.flips());
     }
 
     void addFlip(long at, boolean byOperator, @Nullable DegradeSwitch turnedOn) {
       TrafficSummary before = byOperator ? TrafficSummary.of(gateway, at).orElse(null) : null;
-      DegradationView.Flip flip = new DegradationView.Flip(at, byOperator, turnedOn, before);
-      gateway = new GatewayView(gateway.breaker(), gateway.recent(), gateway.flips().plus(flip));
+      DegradationState.Flip flip = new DegradationState.Flip(at, byOperator, turnedOn, before);
+      gateway = new GatewayState(gateway.breaker(), gateway.recent(), gateway.flips().plus(flip));
     }
 
     /**
@@ -235,8 +235,8 @@ final class DegradationReducer {
       return millis == null || epoch == null ? null : (Long) (millis * MICROS_PER_MS - epoch);
     }
 
-    DegradationView view() {
-      return new DegradationView(
+    DegradationState view() {
+      return new DegradationState(
           tolerance, level, switches, treatments, health, gateway, policy, trace, epochMicros);
     }
   }

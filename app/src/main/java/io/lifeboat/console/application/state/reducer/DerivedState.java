@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.quorum.NodeState;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.timeline.TimelineReducer;
 import java.util.HashSet;
 import java.util.Objects;
@@ -71,7 +71,7 @@ record DerivedState(StateBuilder draft) {
   void updateReachability(Fact.Suspicions f) {
     Reachability before = draft.reachability;
     Set<NodeId> running = new HashSet<>();
-    for (NodeView node : draft.nodes.views()) {
+    for (ObservedNode node : draft.nodes.views()) {
       if (node.canParticipate()) {
         running.add(node.node());
       }
@@ -103,7 +103,7 @@ record DerivedState(StateBuilder draft) {
   }
 
   void updateDigestMatches() {
-    for (NodeView node : draft.nodes.views()) {
+    for (ObservedNode node : draft.nodes.views()) {
       long index = draft.digests.index();
       String digest = draft.digests.digestOf(node.node());
       if (node.digestIndex() != index || !Objects.equals(node.digest(), digest)) {

@@ -9,11 +9,11 @@ import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.cluster.quorum.KnownDamage;
-import io.lifeboat.console.application.state.DetectionView;
-import io.lifeboat.console.application.state.DetectionView.BackupView;
-import io.lifeboat.console.application.state.DetectionView.RepairView;
-import io.lifeboat.console.application.state.FilesView;
-import io.lifeboat.console.application.state.ReplicasView;
+import io.lifeboat.console.application.state.DetectionState;
+import io.lifeboat.console.application.state.DetectionState.BackupState;
+import io.lifeboat.console.application.state.DetectionState.RepairState;
+import io.lifeboat.console.application.state.NodeScans;
+import io.lifeboat.console.application.state.ReplicasState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,7 +26,7 @@ final class DetectionReducer {
 
   private DetectionReducer() {}
 
-  static DetectionView withDamage(DetectionView before, KnownDamage damage) {
+  static DetectionState withDamage(DetectionState before, KnownDamage damage) {
     Draft draft = new Draft(before);
     draft.damage = damage;
     for (NodeId node : before.waits().keySet()) {
@@ -44,58 +44,58 @@ final class DetectionReducer {
 
   // Files
 
-  static DetectionView onScanProgress(DetectionView before, Fact.ScrubProgress f) {
+  static DetectionState onScanProgress(DetectionState before, Fact.ScrubProgress f) {
     return updateFiles(before, f.node(), view -> view.withScanProgress(f));
   }
 
-  static DetectionView onScanCompleted(DetectionView before, Fact.NodeScrubbed f, long at) {
+  static DetectionState onScanCompleted(DetectionState before, Fact.NodeScrubbed f, long at) {
     return updateFiles(before, f.node(), view -> view.withScanResult(f, at));
   }
 
-  static DetectionView withoutScanProgress(DetectionView before, NodeId node) {
+  static DetectionState withoutScanProgress(DetectionState before, NodeId node) {
     return updateFiles(before, node, view -> view.withScanProgress(null));
   }
 
   /** Called when a node's files were deleted, so that earlier results no longer apply. */
-  static DetectionView onNodeRemoved(DetectionView before, NodeId node) {
-    return updateFiles(before, node, FilesView::withoutScan);
+  static DetectionState onNodeRemoved(DetectionState before, NodeId node) {
+    return updateFiles(before, node, NodeScans::withoutScan);
   }
 
-  private static DetectionView updateFiles(
-      DetectionView before, NodeId node, UnaryOperator<FilesView> change) {
+  private static DetectionState updateFiles(
+      DetectionState before, NodeId node, UnaryOperator<NodeScans> change) {
     return with(
         before, draft -> draft.files = draft.files.with(node, change.apply(before.filesOf(node))));
   }
 
-  static DetectionView onJournalRecords(DetectionView v, Fact.JournalRecords f) {
+  static DetectionState onJournalRecords(DetectionState v, Fact.JournalRecords f) {
     return with(v, draft -> draft.records = draft.records.with(f.node(), f));
   }
 
   /** A user who sees the fault knows that the last scan is out of date. */
-  static DetectionView onFaultChanged(DetectionView before, Fact.FaultChanged f) {
+  static DetectionState onFaultChanged(DetectionState before, Fact.FaultChanged f) {
     if (f.phase() != FaultPhase.VERIFIED) {
       return before;
     }
     return switch (f.fault()) {
-      case WIPED_DISK -> updateFiles(before, f.targets().getFirst(), FilesView::withoutScan);
-      case FILES -> updateFiles(before, f.targets().getFirst(), FilesView::withoutCleanScan);
+      case WIPED_DISK -> updateFiles(before, f.targets().getFirst(), NodeScans::withoutScan);
+      case FILES -> updateFiles(before, f.targets().getFirst(), NodeScans::withoutCleanScan);
       default -> before;
     };
   }
 
-  static DetectionView onNodeKilled(DetectionView before, NodeId node) {
-    return updateFiles(before, node, FilesView::withoutCleanScan);
+  static DetectionState onNodeKilled(DetectionState before, NodeId node) {
+    return updateFiles(before, node, NodeScans::withoutCleanScan);
   }
 
   // States
 
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
-  static DetectionView updateReplicas(DetectionView before, Fact fact, long at) {
-    ReplicasView next = before.replicas().next(fact, at);
+  static DetectionState updateReplicas(DetectionState before, Fact fact, long at) {
+    ReplicasState next = before.replicas().next(fact, at);
     return next == before.replicas() ? before : with(before, draft -> draft.replicas = next);
   }
 
-  static DetectionView onReplicasAgree(DetectionView before, Fact.ReplicasAgree f) {
+  static DetectionState onReplicasAgree(DetectionState before, Fact.ReplicasAgree f) {
     boolean settled =
         before.damage().states().entrySet().stream()
             .allMatch(
@@ -105,16 +105,16 @@ final class DetectionReducer {
     return settled ? withoutDifference(before) : before;
   }
 
-  static DetectionView withoutDifference(DetectionView before) {
+  static DetectionState withoutDifference(DetectionState before) {
     return withDifference(before, null, List.of());
   }
 
-  static DetectionView onReplicasDiffer(DetectionView before, Fact.ReplicasDiffer f) {
+  static DetectionState onReplicasDiffer(DetectionState before, Fact.ReplicasDiffer f) {
     return withDifference(before, f, List.of());
   }
 
-  static DetectionView withDifference(
-      DetectionView before, Fact.@Nullable ReplicasDiffer difference, List<Fact.KeysDiffer> keys) {
+  static DetectionState withDifference(
+      DetectionState before, Fact.@Nullable ReplicasDiffer difference, List<Fact.KeysDiffer> keys) {
     return with(
         before,
         draft -> {
@@ -123,7 +123,7 @@ final class DetectionReducer {
         });
   }
 
-  static DetectionView onKeysDiffer(DetectionView before, Fact.KeysDiffer f) {
+  static DetectionState onKeysDiffer(DetectionState before, Fact.KeysDiffer f) {
     List<Fact.KeysDiffer> keys = new ArrayList<>(before.keys());
     keys.removeIf(old -> old.node().equals(f.node()));
     keys.add(f);
@@ -132,11 +132,11 @@ final class DetectionReducer {
 
   // Recovery
 
-  static DetectionView onRepairChanged(
-      DetectionView v, Fact.RepairChanged f, long at, @Nullable CommandId cause) {
-    RepairView before = v.repairs().get(f.node());
-    RepairView repair =
-        new RepairView(
+  static DetectionState onRepairChanged(
+      DetectionState v, Fact.RepairChanged f, long at, @Nullable CommandId cause) {
+    RepairState before = v.repairs().get(f.node());
+    RepairState repair =
+        new RepairState(
             f,
             f.phase() == RepairPhase.STARTED || before == null ? at : before.startedMicros(),
             f.foundMicros(),
@@ -151,45 +151,45 @@ final class DetectionReducer {
         });
   }
 
-  static DetectionView withObsoleteRepair(DetectionView v, NodeId node) {
-    RepairView repair = v.repairs().get(node);
+  static DetectionState withObsoleteRepair(DetectionState v, NodeId node) {
+    RepairState repair = v.repairs().get(node);
     return repair == null
         ? v
         : with(v, draft -> draft.repairs = draft.repairs.with(node, repair.asObsolete()));
   }
 
-  static DetectionView onRepairWaiting(DetectionView v, Fact.RepairWaiting f) {
+  static DetectionState onRepairWaiting(DetectionState v, Fact.RepairWaiting f) {
     return with(v, draft -> draft.waits = draft.waits.with(f.node(), f));
   }
 
-  static DetectionView withoutWaits(DetectionView v) {
+  static DetectionState withoutWaits(DetectionState v) {
     return with(v, draft -> draft.waits = NodeMap.empty());
   }
 
-  static DetectionView onBackupWritten(
-      DetectionView v, Fact.BackupWritten f, boolean beforeRestore) {
-    List<BackupView> backups = new ArrayList<>(v.backups());
-    backups.add(BackupView.of(f.backup(), beforeRestore));
+  static DetectionState onBackupWritten(
+      DetectionState v, Fact.BackupWritten f, boolean beforeRestore) {
+    List<BackupState> backups = new ArrayList<>(v.backups());
+    backups.add(BackupState.of(f.backup(), beforeRestore));
     return withBackups(v, backups);
   }
 
-  static DetectionView onBackupsListed(DetectionView v, Fact.BackupsListed f) {
+  static DetectionState onBackupsListed(DetectionState v, Fact.BackupsListed f) {
     return withBackups(
         v,
         f.backups().stream()
             .map(
                 each ->
                     v.backupNamed(each.name())
-                        .orElse(BackupView.of(each, f.beforeRestore().contains(each.name())))
+                        .orElse(BackupState.of(each, f.beforeRestore().contains(each.name())))
                         .sharedUpTo(f.sharedIndices().getOrDefault(each.name(), each.index())))
             .toList());
   }
 
-  static DetectionView onLogAbandoned(DetectionView v, long keptIndex) {
+  static DetectionState onLogAbandoned(DetectionState v, long keptIndex) {
     return withBackups(v, v.backups().stream().map(view -> view.sharedUpTo(keptIndex)).toList());
   }
 
-  private static DetectionView withBackups(DetectionView v, List<BackupView> backups) {
+  private static DetectionState withBackups(DetectionState v, List<BackupState> backups) {
     return with(
         v,
         draft ->
@@ -197,23 +197,23 @@ final class DetectionReducer {
                 backups.subList(Math.max(0, backups.size() - MAX_BACKUPS), backups.size()));
   }
 
-  static DetectionView onBackupChecked(DetectionView v, Fact.BackupChecked f) {
-    List<BackupView> backups =
+  static DetectionState onBackupChecked(DetectionState v, Fact.BackupChecked f) {
+    List<BackupState> backups =
         v.backups().stream()
             .map(view -> view.backup().name().equals(f.name()) ? view.withDamage(f.damage()) : view)
             .toList();
     return with(v, draft -> draft.backups = backups);
   }
 
-  static DetectionView onBackupsCounted(DetectionView v, Fact.BackupsCounted f) {
+  static DetectionState onBackupsCounted(DetectionState v, Fact.BackupsCounted f) {
     return with(v, draft -> draft.backupCounts = f);
   }
 
-  static DetectionView onSuspicions(DetectionView v, Fact.Suspicions f) {
+  static DetectionState onSuspicions(DetectionState v, Fact.Suspicions f) {
     return with(v, draft -> draft.suspicions = f.links());
   }
 
-  private static DetectionView with(DetectionView before, Consumer<Draft> change) {
+  private static DetectionState with(DetectionState before, Consumer<Draft> change) {
     Draft draft = new Draft(before);
     change.accept(draft);
     return draft.view();
@@ -221,19 +221,19 @@ final class DetectionReducer {
 
   /** A mutable copy of the state. */
   private static final class Draft {
-    private NodeMap<FilesView> files;
+    private NodeMap<NodeScans> files;
     private KnownDamage damage;
     private Fact.@Nullable ReplicasDiffer difference;
     private List<Fact.KeysDiffer> keys;
     private NodeMap<Fact.JournalRecords> records;
-    private NodeMap<RepairView> repairs;
+    private NodeMap<RepairState> repairs;
     private NodeMap<Fact.RepairWaiting> waits;
-    private List<BackupView> backups;
+    private List<BackupState> backups;
     private Fact.BackupsCounted backupCounts;
     private List<LinkSuspicion> suspicions;
-    private ReplicasView replicas;
+    private ReplicasState replicas;
 
-    Draft(DetectionView view) {
+    Draft(DetectionState view) {
       files = NodeMap.copyOf(view.files());
       damage = view.damage();
       difference = view.difference();
@@ -247,8 +247,8 @@ final class DetectionReducer {
       replicas = view.replicas();
     }
 
-    DetectionView view() {
-      return new DetectionView(
+    DetectionState view() {
+      return new DetectionState(
           files,
           damage,
           difference,

@@ -11,9 +11,9 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.console.application.state.CommandView;
-import io.lifeboat.console.application.state.FaultsView;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.LoggedCommand;
+import io.lifeboat.console.application.state.FaultsState;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.RequestOutcomes;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import io.lifeboat.console.application.state.timeline.TimelineReducer;
@@ -82,15 +82,15 @@ record FactRouter(StateBuilder draft) {
       case Fact.LeaderReady f -> RaftReducer.onLeaderReady(draft, f);
       case Fact.SteppedDown f -> RaftReducer.onSteppedDown(draft, f.node());
       case Fact.LogCompacted f -> RaftReducer.onLogCompacted(draft, f);
-      case Fact.NodesHosted f -> draft.setSurroundings(draft.run.surroundings().with(f));
-      case Fact.ProcessFigures f -> draft.setSurroundings(draft.run.surroundings().with(f));
-      case Fact.HostClock f -> draft.setSurroundings(draft.run.surroundings().with(f));
-      case Fact.Certificates f -> draft.setSurroundings(draft.run.surroundings().with(f));
+      case Fact.NodesHosted f -> draft.setDeployment(draft.run.surroundings().with(f));
+      case Fact.ProcessFigures f -> draft.setDeployment(draft.run.surroundings().with(f));
+      case Fact.HostClock f -> draft.setDeployment(draft.run.surroundings().with(f));
+      case Fact.Certificates f -> draft.setDeployment(draft.run.surroundings().with(f));
       case Fact.Slots f -> draft.logs = draft.logs.with(draft.logs.slots().with(f.row()));
       case Fact.SlotsTakenOver f -> draft.logs = draft.logs.with(draft.logs.slots().with(f));
       case Fact.LogEntries f -> draft.logs = LogsReducer.onEntriesFetched(draft.logs, f);
       case Fact.DiskLatency f ->
-          draft.setSurroundings(draft.run.surroundings().withSlowDisk(f.node(), f.slow()));
+          draft.setDeployment(draft.run.surroundings().withSlowDisk(f.node(), f.slow()));
       case Fact.DiskSpace f -> draft.logs = LogsReducer.onDiskSpace(draft.logs, f);
       case Fact.VoteRefused f -> draft.addMark(TimelineMark.Kind.VOTE_REFUSED, f.node());
       case Fact.RepairWaiting f ->
@@ -211,7 +211,7 @@ record FactRouter(StateBuilder draft) {
   }
 
   private void onExternalFact(Fact fact) {
-    draft.setSurroundings(
+    draft.setDeployment(
         draft.run.surroundings().with(draft.run.surroundings().external().next(fact)));
   }
 
@@ -223,7 +223,7 @@ record FactRouter(StateBuilder draft) {
     Command asked =
         draft.commands.stream()
             .filter(each -> each.id().equals(f.id()))
-            .map(CommandView::command)
+            .map(LoggedCommand::command)
             .findFirst()
             .orElse(null);
     return new Fact.CommandCompleted(
@@ -233,7 +233,7 @@ record FactRouter(StateBuilder draft) {
 
   private void onCommandRequested(Fact.CommandRequested f) {
     draft.commands =
-        draft.commands.plus(new CommandView(f.id(), f.command(), draft.at, null, f.actor()));
+        draft.commands.plus(new LoggedCommand(f.id(), f.command(), draft.at, null, f.actor()));
     if (!(f.command() instanceof LogbookCommand)) {
       draft.addMark(TimelineMark.Kind.COMMAND, null);
     } else if (f.command() instanceof LogbookCommand.WriteNote) {
@@ -245,7 +245,7 @@ record FactRouter(StateBuilder draft) {
       // stale.
       draft.digests = DigestTracker.EMPTY;
       draft.digestsChanged = true;
-      draft.ledger = draft.ledger.withSymptomsOnly(start.drill().equals(FaultsView.ON_CALL));
+      draft.ledger = draft.ledger.withSymptomsOnly(start.drill().equals(FaultsState.ON_CALL));
     }
   }
 
@@ -308,7 +308,7 @@ record FactRouter(StateBuilder draft) {
   }
 
   private void recordReportFrom(String observer) {
-    for (NodeView node : draft.nodes.views()) {
+    for (ObservedNode node : draft.nodes.views()) {
       if (node.node().value().equals(observer)) {
         draft.reachability = draft.reachability.withReportFrom(node.node(), draft.at);
       }

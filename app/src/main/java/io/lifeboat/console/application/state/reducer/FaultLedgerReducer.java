@@ -5,9 +5,9 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.quorum.InjectedDamage;
-import io.lifeboat.console.application.state.CommandView;
-import io.lifeboat.console.application.state.FaultView;
-import io.lifeboat.console.application.state.FaultsView;
+import io.lifeboat.console.application.state.LoggedCommand;
+import io.lifeboat.console.application.state.InjectedFault;
+import io.lifeboat.console.application.state.FaultsState;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,31 +18,31 @@ final class FaultLedgerReducer {
 
   private FaultLedgerReducer() {}
 
-  static FaultsView onFaultChanged(
-      FaultsView before, Fact.FaultChanged f, long at, @Nullable CommandId cause) {
-    List<FaultView> next = new ArrayList<>(before.active());
+  static FaultsState onFaultChanged(
+      FaultsState before, Fact.FaultChanged f, long at, @Nullable CommandId cause) {
+    List<InjectedFault> next = new ArrayList<>(before.active());
     int place = 0;
     while (place < next.size() && !next.get(place).id().equals(f.id())) {
       place++;
     }
-    FaultView was = place < next.size() ? next.remove(place) : null;
+    InjectedFault was = place < next.size() ? next.remove(place) : null;
     if (f.phase().isActive()) {
       next.add(place, updateFault(was, f, at, cause));
     }
-    return new FaultsView(
+    return new FaultsState(
         next, before.damage(), before.blockedReason(), before.hidden(), before.symptomsOnly());
   }
 
-  static FaultsView withDamage(FaultsView before, List<InjectedDamage> damage) {
+  static FaultsState withDamage(FaultsState before, List<InjectedDamage> damage) {
     return before.hidden() || damage.equals(before.damage())
         ? before
-        : new FaultsView(before.active(), damage, before.blockedReason(), false, false);
+        : new FaultsState(before.active(), damage, before.blockedReason(), false, false);
   }
 
-  private static FaultView updateFault(
-      @Nullable FaultView was, Fact.FaultChanged f, long at, @Nullable CommandId cause) {
+  private static InjectedFault updateFault(
+      @Nullable InjectedFault was, Fact.FaultChanged f, long at, @Nullable CommandId cause) {
     Long remaining = f.remainingMs();
-    return new FaultView(
+    return new InjectedFault(
         f.id(),
         f.fault(),
         f.targets(),
@@ -53,19 +53,19 @@ final class FaultLedgerReducer {
         was == null ? cause : was.cause());
   }
 
-  static FaultsView withLockReason(FaultsView before, @Nullable String reason) {
-    return new FaultsView(
+  static FaultsState withLockReason(FaultsState before, @Nullable String reason) {
+    return new FaultsState(
         before.active(), before.damage(), reason, before.hidden(), before.symptomsOnly());
   }
 
-  static Chronicle<CommandView> onCommandCompleted(
-      Chronicle<CommandView> commands, CommandId id, Outcome outcome) {
+  static Chronicle<LoggedCommand> onCommandCompleted(
+      Chronicle<LoggedCommand> commands, CommandId id, Outcome outcome) {
     for (int i = commands.size() - 1; i >= 0; i--) {
-      CommandView asked = commands.get(i);
+      LoggedCommand asked = commands.get(i);
       if (asked.id().equals(id)) {
         return commands.with(
             i,
-            new CommandView(
+            new LoggedCommand(
                 id, asked.command(), asked.requestedAtMicros(), outcome, asked.actor()));
       }
     }

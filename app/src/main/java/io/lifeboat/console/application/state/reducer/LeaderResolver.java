@@ -5,9 +5,9 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.quorum.ElectionWinner;
 import io.lifeboat.cluster.quorum.Topology;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ServiceStatus;
-import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.timeline.IsolationSpan;
 import io.lifeboat.console.application.state.timeline.LeadershipSpan;
 import io.lifeboat.console.application.state.timeline.NodeMoment;
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderResolver {
   private LeaderResolver() {}
 
-  static ServiceView service(
-      List<NodeView> nodes,
+  static ServiceState service(
+      List<ObservedNode> nodes,
       ClusterState cluster,
       boolean served,
       boolean givenUp,
@@ -42,7 +42,7 @@ public final class LeaderResolver {
     // Only an acknowledgement ends an outage, and a store that refuses gives none.
     Long downSinceMicros = ready && storeRefuses ? null : unacknowledgedSinceMicros;
     boolean down = downSinceMicros != null || margin < 0 || !ready;
-    return new ServiceView(
+    return new ServiceState(
         !served
             ? ServiceStatus.UNKNOWN
             : down ? ServiceStatus.DOWN : degraded ? ServiceStatus.DEGRADED : ServiceStatus.UP,
@@ -61,10 +61,10 @@ public final class LeaderResolver {
 
   /** Without a leader, the term of the members that could elect one. */
   private static long highestTermOf(
-      List<NodeView> nodes, Topology topology, @Nullable ElectionWinner elected) {
+      List<ObservedNode> nodes, Topology topology, @Nullable ElectionWinner elected) {
     Set<NodeId> group = topology.largestGroup(null);
     long highest = elected == null ? 0 : elected.term();
-    for (NodeView node : nodes) {
+    for (ObservedNode node : nodes) {
       highest = group.contains(node.node()) ? Math.max(highest, node.term()) : highest;
     }
     return highest;
@@ -72,22 +72,22 @@ public final class LeaderResolver {
 
   /** The leader for the timeline; null before the first one. */
   static @Nullable LeadershipSpan leadership(
-      ServiceView service, @Nullable ElectionWinner elected) {
+      ServiceState service, @Nullable ElectionWinner elected) {
     return elected == null
         ? null
         : new LeadershipSpan(service.leader(), service.term(), service.leaderReady());
   }
 
   /** The nodes for the timeline. */
-  static List<NodeMoment> moments(List<NodeView> nodes) {
+  static List<NodeMoment> moments(List<ObservedNode> nodes) {
     List<NodeMoment> moments = new ArrayList<>(nodes.size());
-    for (NodeView node : nodes) {
+    for (ObservedNode node : nodes) {
       moments.add(moment(node));
     }
     return moments;
   }
 
-  private static NodeMoment moment(NodeView node) {
+  private static NodeMoment moment(ObservedNode node) {
     boolean takesPart =
         switch (node.status()) {
           case STARTING, RUNNING, FROZEN -> node.role() != Role.INACTIVE;

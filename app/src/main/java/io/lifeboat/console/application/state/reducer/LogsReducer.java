@@ -3,9 +3,9 @@ package io.lifeboat.console.application.state.reducer;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
-import io.lifeboat.console.application.state.LogsView;
+import io.lifeboat.console.application.state.LogsState;
 import io.lifeboat.console.application.state.NodeLog;
-import io.lifeboat.console.application.state.ReplicationView;
+import io.lifeboat.console.application.state.ReplicationState;
 import io.lifeboat.console.application.state.SnapshotTransfer;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,18 +14,18 @@ import java.util.Map;
 final class LogsReducer {
   private LogsReducer() {}
 
-  static LogsView onLogShape(LogsView before, Fact.LogShape f) {
+  static LogsState onLogShape(LogsState before, Fact.LogShape f) {
     NodeLog log = before.log(f.node());
     return with(before, log.withShape(f.firstIndex(), f.snapshotIndex(), f.lastIndex(), f.runs()));
   }
 
-  static LogsView onDiskSpace(LogsView before, Fact.DiskSpace f) {
+  static LogsState onDiskSpace(LogsState before, Fact.DiskSpace f) {
     NodeMap<Fact.DiskSpace> disks = NodeMap.copyOf(before.disks());
     return before.withDisks(f.lacksSpace() ? disks.with(f.node(), f) : disks.without(f.node()));
   }
 
   /** Records that part of a snapshot was sent. */
-  static LogsView onSnapshotChunkSent(LogsView before, Fact.MessageSent f, long atMicros) {
+  static LogsState onSnapshotChunkSent(LogsState before, Fact.MessageSent f, long atMicros) {
     SnapshotTransfer was = before.transfers().get(f.to());
     SnapshotTransfer now =
         was != null && was.continuesWith(f.from(), atMicros)
@@ -36,16 +36,16 @@ final class LogsReducer {
   }
 
   /** Ends all snapshot transfers to and from this node. */
-  static LogsView endTransfers(LogsView before, NodeId node) {
+  static LogsState endTransfers(LogsState before, NodeId node) {
     Map<NodeId, SnapshotTransfer> next = new HashMap<>(before.transfers());
     boolean changed =
         next.values().removeIf(each -> each.to().equals(node) || each.from().equals(node));
     return changed ? before.withTransfers(next) : before;
   }
 
-  static LogsView onNodeLevels(LogsView view, Fact.NodeLevels f) {
+  static LogsState onNodeLevels(LogsState view, Fact.NodeLevels f) {
     SnapshotTransfer transfer = view.transfers().get(f.node());
-    LogsView before =
+    LogsState before =
         transfer != null && f.commitIndex() > transfer.lastIndex()
             ? endTransfers(view, f.node())
             : view;
@@ -53,31 +53,31 @@ final class LogsReducer {
     return with(before, log.withIndices(f.lastLogIndex(), f.commitIndex(), f.appliedIndex()));
   }
 
-  static LogsView onLogOpened(LogsView before, NodeId node, long lastIndex) {
+  static LogsState onLogOpened(LogsState before, NodeId node, long lastIndex) {
     NodeLog log = before.log(node);
     return with(before, log.withIndices(lastIndex, log.commitIndex(), log.appliedIndex()));
   }
 
-  static LogsView onLogCompacted(LogsView before, Fact.LogCompacted f) {
+  static LogsState onLogCompacted(LogsState before, Fact.LogCompacted f) {
     NodeLog log = before.log(f.node());
     long snapshotIndex = Math.max(log.snapshotIndex(), f.snapshotIndex());
     return with(before, log.withShape(f.firstIndex(), snapshotIndex, log.lastIndex(), log.runs()));
   }
 
-  static LogsView onEntriesFetched(LogsView before, Fact.LogEntries f) {
+  static LogsState onEntriesFetched(LogsState before, Fact.LogEntries f) {
     NodeLog log = before.log(f.node());
     return with(before, log.withFetched(log.fetched().plus(f.entries())));
   }
 
-  static LogsView onReplication(LogsView before, Fact.Replication f) {
-    Map<NodeId, ReplicationView> next =
+  static LogsState onReplication(LogsState before, Fact.Replication f) {
+    Map<NodeId, ReplicationState> next =
         NodeMap.copyOf(before.replication())
-            .with(f.leader(), new ReplicationView(f.leader(), f.term(), f.members()));
+            .with(f.leader(), new ReplicationState(f.leader(), f.term(), f.members()));
     return before.withReplication(next);
   }
 
   /** Drops a former leader's information about other members, which is out of date. */
-  static LogsView onLeadershipLost(LogsView before, NodeId node) {
+  static LogsState onLeadershipLost(LogsState before, NodeId node) {
     if (!before.replication().containsKey(node)) {
       return before;
     }
@@ -85,11 +85,11 @@ final class LogsReducer {
   }
 
   /** Called when a node's files were deleted. */
-  static LogsView onNodeRemoved(LogsView before, NodeId node) {
+  static LogsState onNodeRemoved(LogsState before, NodeId node) {
     return onLeadershipLost(before.withLogs(NodeMap.copyOf(before.logs()).without(node)), node);
   }
 
-  private static LogsView with(LogsView before, NodeLog log) {
+  private static LogsState with(LogsState before, NodeLog log) {
     return before.withLogs(NodeMap.copyOf(before.logs()).with(log.node(), log));
   }
 }

@@ -7,12 +7,12 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
-import io.lifeboat.console.application.state.ElectionsView;
-import io.lifeboat.console.application.state.LogsView;
+import io.lifeboat.console.application.state.ElectionsState;
+import io.lifeboat.console.application.state.LogsState;
 import io.lifeboat.console.application.state.NodeLog;
-import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.RunView;
-import io.lifeboat.console.application.state.SurroundingsView;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.RunInfo;
+import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import java.util.Set;
 
@@ -26,7 +26,7 @@ final class NodeLifecycleReducer {
       draft.switchesOn = Set.of(SwitchName.PRE_VOTE);
     }
     draft.run =
-        new RunView(
+        new RunInfo(
             Phase.STARTING,
             f.electionTimeoutMs(),
             f.heartbeatMs(),
@@ -36,7 +36,7 @@ final class NodeLifecycleReducer {
             false,
             null,
             f.runsOn(),
-            SurroundingsView.NONE);
+            DeploymentState.NONE);
     draft.nodes.reset(f.nodes());
   }
 
@@ -108,9 +108,9 @@ final class NodeLifecycleReducer {
   /** Forgets all indices, because the new history may use lower ones. */
   static void onHistoryRestarted(StateBuilder draft, Fact.HistoryRestarted f) {
     draft.digests = DigestTracker.EMPTY;
-    draft.logs = LogsView.NONE;
-    draft.elections = ElectionsView.NONE;
-    for (NodeView node : draft.nodes.views()) {
+    draft.logs = LogsState.NONE;
+    draft.elections = ElectionsState.NONE;
+    for (ObservedNode node : draft.nodes.views()) {
       draft.nodes.update(
           node.node(),
           card -> {

@@ -4,11 +4,11 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.text.Phrase;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A mutable {@link NodeView} for the duration of one step. */
+/** A mutable {@link ObservedNode} for the duration of one step. */
 final class NodeViewBuilder {
   final NodeId node;
   NodeStatus status = NodeStatus.NEW;
@@ -33,7 +33,7 @@ final class NodeViewBuilder {
     this.node = node;
   }
 
-  static NodeViewBuilder of(NodeView view) {
+  static NodeViewBuilder of(ObservedNode view) {
     NodeViewBuilder card = new NodeViewBuilder(view.node());
     card.status = view.status();
     card.role = view.role();
@@ -55,8 +55,8 @@ final class NodeViewBuilder {
     return card;
   }
 
-  NodeView view() {
-    return new NodeView(
+  ObservedNode view() {
+    return new ObservedNode(
         node,
         status,
         role,

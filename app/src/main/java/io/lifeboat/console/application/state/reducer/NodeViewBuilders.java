@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
 final class NodeViewBuilders {
   private static final int NUMBERS = 10;
 
-  private List<NodeView> nodes;
+  private List<ObservedNode> nodes;
 
   /** The nodes whose views are out of date, by number; null if there are none. */
   private @Nullable NodeViewBuilder @Nullable [] changed;
 
-  NodeViewBuilders(List<NodeView> nodes) {
+  NodeViewBuilders(List<ObservedNode> nodes) {
     this.nodes = nodes;
   }
 
-  List<NodeView> views() {
+  List<ObservedNode> views() {
     if (changed != null) {
-      NodeView[] next = new NodeView[nodes.size()];
+      ObservedNode[] next = new ObservedNode[nodes.size()];
       for (int i = 0; i < next.length; i++) {
         NodeViewBuilder card = existingBuilder(nodes.get(i).node());
         next[i] = card == null ? nodes.get(i) : card.view();
@@ -34,8 +34,8 @@ final class NodeViewBuilders {
     return nodes;
   }
 
-  Optional<NodeView> find(NodeId node) {
-    for (NodeView view : views()) {
+  Optional<ObservedNode> find(NodeId node) {
+    for (ObservedNode view : views()) {
       if (view.node().equals(node)) {
         return Optional.of(view);
       }
@@ -68,13 +68,13 @@ final class NodeViewBuilders {
     return changed == null ? null : changed[node.number()];
   }
 
-  private NodeView viewOrNew(NodeId node) {
+  private ObservedNode viewOrNew(NodeId node) {
     int place = 0;
     while (place < nodes.size() && nodes.get(place).node().number() < node.number()) {
       place++;
     }
     if (place == nodes.size() || !nodes.get(place).node().equals(node)) {
-      List<NodeView> more = new ArrayList<>(nodes);
+      List<ObservedNode> more = new ArrayList<>(nodes);
       more.add(place, new NodeViewBuilder(node).view());
       nodes = List.copyOf(more);
     }

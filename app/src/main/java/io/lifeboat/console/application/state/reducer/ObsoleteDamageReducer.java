@@ -7,8 +7,8 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
-import io.lifeboat.console.application.state.DetectionView;
-import io.lifeboat.console.application.state.DetectionView.RepairView;
+import io.lifeboat.console.application.state.DetectionState;
+import io.lifeboat.console.application.state.DetectionState.RepairState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ObsoleteDamageReducer {
   private ObsoleteDamageReducer() {}
 
-  static DetectionView next(DetectionView view, FactRecord record, ClusterState cluster) {
+  static DetectionState next(DetectionState view, FactRecord record, ClusterState cluster) {
     return switch (record.fact()) {
       case Fact.NodeRemoved f when !isPartOfRepair(view.repairs().get(f.node()), record.cause()) ->
           withoutReplica(DetectionReducer.withObsoleteRepair(view, f.node()), f.node());
@@ -32,17 +32,17 @@ final class ObsoleteDamageReducer {
   }
 
   /** A rebuild removes its node. So does a refused attempt to add it again, without a cause. */
-  private static boolean isPartOfRepair(@Nullable RepairView repair, @Nullable CommandId cause) {
+  private static boolean isPartOfRepair(@Nullable RepairState repair, @Nullable CommandId cause) {
     return repair != null
         && repair.last().phase() != RepairPhase.COMPLETED
         && (cause == null || cause.equals(repair.cause()));
   }
 
-  private static DetectionView onChecked(
-      DetectionView view, List<NodeId> nodes, ClusterState cluster) {
-    DetectionView next = view;
+  private static DetectionState onChecked(
+      DetectionState view, List<NodeId> nodes, ClusterState cluster) {
+    DetectionState next = view;
     for (NodeId node : nodes) {
-      RepairView repair = view.repairs().get(node);
+      RepairState repair = view.repairs().get(node);
       if (repair != null
           && repair.isOutstanding()
           && !view.isDamaged(node)
@@ -53,7 +53,7 @@ final class ObsoleteDamageReducer {
     return next;
   }
 
-  private static DetectionView withoutReplica(DetectionView view, NodeId node) {
+  private static DetectionState withoutReplica(DetectionState view, NodeId node) {
     Fact.ReplicasDiffer before = view.difference();
     if (before == null) {
       return view;

@@ -6,10 +6,10 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.JudgementLimit;
 import io.lifeboat.console.application.state.SafetyMsg;
-import io.lifeboat.console.application.state.SafetyView;
-import io.lifeboat.console.application.state.SafetyView.Property;
-import io.lifeboat.console.application.state.SafetyView.PropertyResult;
-import io.lifeboat.console.application.state.SafetyView.Verdict;
+import io.lifeboat.console.application.state.SafetyState;
+import io.lifeboat.console.application.state.SafetyState.Property;
+import io.lifeboat.console.application.state.SafetyState.PropertyResult;
+import io.lifeboat.console.application.state.SafetyState.Verdict;
 import io.lifeboat.console.application.state.narration.ConflictFormatter;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
@@ -36,7 +36,7 @@ final class OperationsReducer {
   private OperationsReducer() {}
 
   /** The current verdict. */
-  static PropertyResult judgement(SafetyView view) {
+  static PropertyResult judgement(SafetyState view) {
     List<PropertyResult> all = view.judgements();
     return !all.isEmpty() && all.getLast().property() == Property.LINEARIZABILITY
         ? all.getLast()
@@ -44,12 +44,12 @@ final class OperationsReducer {
   }
 
   /** A new run starts without operations. */
-  static SafetyView onRunStarted(SafetyView before) {
+  static SafetyState onRunStarted(SafetyState before) {
     return with(before, NOT_KNOWN, null);
   }
 
-  static SafetyView onOperationsChecked(
-      SafetyView before, Fact.OperationsJudged fact, FactRecord record) {
+  static SafetyState onOperationsChecked(
+      SafetyState before, Fact.OperationsJudged fact, FactRecord record) {
     HistoryConflict conflict = LinearizabilityFacts.conflict(fact).orElse(null);
     Verdict verdict =
         switch (LinearizabilityFacts.verdict(fact)) {
@@ -70,12 +70,12 @@ final class OperationsReducer {
     return with(before, judgement, conflict);
   }
 
-  private static SafetyView with(
-      SafetyView before, PropertyResult judgement, @Nullable HistoryConflict conflict) {
+  private static SafetyState with(
+      SafetyState before, PropertyResult judgement, @Nullable HistoryConflict conflict) {
     List<PropertyResult> judgements = new ArrayList<>(before.judgements());
     judgements.removeIf(other -> other.property() == Property.LINEARIZABILITY);
     judgements.add(judgement);
-    return new SafetyView(judgements, conflict);
+    return new SafetyState(judgements, conflict);
   }
 
   private static Text evidence(Fact.OperationsJudged fact) {

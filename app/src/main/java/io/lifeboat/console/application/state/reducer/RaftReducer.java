@@ -5,7 +5,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
-import io.lifeboat.console.application.state.VoteRoundView;
+import io.lifeboat.console.application.state.VoteRound;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 
 /** Updates elections and log positions. */
@@ -13,7 +13,7 @@ final class RaftReducer {
   private RaftReducer() {}
 
   static void onRoleChanged(StateBuilder draft, Fact.RoleChanged f) {
-    VoteRoundView round = draft.elections.roundOf(f.node());
+    VoteRound round = draft.elections.roundOf(f.node());
     boolean wasPoll = round != null && round.kind() == MessageKind.POLL;
     boolean stillAsks = f.role() == Role.CANDIDATE && round != null && !wasPoll;
     if (!stillAsks) {

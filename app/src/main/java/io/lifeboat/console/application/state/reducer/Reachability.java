@@ -2,7 +2,7 @@ package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.state.DetectionView;
+import io.lifeboat.console.application.state.DetectionState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -104,7 +104,7 @@ record Reachability(
     boolean suspected = false;
     for (LinkSuspicion link : links) {
       boolean silent =
-          link.phi() >= DetectionView.SUSPECTED_PHI && link.silentMs() >= electionTimeoutMs;
+          link.phi() >= DetectionState.SUSPECTED_PHI && link.silentMs() >= electionTimeoutMs;
       if (silent && link.by().equals(elected) && running.contains(link.of())) {
         unheard.add(link.of());
       }

@@ -8,7 +8,7 @@ import io.lifeboat.cluster.fact.FailoverTracker;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.KnownDamage;
 import io.lifeboat.console.application.state.ClusterEvent;
-import io.lifeboat.console.application.state.SafetyView;
+import io.lifeboat.console.application.state.SafetyState;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +96,7 @@ final class ReducerStep {
         && !(fact instanceof Fact.ClusterStarting || fact instanceof Fact.OperationsJudged)) {
       return;
     }
-    SafetyView before = draft.safety;
+    SafetyState before = draft.safety;
     updateVerdicts();
     if (fact instanceof Fact.ClusterStarting) {
       draft.safety = OperationsReducer.onRunStarted(draft.safety);

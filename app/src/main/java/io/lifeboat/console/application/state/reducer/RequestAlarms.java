@@ -6,7 +6,7 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.alarm.FailingRequests;
@@ -81,7 +81,7 @@ final class RequestAlarms {
 
   /** Deliberate shedding has its own, less urgent alarms. Without a leader it is no choice. */
   private static boolean isShedding(ConsoleState state) {
-    DegradationView.LevelView level = state.degradation().level();
+    DegradationState.LevelState level = state.degradation().level();
     return level != null
         && level.level() != ServiceLevel.NORMAL
         && level.cause() != TreatmentCause.NO_QUORUM

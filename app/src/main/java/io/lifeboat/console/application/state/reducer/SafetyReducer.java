@@ -5,10 +5,10 @@ import io.lifeboat.cluster.checker.SafetyChecker;
 import io.lifeboat.cluster.checker.SafetyFinding;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.SafetyMsg;
-import io.lifeboat.console.application.state.SafetyView;
-import io.lifeboat.console.application.state.SafetyView.Property;
-import io.lifeboat.console.application.state.SafetyView.PropertyResult;
-import io.lifeboat.console.application.state.SafetyView.Verdict;
+import io.lifeboat.console.application.state.SafetyState;
+import io.lifeboat.console.application.state.SafetyState.Property;
+import io.lifeboat.console.application.state.SafetyState.PropertyResult;
+import io.lifeboat.console.application.state.SafetyState.Verdict;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ final class SafetyReducer {
   private SafetyReducer() {}
 
   /** The verdicts of this checker. Unchanged ones are shared with the previous state. */
-  static SafetyView view(SafetyView before, SafetyChecker was, SafetyChecker now) {
+  static SafetyState view(SafetyState before, SafetyChecker was, SafetyChecker now) {
     List<SafetyFinding> old = was.findings();
     List<SafetyFinding> next = now.findings();
     if (before.judgements().size() == next.size() + 1 && next.equals(old)) {
@@ -37,12 +37,12 @@ final class SafetyReducer {
       judgements.add(same ? before.judgements().get(i) : judgement(next.get(i)));
     }
     judgements.add(OperationsReducer.judgement(before));
-    return new SafetyView(judgements, before.conflict());
+    return new SafetyState(judgements, before.conflict());
   }
 
   /** The newly violated properties, each as an event. */
   static List<ClusterEvent> violationEvents(
-      SafetyView before, SafetyView after, long at, long sequence) {
+      SafetyState before, SafetyState after, long at, long sequence) {
     List<ClusterEvent> occurrences = new ArrayList<>();
     for (PropertyResult judgement : after.judgements()) {
       boolean news =

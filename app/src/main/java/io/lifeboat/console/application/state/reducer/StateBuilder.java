@@ -9,25 +9,25 @@ import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
-import io.lifeboat.console.application.state.ClientView;
+import io.lifeboat.console.application.state.ClientRates;
 import io.lifeboat.console.application.state.ClusterEvent;
-import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DegradationView;
-import io.lifeboat.console.application.state.DetectionView;
-import io.lifeboat.console.application.state.ElectionsView;
-import io.lifeboat.console.application.state.FaultsView;
-import io.lifeboat.console.application.state.LinksView;
-import io.lifeboat.console.application.state.LogsView;
-import io.lifeboat.console.application.state.RecordView;
-import io.lifeboat.console.application.state.RunView;
-import io.lifeboat.console.application.state.SafetyView;
-import io.lifeboat.console.application.state.ServiceView;
-import io.lifeboat.console.application.state.SurroundingsView;
+import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.DetectionState;
+import io.lifeboat.console.application.state.ElectionsState;
+import io.lifeboat.console.application.state.FaultsState;
+import io.lifeboat.console.application.state.LinksState;
+import io.lifeboat.console.application.state.LogsState;
+import io.lifeboat.console.application.state.RunHistory;
+import io.lifeboat.console.application.state.RunInfo;
+import io.lifeboat.console.application.state.SafetyState;
+import io.lifeboat.console.application.state.ServiceState;
+import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
-import io.lifeboat.console.application.state.timeline.TimelineView;
+import io.lifeboat.console.application.state.timeline.TimelineState;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -41,23 +41,23 @@ final class StateBuilder {
 
   // The visible state
   final NodeViewBuilders nodes;
-  RunView run;
+  RunInfo run;
   ClusterState cluster;
-  ServiceView service;
-  ElectionsView elections;
-  LogsView logs;
-  LinksView links;
-  FaultsView ledger;
+  ServiceState service;
+  ElectionsState elections;
+  LogsState logs;
+  LinksState links;
+  FaultsState ledger;
   Set<SwitchName> switchesOn;
   WorkloadSettings workload;
-  ClientView client;
-  TimelineView timeline;
-  SafetyView safety;
-  DetectionView detection;
-  DegradationView degradation;
+  ClientRates client;
+  TimelineState timeline;
+  SafetyState safety;
+  DetectionState detection;
+  DegradationState degradation;
   Chronicle<ClusterEvent> occurrences;
   List<Failover> failovers;
-  Chronicle<CommandView> commands;
+  Chronicle<LoggedCommand> commands;
 
   // Internal data
   FailoverTracker tracker;
@@ -111,7 +111,7 @@ final class StateBuilder {
     timeline = timeline.plus(new TimelineMark(at, sequence, kind, node));
   }
 
-  void setSurroundings(SurroundingsView next) {
+  void setDeployment(DeploymentState next) {
     run = run.with(next);
     structureChanged = true;
   }
@@ -137,7 +137,7 @@ final class StateBuilder {
             detection,
             degradation,
             alarms.view(),
-            new RecordView(occurrences, failovers, commands));
+            new RunHistory(occurrences, failovers, commands));
     return new ConsoleReducer(
         state,
         new ReducerMemory(tracker, downSinceMicros, digests, alarms, checker, reachability, story));

@@ -3,8 +3,8 @@ package io.lifeboat.console.application.state.reducer;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.VoteRoundView;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.VoteRound;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import java.util.List;
 
@@ -13,11 +13,11 @@ final class VotesReducer {
   private VotesReducer() {}
 
   static void onMessageSent(StateBuilder draft, Fact.MessageSent f) {
-    VoteRoundView before = draft.elections.roundOf(f.from());
+    VoteRound before = draft.elections.roundOf(f.from());
     draft.elections =
         ElectionsReducer.onVoteRequested(
             draft.elections, f, draft.cluster.members().voters().size(), draft.at);
-    VoteRoundView after = draft.elections.roundOf(f.from());
+    VoteRound after = draft.elections.roundOf(f.from());
     if (after != null && after.asked().size() == 1 && !after.equals(before)) {
       draft.addMark(
           after.kind() == MessageKind.POLL ? TimelineMark.Kind.POLL : TimelineMark.Kind.VOTE,
@@ -42,10 +42,10 @@ final class VotesReducer {
   }
 
   private static void updateVotes(StateBuilder draft, NodeId node) {
-    VoteRoundView round = draft.elections.roundOf(node);
+    VoteRound round = draft.elections.roundOf(node);
     List<NodeId> votes = round == null ? List.of() : List.copyOf(round.granted());
     boolean shown =
-        draft.nodes.find(node).map(NodeView::votesGranted).orElse(List.of()).equals(votes);
+        draft.nodes.find(node).map(ObservedNode::votesGranted).orElse(List.of()).equals(votes);
     if (!shown) {
       draft.nodes.update(node, card -> card.votesGranted = votes);
     }

@@ -17,9 +17,9 @@ public record NodeLanes(
   static NodeLanes empty(NodeId node) {
     return new NodeLanes(
         node,
-        Lane.ofCapacity(TimelineView.INTERVALS),
-        Lane.ofCapacity(TimelineView.INTERVALS),
-        Lane.ofCapacity(TimelineView.INTERVALS));
+        Lane.ofCapacity(TimelineState.INTERVALS),
+        Lane.ofCapacity(TimelineState.INTERVALS),
+        Lane.ofCapacity(TimelineState.INTERVALS));
   }
 
   NodeLanes withState(NodeMoment moment, long atMicros, long sequence) {

@@ -16,8 +16,8 @@ public final class TimelineReducer {
   private TimelineReducer() {}
 
   /** Updates the lanes of the nodes and of the leadership from this moment on. */
-  public static TimelineView updateLanes(
-      TimelineView before,
+  public static TimelineState updateLanes(
+      TimelineState before,
       List<NodeMoment> nodes,
       @Nullable LeadershipSpan leadership,
       long atMicros,
@@ -48,8 +48,8 @@ public final class TimelineReducer {
   /**
    * Adds the client operations of a period. Other facts show whether the service was unavailable.
    */
-  public static TimelineView onOperations(
-      TimelineView before, Fact.ClientOperations period, long atMicros, long sequence) {
+  public static TimelineState onOperations(
+      TimelineState before, Fact.ClientOperations period, long atMicros, long sequence) {
     Interval<ClientAvailability> open = before.clients().openInterval();
     if (open != null && open.value() == ClientAvailability.UNAVAILABLE) {
       return before;
@@ -77,21 +77,21 @@ public final class TimelineReducer {
   }
 
   /** Marks the service as unavailable from a time before this fact. */
-  public static TimelineView markUnavailable(TimelineView before, long sinceMicros, long sequence) {
+  public static TimelineState markUnavailable(TimelineState before, long sinceMicros, long sequence) {
     return withClients(
         before,
         before.clients().withValueSince(ClientAvailability.UNAVAILABLE, sinceMicros, sequence));
   }
 
   /** Marks the service as available, because a request was acknowledged. */
-  public static TimelineView markAvailable(TimelineView before, long atMicros, long sequence) {
+  public static TimelineState markAvailable(TimelineState before, long atMicros, long sequence) {
     return withClients(
         before, before.clients().withValue(ClientAvailability.SERVED, atMicros, sequence));
   }
 
   /** Marks a sleep of this machine, which interrupts an outage and a time without a leader. */
-  public static TimelineView markPaused(
-      TimelineView before, long fromMicros, long untilMicros, long sequence) {
+  public static TimelineState markPaused(
+      TimelineState before, long fromMicros, long untilMicros, long sequence) {
     Interval<ClientAvailability> service = before.clients().openInterval();
     Lane<ClientAvailability> clients =
         before.clients().withValue(ClientAvailability.PAUSED, fromMicros, sequence);
@@ -108,15 +108,15 @@ public final class TimelineReducer {
         leadership);
   }
 
-  private static TimelineView withClients(TimelineView before, Lane<ClientAvailability> clients) {
+  private static TimelineState withClients(TimelineState before, Lane<ClientAvailability> clients) {
     return clients == before.clients()
         ? before
         : before.withLanes(before.nodes(), clients, before.leadership());
   }
 
   /** Records that a fault reached another phase. */
-  public static TimelineView onFaultChanged(
-      TimelineView before, Fact.FaultChanged fact, long atMicros, long sequence) {
+  public static TimelineState onFaultChanged(
+      TimelineState before, Fact.FaultChanged fact, long atMicros, long sequence) {
 
     FaultSpan.PhaseChange change = new FaultSpan.PhaseChange(fact.phase(), atMicros, sequence);
     List<FaultSpan> active = new ArrayList<>(before.activeFaults());
@@ -138,7 +138,7 @@ public final class TimelineReducer {
   }
 
   /** Ends all periods at the end of the run. */
-  public static TimelineView onRunEnded(TimelineView before, long atMicros) {
+  public static TimelineState onRunEnded(TimelineState before, long atMicros) {
     List<NodeLanes> lanes = before.nodes().stream().map(lane -> lane.end(atMicros)).toList();
     return before.withLanes(
         lanes, before.clients().end(atMicros), before.leadership().end(atMicros));

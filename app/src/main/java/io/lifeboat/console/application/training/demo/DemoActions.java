@@ -18,8 +18,8 @@ import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.command.Availability;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.FaultView;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.InjectedFault;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.CheckMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
@@ -217,12 +217,12 @@ final class DemoActions {
   /** Resolves roles from the state. */
   private StepExecutor createExecutor() {
     StepExecutor executor = new StepExecutor(seed + part);
-    List<NodeId> nodes = state.nodes().stream().map(NodeView::node).toList();
+    List<NodeId> nodes = state.nodes().stream().map(ObservedNode::node).toList();
     feed(
         executor,
         new Fact.ClusterStarting(
             nodes, state.electionTimeoutMs(), state.heartbeatMs(), state.flushOnCommit(), seed));
-    for (NodeView node : state.nodes()) {
+    for (ObservedNode node : state.nodes()) {
       switch (node.status()) {
         case RUNNING -> feed(executor, new Fact.NodeStarted(node.node(), 0, 0));
         case FROZEN -> feed(executor, new Fact.NodeFrozen(node.node()));
@@ -232,7 +232,7 @@ final class DemoActions {
         case NEW, STARTING, REMOVED -> {}
       }
     }
-    for (FaultView fault : state.faults()) {
+    for (InjectedFault fault : state.faults()) {
       feed(
           executor,
           new Fact.FaultChanged(

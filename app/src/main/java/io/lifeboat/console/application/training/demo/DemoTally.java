@@ -8,7 +8,7 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageProgress;
-import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
@@ -47,7 +47,7 @@ final class DemoTally {
           .ifPresent(each -> electedAfterMicros = RecentFacts.durationMicros(each));
     }
     if (state.overload().filter(load -> load.factor() <= 1).isPresent()) {
-      state.ledger().overload().map(FaultView::id).ifPresent(lightLoads::add);
+      state.ledger().overload().map(InjectedFault::id).ifPresent(lightLoads::add);
     }
     ToleranceLevel level = state.degradation().tolerance();
     if (level != null && !level.degrades()) {

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.state.reducer.ReplaySegment;
 import io.lifeboat.console.application.training.demo.Demo.ReplayPoint;
@@ -93,7 +93,7 @@ public final class SlowMotion {
   private static long replayEndMicros(ReplaySegment moment, List<Long> changes, long won) {
     long end = won + AFTER_MICROS;
     Predicate<Long> hasTwoLeaders =
-        at -> moment.stateAt(at).nodes().stream().anyMatch(NodeView::staleLeader);
+        at -> moment.stateAt(at).nodes().stream().anyMatch(ObservedNode::staleLeader);
     return hasTwoLeaders.test(won)
         ? first(changes, won, end, hasTwoLeaders.negate()).map(at -> at - 1).orElse(end)
         : end;

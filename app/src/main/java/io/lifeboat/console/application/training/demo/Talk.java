@@ -5,7 +5,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -261,7 +261,7 @@ public final class Talk {
                 command ->
                     command instanceof NemesisCommand.KillNode kill
                         && kill.durationMs() == 0
-                        && state.node(kill.node()).map(NodeView::status).orElse(null)
+                        && state.node(kill.node()).map(ObservedNode::status).orElse(null)
                             == NodeStatus.KILLED);
   }
 

@@ -6,9 +6,9 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DegradationView.LevelView;
-import io.lifeboat.console.application.state.DetectionView;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.DegradationState.LevelState;
+import io.lifeboat.console.application.state.DetectionState;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.TrafficSummary;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 record WaitCondition(Condition what, @Nullable NodeId led, long term, long committed) {
 
   static WaitCondition from(ConsoleState state, Condition what) {
-    long committed = state.nodes().stream().mapToLong(NodeView::commitIndex).max().orElse(0);
+    long committed = state.nodes().stream().mapToLong(ObservedNode::commitIndex).max().orElse(0);
     return new WaitCondition(what, state.service().leader(), state.service().term(), committed);
   }
 
@@ -72,12 +72,12 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
   }
 
   private static boolean areAllNodesRunning(ConsoleState state) {
-    return state.nodes().stream().allMatch(NodeView::canParticipate);
+    return state.nodes().stream().allMatch(ObservedNode::canParticipate);
   }
 
   /** Whether no damage is known and no repair is in progress. */
   private static boolean isIntact(ConsoleState state) {
-    DetectionView known = state.detection();
+    DetectionState known = state.detection();
     return state.nodes().stream().noneMatch(node -> known.isDamaged(node.node()))
         && known.repairs().values().stream()
             .noneMatch(repair -> repair.last().phase() == RepairPhase.STARTED);
@@ -91,7 +91,7 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
   }
 
   private static boolean isNormal(ConsoleState state) {
-    LevelView level = state.degradation().level();
+    LevelState level = state.degradation().level();
     return level == null || level.level() == ServiceLevel.NORMAL;
   }
 }

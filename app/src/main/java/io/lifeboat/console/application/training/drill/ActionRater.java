@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.quorum.Topology;
-import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.TraineeAction.Rating;
@@ -55,7 +55,7 @@ final class ActionRater {
     if (drill.isDataDestroyedBy(command) || (drill.isAboutOverload() && stopsWrites(command))) {
       return Rating.UNNECESSARY;
     }
-    if (!CommandView.isMutating(command)) {
+    if (!LoggedCommand.isMutating(command)) {
       return Rating.LOOKED;
     }
     boolean isAllowed =

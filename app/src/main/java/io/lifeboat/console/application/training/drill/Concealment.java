@@ -3,7 +3,7 @@ package io.lifeboat.console.application.training.drill;
 import io.lifeboat.cluster.command.LogbookCommand.BeginDrill;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.JsonMappers;
-import io.lifeboat.console.application.state.FaultsView;
+import io.lifeboat.console.application.state.FaultsState;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +35,6 @@ public enum Concealment {
     known.set("title", drill.titleWhilePlayed().toJson());
     return Optional.of(
         new BeginDrill(
-            drill.isOnCall() ? FaultsView.ON_CALL : "drill", start.seed(), known.toString()));
+            drill.isOnCall() ? FaultsState.ON_CALL : "drill", start.seed(), known.toString()));
   }
 }

@@ -6,7 +6,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.MalfunctionKind.Family;
 import io.lifeboat.console.application.state.NodeHealth;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
@@ -139,7 +139,7 @@ final class DiagnosisJudge {
             .isPresent();
   }
 
-  private static boolean hasExited(NodeView view) {
+  private static boolean hasExited(ObservedNode view) {
     return view.status() == NodeStatus.STOPPED && view.statusReason() != null;
   }
 

@@ -11,7 +11,7 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
-import io.lifeboat.console.application.state.FaultsView;
+import io.lifeboat.console.application.state.FaultsState;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.IncidentMsg;
@@ -271,7 +271,7 @@ public record Drill(
 
   /** The id that this drill has when it is drawn on call. */
   public String idOnCall() {
-    return FaultsView.ON_CALL + "-" + id;
+    return FaultsState.ON_CALL + "-" + id;
   }
 
   /** Whether a result with this id is one of this drill, chosen or drawn on call. */

@@ -359,15 +359,15 @@ public final class DrillController {
   }
 
   /** The current drill as the trainee may see it; null when there is none. */
-  public @Nullable DrillView view() {
+  public @Nullable DrillStatus view() {
     PlayableDrill open = activeDrill();
     return open == null ? null : open.view();
   }
 
   /** Whether a drill's clock runs, so that leaving it or starting another would lose its score. */
   public boolean isRunning() {
-    DrillView view = view();
-    return view != null && view.phase() == DrillView.Phase.RUNNING;
+    DrillStatus view = view();
+    return view != null && view.phase() == DrillStatus.Phase.RUNNING;
   }
 
   /** Ends the briefing. */
@@ -436,9 +436,9 @@ public final class DrillController {
 
     @Override
     public void run() {
-      DrillView view = mine.view();
+      DrillStatus view = mine.view();
       DrillProgress course = mine.reducer().course();
-      if (over || view.phase() != DrillView.Phase.OVER || course == null) {
+      if (over || view.phase() != DrillStatus.Phase.OVER || course == null) {
         return;
       }
       over = true;

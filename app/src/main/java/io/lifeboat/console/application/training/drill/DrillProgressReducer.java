@@ -16,7 +16,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.state.SafetyView;
+import io.lifeboat.console.application.state.SafetyState;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.Pauses;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
@@ -43,13 +43,13 @@ final class DrillProgressReducer {
    * The properties whose violation counts against the trainee, who is not responsible for the
    * effects of an injected software bug.
    */
-  private static final Set<SafetyView.Property> CHARGED_TO_TRAINEE =
+  private static final Set<SafetyState.Property> CHARGED_TO_TRAINEE =
       Set.of(
-          SafetyView.Property.ELECTION_SAFETY,
-          SafetyView.Property.LEADER_APPEND_ONLY,
-          SafetyView.Property.LOG_MATCHING,
-          SafetyView.Property.ONE_DECREE_PER_SLOT,
-          SafetyView.Property.LEADER_COMPLETENESS);
+          SafetyState.Property.ELECTION_SAFETY,
+          SafetyState.Property.LEADER_APPEND_ONLY,
+          SafetyState.Property.LOG_MATCHING,
+          SafetyState.Property.ONE_DECREE_PER_SLOT,
+          SafetyState.Property.LEADER_COMPLETENESS);
 
   private final Transition moment;
   private final DrillProgress was;
@@ -447,7 +447,7 @@ final class DrillProgressReducer {
         moment.after().safety().judgements().stream()
             .anyMatch(
                 each ->
-                    each.verdict() == SafetyView.Verdict.BROKEN
+                    each.verdict() == SafetyState.Verdict.BROKEN
                         && CHARGED_TO_TRAINEE.contains(each.property()));
     if (broken
         || values.loss() != null

@@ -13,21 +13,21 @@ import org.jspecify.annotations.Nullable;
  * the same score. Pure and immutable. Without a drill it only keeps the state of the cluster.
  *
  * <p>It keeps two states: one from all facts, which decides the score, and one from the facts that
- * the trainee sees ({@link TraineeView}), with the alarms that the trainee can know. Without facts,
+ * the trainee sees ({@link TraineeFilter}), with the alarms that the trainee can know. Without facts,
  * time only changes alarms, and both states handle that.
  */
 public final class DrillReducer {
   private static final DrillReducer BLANK =
       new DrillReducer(
           ConsoleReducer.initial(),
-          TraineeView.START,
+          TraineeFilter.START,
           ConsoleReducer.ofTrainee(),
           Holds.NONE,
           Attendance.NONE,
           null);
 
   private final ConsoleReducer truth;
-  private final TraineeView filter;
+  private final TraineeFilter filter;
   private final ConsoleReducer seen;
   private final Holds holds;
   private final Attendance attendance;
@@ -35,7 +35,7 @@ public final class DrillReducer {
 
   private DrillReducer(
       ConsoleReducer truth,
-      TraineeView filter,
+      TraineeFilter filter,
       ConsoleReducer seen,
       Holds holds,
       Attendance attendance,
@@ -207,7 +207,7 @@ public final class DrillReducer {
   /** The state after another fact. Facts after the end of a drill do not change it. */
   public DrillReducer next(FactRecord record) {
     ConsoleReducer nextTruth = truth.next(record);
-    TraineeView.Step step = filter.next(record);
+    TraineeFilter.Step step = filter.next(record);
     ConsoleReducer due = seen.next(record.atMicros());
     FactRecord visible = step.seen();
     ConsoleReducer nextSeen = visible == null ? due : due.next(visible);

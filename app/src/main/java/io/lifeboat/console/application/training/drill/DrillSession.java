@@ -22,7 +22,7 @@ import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
-import io.lifeboat.console.application.training.drill.DrillView.Phase;
+import io.lifeboat.console.application.training.drill.DrillStatus.Phase;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -93,7 +93,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private volatile boolean hasInjectedAll;
   private volatile boolean closing;
   private volatile Runnable onChange = () -> {};
-  private volatile DrillView view;
+  private volatile DrillStatus view;
   private volatile DrillReducer fold = DrillReducer.initial();
 
   // Used on the drill's thread
@@ -160,7 +160,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   /** The state of the drill as the trainee may see it. Thread-safe. */
   @Override
-  public DrillView view() {
+  public DrillStatus view() {
     return view;
   }
 
@@ -447,7 +447,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     onChange.run();
   }
 
-  private DrillView createView(DrillReducer due, long now) {
+  private DrillStatus createView(DrillReducer due, long now) {
     DrillProgress course = fold.course();
     DrillScore score = course == null ? null : ScoreCalculator.of(course);
     Phase shown = visiblePhase(course);
@@ -461,7 +461,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
       choicesFor = kinds;
       choices = drill.isOnCall() ? DiagnosisChoices.all(kinds) : DiagnosisChoices.of(kinds, seed);
     }
-    return new DrillView(
+    return new DrillStatus(
         drill.id(),
         seed,
         drill.grade(),

@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.quorum.Topology;
-import io.lifeboat.console.application.state.DetectionView;
+import io.lifeboat.console.application.state.DetectionState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +80,7 @@ record IntactReplicaTracker(
   }
 
   /** A wrong value in memory is also gone when a write has replaced it with the right one. */
-  IntactReplicaTracker withoutCleared(DetectionView before, DetectionView after, long atMicros) {
+  IntactReplicaTracker withoutCleared(DetectionState before, DetectionState after, long atMicros) {
     IntactReplicaTracker next = this;
     for (NodeId node : lacking.keySet()) {
       if (lacking.get(node) == Defect.MEMORY && before.isDamaged(node) && !after.isDamaged(node)) {

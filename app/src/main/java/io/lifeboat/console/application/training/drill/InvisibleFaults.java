@@ -3,7 +3,7 @@ package io.lifeboat.console.application.training.drill;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import java.util.List;
 import java.util.Optional;
@@ -87,6 +87,6 @@ final class InvisibleFaults {
   private static boolean follows(NodeId node, NodeId leader, ConsoleState state) {
     return !node.equals(leader)
         && state.topology().isLinked(leader, node)
-        && state.node(node).filter(NodeView::isAvailable).isPresent();
+        && state.node(node).filter(ObservedNode::isAvailable).isPresent();
   }
 }

@@ -2,7 +2,7 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.training.drill.Checklist.Finding;
@@ -15,7 +15,7 @@ final class MarginCheck {
   private MarginCheck() {}
 
   static Finding of(DrillProgress course, ConsoleState state) {
-    ServiceView service = state.service();
+    ServiceState service = state.service();
     if (!service.marginKnown()) {
       return Finding.notChecked(ChecklistMsg.MARGIN_NOT_KNOWN);
     }

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.ExternalView;
+import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
@@ -108,7 +108,7 @@ record ObservedStore(
     return id != null && !id.equals(firstIds.get(node));
   }
 
-  private static ExternalView external(ConsoleState state) {
+  private static ExternalState external(ConsoleState state) {
     return state.run().surroundings().external();
   }
 
@@ -126,7 +126,7 @@ record ObservedStore(
   // Changes
 
   private List<Text> describe(Transition moment) {
-    ExternalView before = external(moment.before());
+    ExternalState before = external(moment.before());
     return switch (moment.record().fact()) {
       case Fact.MembersSetUp _ -> describeMembers(idsOf(moment.before()), idsOf(moment.after()));
       case Fact.HistoryRestarted f -> List.of(ORIGINS.text(f.origin(), f.node()));

@@ -3,8 +3,8 @@ package io.lifeboat.console.application.training.drill;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DetectionView.BackupView;
-import io.lifeboat.console.application.state.ExternalView;
+import io.lifeboat.console.application.state.DetectionState.BackupState;
+import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ record StoredValues(
 
   /** A terminal already works during the briefing, so a prepared value may be wrong by now. */
   static StoredValues atStart(Drill drill, ConsoleState state) {
-    ExternalView store = state.run().surroundings().external();
+    ExternalState store = state.run().surroundings().external();
     if (store.setUp() == null
         || drill.goals() == null
         || store.keys().size() >= Fact.KeysObserved.MAX_KEYS) {
@@ -131,12 +131,12 @@ record StoredValues(
    * @param isExpected whether the drill calls for a restore
    */
   StoredValues withRestore(
-      BackupInfo restored, List<BackupView> backups, boolean isExpected, long atMicros) {
+      BackupInfo restored, List<BackupState> backups, boolean isExpected, long atMicros) {
     boolean hadBetterOne =
         backups.reversed().stream()
             .takeWhile(each -> !each.backup().name().equals(restored.name()))
             .filter(each -> each.damage() == null && !each.beforeRestore())
-            .map(BackupView::backup)
+            .map(BackupState::backup)
             .anyMatch(each -> wrongKeysIn(each).isEmpty());
     return new StoredValues(
         wrongKeysIn(restored),

@@ -8,9 +8,9 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DegradationView;
-import io.lifeboat.console.application.state.ExternalView;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.ExternalState;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.TrafficSummary;
@@ -80,12 +80,12 @@ record TaskConditions(ConsoleState now, DrillProgress course) {
         .map(node -> Text.of(missing, node));
   }
 
-  private ExternalView external() {
+  private ExternalState external() {
     return now.run().surroundings().external();
   }
 
   private ServiceLevel level() {
-    DegradationView.LevelView level = now.degradation().level();
+    DegradationState.LevelState level = now.degradation().level();
     return level == null ? ServiceLevel.NORMAL : level.level();
   }
 
@@ -158,7 +158,7 @@ record TaskConditions(ConsoleState now, DrillProgress course) {
   }
 
   /** To a trainee, a hung or isolated node is only unreachable. */
-  private boolean isRunning(NodeView node) {
+  private boolean isRunning(ObservedNode node) {
     return node.status() == NodeStatus.RUNNING
         && !node.cutOff()
         && !(now.ledger().hidden() && node.unreachable());

@@ -8,7 +8,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.ExternalView;
+import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.DrillReducer.Transition;
@@ -209,7 +209,7 @@ final class TaskEvaluator {
     };
   }
 
-  private static ExternalView external(ConsoleState now) {
+  private static ExternalState external(ConsoleState now) {
     return now.run().surroundings().external();
   }
 

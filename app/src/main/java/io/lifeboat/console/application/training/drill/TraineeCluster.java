@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster as its trainee sees it: the same commands, but only the facts that {@link TraineeView}
+ * A cluster as its trainee sees it: the same commands, but only the facts that {@link TraineeFilter}
  * allows. The trainee's console uses it, so it shows nothing else.
  */
 public final class TraineeCluster implements Cluster {
@@ -79,7 +79,7 @@ public final class TraineeCluster implements Cluster {
 
   private static final class Filter implements FactListener {
     private final FactListener listener;
-    private TraineeView view = TraineeView.START;
+    private TraineeFilter view = TraineeFilter.START;
 
     Filter(FactListener listener) {
       this.listener = listener;
@@ -87,7 +87,7 @@ public final class TraineeCluster implements Cluster {
 
     @Override
     public void onFact(FactRecord record) {
-      TraineeView.Step step = view.next(record);
+      TraineeFilter.Step step = view.next(record);
       view = step.view();
       FactRecord seen = step.seen();
       if (seen != null) {

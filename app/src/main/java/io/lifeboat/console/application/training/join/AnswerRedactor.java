@@ -3,7 +3,7 @@ package io.lifeboat.console.application.training.join;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.drill.Cue;
 import io.lifeboat.console.application.training.drill.DrillTask;
-import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillStatus;
 import io.lifeboat.console.application.training.drill.Standard;
 import io.lifeboat.console.application.training.drill.TaskState;
 import java.util.ArrayList;
@@ -19,11 +19,11 @@ final class AnswerRedactor {
 
   private AnswerRedactor() {}
 
-  static DrillView redact(DrillView view) {
-    if (view.phase() == DrillView.Phase.OVER) {
+  static DrillStatus redact(DrillStatus view) {
+    if (view.phase() == DrillStatus.Phase.OVER) {
       return view;
     }
-    return new DrillView(
+    return new DrillStatus(
         view.id(),
         view.seed(),
         view.grade(),

@@ -14,7 +14,7 @@ import io.lifeboat.cluster.process.LineQueue;
 import io.lifeboat.console.application.files.SocketFile;
 import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.DrillSession;
-import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillStatus;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
 import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
 import io.lifeboat.console.application.training.instructor.Team;
@@ -149,7 +149,7 @@ public final class ExerciseSocket implements AutoCloseable {
     if (trainees.isEmpty() || !server.isOpen()) {
       return;
     }
-    DrillView view = drill == null ? null : AnswerRedactor.redact(drill.view());
+    DrillStatus view = drill == null ? null : AnswerRedactor.redact(drill.view());
     ClusterReport report = cluster.report();
     for (Trainee each : trainees) {
       Team.Member member = each.member;
@@ -158,7 +158,7 @@ public final class ExerciseSocket implements AutoCloseable {
         each.send(JoinJson.write(new JoinMessage.Standing(status, report, view)));
       }
     }
-    if (drill != null && view != null && view.phase() == DrillView.Phase.OVER && debrief == null) {
+    if (drill != null && view != null && view.phase() == DrillStatus.Phase.OVER && debrief == null) {
       var course = drill.reducer().course();
       if (course != null) {
         debrief = JoinJson.write(new JoinMessage.Debriefed(Debrief.of(drill.reducer(), course)));
@@ -226,12 +226,12 @@ public final class ExerciseSocket implements AutoCloseable {
 
   /** Ends a drill that is still running, so that the trainees get their debrief. */
   private void endDrill() {
-    if (drill == null || drill.view().phase() != DrillView.Phase.RUNNING) {
+    if (drill == null || drill.view().phase() != DrillStatus.Phase.RUNNING) {
       return;
     }
     cluster.submit(new LogbookCommand.EndDrill(LogbookCommand.DrillEnd.GIVEN_UP), Actor.INSTRUCTOR);
     long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FAREWELL_MS);
-    while (drill.view().phase() == DrillView.Phase.RUNNING && System.nanoTime() < until) {
+    while (drill.view().phase() == DrillStatus.Phase.RUNNING && System.nanoTime() < until) {
       LockSupport.parkNanos(POLL_NANOS);
     }
   }

@@ -6,7 +6,7 @@ import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Cue;
 import io.lifeboat.console.application.training.drill.Drill;
@@ -65,7 +65,7 @@ final class JoinJson {
   static final class FromPhrase extends StdConverter<BilingualText, Text> {
     @Override
     public Text convert(BilingualText phrase) {
-      return Text.of(SurroundingsMsg.PLAIN, phrase);
+      return Text.of(DeploymentMsg.PLAIN, phrase);
     }
   }
 

@@ -8,7 +8,7 @@ import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.Debrief;
-import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillStatus;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
 import java.util.List;
 import java.util.UUID;
@@ -49,7 +49,7 @@ sealed interface JoinMessage {
 
   record Completed(long id, Outcome outcome) implements Down {}
 
-  record Standing(ExerciseStatus status, ClusterReport report, @Nullable DrillView drill)
+  record Standing(ExerciseStatus status, ClusterReport report, @Nullable DrillStatus drill)
       implements Down {}
 
   record Debriefed(Debrief debrief) implements Down {}

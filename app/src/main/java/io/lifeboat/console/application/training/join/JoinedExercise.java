@@ -17,7 +17,7 @@ import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.Debrief;
-import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillStatus;
 import io.lifeboat.console.application.training.drill.PlayableDrill;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus.Phase;
@@ -241,7 +241,7 @@ public final class JoinedExercise implements Cluster, PlayableDrill {
   }
 
   @Override
-  public @Nullable DrillView view() {
+  public @Nullable DrillStatus view() {
     return standing.drill();
   }
 

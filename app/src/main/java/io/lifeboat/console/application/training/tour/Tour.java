@@ -8,7 +8,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageProgress;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -123,7 +123,7 @@ public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
       case KILL -> failover(state).isPresent() ? withStep(Step.ELECTED) : this;
       case REPLAY -> isReplaying ? withStep(Step.VOTES) : this;
       case RESTART ->
-          state.nodes().stream().allMatch(NodeView::canParticipate) ? skip(state) : this;
+          state.nodes().stream().allMatch(ObservedNode::canParticipate) ? skip(state) : this;
       case POLICY_OFF -> hasPolicy ? this : withStep(Step.OVERLOAD);
       case OVERLOAD -> isOverloaded ? withStep(Step.QUEUED) : this;
       case QUEUED -> {

@@ -38,7 +38,7 @@ class ComparisonControllerTest {
 
   private static String line(ComparisonController desk) {
     Progress progress = desk.progress();
-    ComparisonView shown = desk.view();
+    ComparisonResults shown = desk.view();
     return (progress == null ? "idle" : progress.number() + (progress.ending() ? " ending" : ""))
         + ", "
         + (shown == null ? 0 : shown.columns().size());
@@ -68,7 +68,7 @@ class ComparisonControllerTest {
     return Objects.requireNonNull(desk.note());
   }
 
-  private static ComparisonView shown(ComparisonController desk) {
+  private static ComparisonResults shown(ComparisonController desk) {
     return Objects.requireNonNull(desk.view());
   }
 
@@ -96,7 +96,7 @@ class ComparisonControllerTest {
         .doesNotContainKeys(
             ComparisonMetric.RECOVERED, ComparisonMetric.P99, ComparisonMetric.WRONG);
     assertThat(column.moments().getFirst())
-        .isEqualTo(new ComparisonView.RequestSample(0, 0.25, 200, 0, 0));
+        .isEqualTo(new ComparisonResults.RequestSample(0, 0.25, 200, 0, 0));
     assertThat(shown(desk).maxRate()).isEqualTo(200);
     assertThat(shown(desk).maxSeconds()).isEqualTo(15);
   }
@@ -193,7 +193,7 @@ class ComparisonControllerTest {
         desk((scenario, config, it) -> ComparedRuns.run(scenario.name(), config.seed(), it));
     desk.run(ORDER);
     until(() -> !desk.isBusy());
-    ComparisonView before = shown(desk);
+    ComparisonResults before = shown(desk);
     desk.save(folder.resolve("saved"));
     until(() -> !desk.isBusy());
     assertThat(said(desk)).isEqualTo(ComparisonMsg.NOTE_SAVED);

@@ -16,8 +16,8 @@ import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.ComparisonReader;
 import io.lifeboat.cluster.scenario.ComparisonReport;
 import io.lifeboat.cluster.scenario.Variant;
-import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
-import io.lifeboat.console.application.scenario.comparison.ComparisonView.Mark;
+import io.lifeboat.console.application.scenario.comparison.ComparisonResults.Column;
+import io.lifeboat.console.application.scenario.comparison.ComparisonResults.Mark;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -33,7 +33,7 @@ class ComparisonSummaryTest {
 
   private static String summary(Column... columns) {
     return ComparisonSummary.of(
-            new ComparisonView("leader-loss", 7, null, List.of(columns), List.of()))
+            new ComparisonResults("leader-loss", 7, null, List.of(columns), List.of()))
         .map(Messages.strict(Language.ENGLISH)::format)
         .orElse("");
   }
@@ -91,7 +91,7 @@ class ComparisonSummaryTest {
         new ComparedRun(old.variant(), old.report(), old.service(), null, 0L, Map.of(1, 2_750L));
     String json = new ComparisonReport("leader-loss", 7, null, List.of(timed, old)).toJson();
 
-    List<Column> columns = ComparisonView.of(ComparisonReader.parse(json)).columns();
+    List<Column> columns = ComparisonResults.of(ComparisonReader.parse(json)).columns();
 
     assertThat(columns.get(0).steps()).containsExactly(new Mark(2.75, "kill", false));
     assertThat(columns.get(1).steps())

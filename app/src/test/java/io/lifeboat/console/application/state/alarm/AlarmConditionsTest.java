@@ -82,7 +82,7 @@ class AlarmConditionsTest {
       facts.levels(n, 1, 1, 2_000);
     }
     assertThat(later(facts, 3_600_000)).isEmpty();
-    assertThat(facts.fold().state().alarms()).isSameAs(AlarmsView.NONE);
+    assertThat(facts.fold().state().alarms()).isSameAs(AlarmSummary.NONE);
   }
 
   @Test

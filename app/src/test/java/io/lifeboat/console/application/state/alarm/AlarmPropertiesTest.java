@@ -151,7 +151,7 @@ class AlarmPropertiesTest {
     Trial trial = new Trial();
     for (Happening happening : life) {
       trial.happens(happening);
-      AlarmsView view = trial.book.view();
+      AlarmSummary view = trial.book.view();
       for (AlarmKey key : KEYS) {
         if (trial.plain.get(key).isOwed()) {
           assertThat(trial.state(key))

@@ -102,7 +102,7 @@ class AlarmRegistryTest {
   void ignoresActionsOnAbsentAlarm() {
     assertThat(act(1_000, new AlarmAction.Acknowledge(QUORUM))).isEmpty();
     assertThat(act(1_000, new AlarmAction.Unshelve(QUORUM))).isEmpty();
-    assertThat(book.view()).isSameAs(AlarmsView.NONE);
+    assertThat(book.view()).isSameAs(AlarmSummary.NONE);
   }
 
   @Test
@@ -179,7 +179,7 @@ class AlarmRegistryTest {
     manyLinks(22, 1_000);
     holds(25_000, QUORUM);
     pass(30_000);
-    AlarmsView view = book.view();
+    AlarmSummary view = book.view();
     assertThat(view.flood()).isTrue();
     assertThat(view.recent()).isEqualTo(23);
     assertThat(view.active()).hasSize(23);

@@ -272,7 +272,7 @@ class CausesAndAlarmsTest {
   void acknowledgingCauseAcknowledgesConsequences() {
     ConsoleReducer fold = after(Row.MAJORITY.happen(), 2_000);
     long now = fold.state().nowMicros() + 3_000_000;
-    AlarmsView seen = fold.state().visibleAlarms();
+    AlarmSummary seen = fold.state().visibleAlarms();
     AlarmKey cause = seen.active().getFirst().key();
     ConsoleReducer answered = fold;
     for (AlarmAction each : seen.withConsequences(new AlarmAction.Acknowledge(cause))) {
@@ -396,7 +396,7 @@ class CausesAndAlarmsTest {
     assertThat(state.visibleAlarms().flood()).isFalse();
 
     killAndRestart(facts, 5);
-    AlarmsView visible = after(facts, 0).state().visibleAlarms();
+    AlarmSummary visible = after(facts, 0).state().visibleAlarms();
     assertThat(visible.flood()).as("eleven since Heal all").isTrue();
     assertThat(visible.recent()).isEqualTo(11);
   }

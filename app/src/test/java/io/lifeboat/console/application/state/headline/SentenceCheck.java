@@ -13,7 +13,7 @@ import io.lifeboat.console.application.command.QuorumForecast;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ServiceStatus;
-import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Language;
@@ -155,7 +155,7 @@ public final class SentenceCheck {
                 loss.node().equals(node) && loss.kind() == how && loss.atMicros() >= sinceMicros);
   }
 
-  void status(ServiceView service) {
+  void status(ServiceState service) {
     NodeId leader = service.leader();
     require(leader == null || leads(leader), "The status names the leader " + leader + ".");
     require(

@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.Served;
 import io.lifeboat.console.application.state.ServiceStatus;
-import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
@@ -79,8 +79,8 @@ class SentenceCheckTest {
 
   @Test
   void detectsFalseStatus() {
-    check.status(new ServiceView(ServiceStatus.UP, N2, 1, true, 5, 5, 3, 2, true, null));
-    check.status(new ServiceView(ServiceStatus.UP, null, 1, false, 5, 4, 3, 1, true, null));
+    check.status(new ServiceState(ServiceStatus.UP, N2, 1, true, 5, 5, 3, 2, true, null));
+    check.status(new ServiceState(ServiceStatus.UP, null, 1, false, 5, 4, 3, 1, true, null));
 
     assertThat(check.untrue()).hasSize(3);
   }

@@ -37,7 +37,7 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Evidence;
 import io.lifeboat.console.application.state.Facts;
-import io.lifeboat.console.application.state.RecordView;
+import io.lifeboat.console.application.state.RunHistory;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -132,7 +132,7 @@ class NarrationHistoryTest {
   void startsNewGroupAfterEviction() {
     Facts facts = Facts.healthy(3);
     facts.silent(1, 2, MessageKind.CONFIGURE, 1);
-    for (int i = 0; i < RecordView.OCCURRENCES; i++) {
+    for (int i = 0; i < RunHistory.OCCURRENCES; i++) {
       facts.add(new Fact.TermAdvanced(N3, i + 2L));
     }
     facts.silent(1, 2, MessageKind.CONFIGURE, 1);

@@ -8,8 +8,8 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.Facts;
-import io.lifeboat.console.application.state.SafetyView;
-import io.lifeboat.console.application.state.SurroundingsView;
+import io.lifeboat.console.application.state.SafetyState;
+import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.alarm.AlarmContext;
 import io.lifeboat.console.application.state.alarm.AlarmContext.ViolatedProperty;
 import io.lifeboat.console.application.state.alarm.AlarmEngine;
@@ -31,9 +31,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class AlarmDataExtractorTest {
   private static final Text EVIDENCE = Text.of(FactsMsg.CLIENT);
 
-  private static SafetyView judged(SafetyView.Property property, SafetyView.Verdict verdict) {
-    return new SafetyView(
-        List.of(new SafetyView.PropertyResult(property, verdict, EVIDENCE, List.of(), null)), null);
+  private static SafetyState judged(SafetyState.Property property, SafetyState.Verdict verdict) {
+    return new SafetyState(
+        List.of(new SafetyState.PropertyResult(property, verdict, EVIDENCE, List.of(), null)), null);
   }
 
   @Test
@@ -58,15 +58,15 @@ class AlarmDataExtractorTest {
   }
 
   @ParameterizedTest
-  @EnumSource(SafetyView.Property.class)
-  void everyViolatedSafetyPropertyRaisesAlarm(SafetyView.Property property) {
-    assertThat(AlarmDataExtractor.violatedProperties(judged(property, SafetyView.Verdict.HOLDS)))
+  @EnumSource(SafetyState.Property.class)
+  void everyViolatedSafetyPropertyRaisesAlarm(SafetyState.Property property) {
+    assertThat(AlarmDataExtractor.violatedProperties(judged(property, SafetyState.Verdict.HOLDS)))
         .isEmpty();
     assertThat(
-            AlarmDataExtractor.violatedProperties(judged(property, SafetyView.Verdict.NOT_KNOWN)))
+            AlarmDataExtractor.violatedProperties(judged(property, SafetyState.Verdict.NOT_KNOWN)))
         .isEmpty();
     List<ViolatedProperty> broken =
-        AlarmDataExtractor.violatedProperties(judged(property, SafetyView.Verdict.BROKEN));
+        AlarmDataExtractor.violatedProperties(judged(property, SafetyState.Verdict.BROKEN));
 
     AlarmContext fine = AlarmDataExtractor.situation(Facts.healthy(3).state());
     AlarmContext bad =
@@ -90,7 +90,7 @@ class AlarmDataExtractorTest {
             Set.of(),
             false,
             List.of(),
-            SurroundingsView.NONE.certificates(),
+            DeploymentState.NONE.certificates(),
             Set.of(),
             null,
             false);

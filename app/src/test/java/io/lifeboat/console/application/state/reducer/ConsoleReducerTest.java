@@ -18,17 +18,17 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.WorkloadSettings;
-import io.lifeboat.console.application.state.ClientView;
+import io.lifeboat.console.application.state.ClientRates;
 import io.lifeboat.console.application.state.ClusterEvent;
-import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
-import io.lifeboat.console.application.state.FaultView;
-import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.RecordView;
+import io.lifeboat.console.application.state.InjectedFault;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.RunHistory;
 import io.lifeboat.console.application.state.ReplicaChecksum;
-import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -147,7 +147,7 @@ class ConsoleReducerTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("pictures")
   void derivesStatusLeaderMarginAndDowntime(String situation, Facts facts, String expected) {
-    ServiceView s = facts.state().service();
+    ServiceState s = facts.state().service();
     String told =
         "%s %s/%d%s %d of %d margin %d%s"
             .formatted(
@@ -285,13 +285,13 @@ class ConsoleReducerTest {
     long since = facts.state().nowMicros();
     facts.fault("f2", FaultKind.KILL, 3, FaultPhase.RUNNING, null);
     facts.fault("f1", FaultKind.FREEZE, 2, FaultPhase.RUNNING, 5_000L);
-    FaultView first = facts.state().faults().getFirst();
+    InjectedFault first = facts.state().faults().getFirst();
     assertThat(first.id()).isEqualTo("f1");
     assertThat(first.phase()).isEqualTo(FaultPhase.RUNNING);
     assertThat(first.sinceMicros()).isEqualTo(since);
     assertThat(first.expiresAtMicros()).isEqualTo(facts.state().nowMicros() + 5_000_000);
     facts.fault("f1", FaultKind.FREEZE, 2, FaultPhase.COMPLETED, null);
-    assertThat(facts.state().faults()).extracting(FaultView::id).containsExactly("f2");
+    assertThat(facts.state().faults()).extracting(InjectedFault::id).containsExactly("f2");
   }
 
   @Test
@@ -308,7 +308,7 @@ class ConsoleReducerTest {
             .requested("c1", new OperatorCommand.StopNode(N2))
             .requested("c2", new OperatorCommand.StartNode(N2))
             .completed("c1", new Outcome.Fail(FailReason.ENGINE, "no"));
-    List<CommandView> commands = facts.state().commands();
+    List<LoggedCommand> commands = facts.state().commands();
     assertThat(commands.get(0).outcome()).isEqualTo(new Outcome.Fail(FailReason.ENGINE, "no"));
     assertThat(commands.get(1).outcome()).isNull();
   }
@@ -317,13 +317,13 @@ class ConsoleReducerTest {
   void boundsEventAndCommandHistory() {
     Facts facts = Facts.healthy(3);
     long before = facts.state().events().size();
-    for (int i = 0; i < RecordView.OCCURRENCES; i++) {
+    for (int i = 0; i < RunHistory.OCCURRENCES; i++) {
       facts.requested("c" + i, new OperatorCommand.ClientRead("k"));
     }
     ConsoleState state = facts.state();
-    assertThat(state.events()).hasSize(RecordView.OCCURRENCES);
+    assertThat(state.events()).hasSize(RunHistory.OCCURRENCES);
     assertThat(state.droppedEventCount()).isEqualTo(before);
-    assertThat(state.commands()).hasSize(RecordView.COMMANDS);
+    assertThat(state.commands()).hasSize(RunHistory.COMMANDS);
     assertThat(state.events().getLast().sequence()).isEqualTo(state.lastSequence());
   }
 
@@ -342,7 +342,7 @@ class ConsoleReducerTest {
             .add(new Fact.ClientOperations(500, 10, 15, 1, 0, 2, 3, 1_500, 4_000, 9_000))
             .pause(1_000)
             .add(new Fact.ClientOperations(500, 0, 0, 0, 1, 0, 3, 0, 0, 0));
-    ClientView client = facts.state().client();
+    ClientRates client = facts.state().client();
     assertThat(client.acknowledgedPerSecond()).isZero();
     assertThat(client.p50Ms()).isNaN();
     assertThat(client.totalAcknowledged()).isEqualTo(25);
@@ -453,7 +453,7 @@ class ConsoleReducerTest {
     assertThat(state.events().getLast().weight()).isEqualTo(ClusterEvent.Severity.ABNORMAL);
   }
 
-  private static NodeView node(Facts facts, int number) {
+  private static ObservedNode node(Facts facts, int number) {
     return facts.state().node(NodeId.of(number)).orElseThrow();
   }
 }

@@ -17,10 +17,10 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
-import io.lifeboat.console.application.state.DegradationView;
-import io.lifeboat.console.application.state.DegradationView.LevelView;
-import io.lifeboat.console.application.state.DegradationView.SwitchView;
-import io.lifeboat.console.application.state.DegradationView.TraceEntry;
+import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.DegradationState.LevelState;
+import io.lifeboat.console.application.state.DegradationState.SwitchState;
+import io.lifeboat.console.application.state.DegradationState.TraceEntry;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.RequestRates;
@@ -37,13 +37,13 @@ import org.junit.jupiter.api.Test;
 class DegradationReducerTest {
   private static final long MINUTE_MS = 60_000;
 
-  private static DegradationView of(Facts facts) {
+  private static DegradationState of(Facts facts) {
     return facts.state().degradation();
   }
 
   @Test
   void unreportedValuesAreUnknown() {
-    DegradationView view = of(Facts.healthy(3));
+    DegradationState view = of(Facts.healthy(3));
     assertThat(view.tolerance()).isNull();
     assertThat(view.level()).isNull();
     assertThat(view.health().latest()).isNull();
@@ -68,7 +68,7 @@ class DegradationReducerTest {
             "drill",
             null,
             null));
-    SwitchView view = of(facts).switchOf(DegradeSwitch.STALE_READS).orElseThrow();
+    SwitchState view = of(facts).switchOf(DegradeSwitch.STALE_READS).orElseThrow();
     assertThat(view.computedOn()).isTrue();
     assertThat(view.on()).isFalse();
     assertThat(view.isForced()).isTrue();
@@ -83,7 +83,7 @@ class DegradationReducerTest {
     facts.add(Degradations.level(ServiceLevel.READ_ONLY, TreatmentCause.NO_QUORUM));
     long began = facts.state().nowMicros();
     facts.pause(2_000).add(Degradations.level(ServiceLevel.READ_ONLY, TreatmentCause.POLICY));
-    LevelView level = Objects.requireNonNull(of(facts).level());
+    LevelState level = Objects.requireNonNull(of(facts).level());
     assertThat(level.sinceMicros()).isEqualTo(began);
     assertThat(level.cause()).isEqualTo(TreatmentCause.POLICY);
     assertThat(facts.state().service().status()).isEqualTo(ServiceStatus.DEGRADED);
@@ -94,7 +94,7 @@ class DegradationReducerTest {
     Facts facts = Facts.healthy(3);
     long at = facts.state().nowMicros() + 1_000;
     facts.add(Degradations.forced(DegradeSwitch.READ_ONLY, at, MINUTE_MS));
-    SwitchView view = of(facts).switchOf(DegradeSwitch.READ_ONLY).orElseThrow();
+    SwitchState view = of(facts).switchOf(DegradeSwitch.READ_ONLY).orElseThrow();
     assertThat(view.untilMicros()).isEqualTo(at + MINUTE_MS * 1_000);
   }
 
@@ -120,7 +120,7 @@ class DegradationReducerTest {
             "Ada",
             "",
             Degradations.EPOCH + MINUTE_MS));
-    LevelView level = Objects.requireNonNull(of(facts).level());
+    LevelState level = Objects.requireNonNull(of(facts).level());
     assertThat(level.untilMillis()).isEqualTo(Degradations.EPOCH + MINUTE_MS);
     assertThat(level.untilMicros()).isNull();
   }

@@ -18,9 +18,9 @@ import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageRun;
-import io.lifeboat.console.application.state.DetectionView;
+import io.lifeboat.console.application.state.DetectionState;
 import io.lifeboat.console.application.state.Facts;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.util.List;
@@ -35,7 +35,7 @@ class DetectionReducerTest {
   private static final NodeId N2 = DamageRun.N2;
   private static final NodeId N3 = DamageRun.N3;
 
-  private static DetectionView after(Fact... facts) {
+  private static DetectionState after(Fact... facts) {
     Facts all = Facts.healthy(3);
     for (Fact fact : facts) {
       all.add(fact);
@@ -45,7 +45,7 @@ class DetectionReducerTest {
 
   @Test
   void integrityIsUnknownBeforeScan() {
-    DetectionView view = after();
+    DetectionState view = after();
 
     assertThat(view.filesOf(N2).scan()).isNull();
     assertThat(view.filesOf(N2).findings()).isEmpty();
@@ -55,7 +55,7 @@ class DetectionReducerTest {
 
   @Test
   void scanMarksOnePartCorruptAndOthersIntact() {
-    DetectionView view =
+    DetectionState view =
         after(
             DamageRun.damage(ScanOccasion.ON_DEMAND),
             DamageRun.scrubbed(2, ScanOccasion.ON_DEMAND, 1));
@@ -70,7 +70,7 @@ class DetectionReducerTest {
 
   @Test
   void cleanScanClearsEarlierFindings() {
-    DetectionView view =
+    DetectionState view =
         after(
             DamageRun.damage(ScanOccasion.ON_DEMAND),
             DamageRun.scrubbed(2, ScanOccasion.ON_DEMAND, 1),
@@ -84,13 +84,13 @@ class DetectionReducerTest {
   void nodeStatusShowsQuarantine() {
     ConsoleState state = DamageRun.facts().state();
 
-    assertThat(state.node(N2)).map(NodeView::status).hasValue(NodeStatus.QUARANTINED);
+    assertThat(state.node(N2)).map(ObservedNode::status).hasValue(NodeStatus.QUARANTINED);
   }
 
   @Test
   void blamesDivergentReplicaOnlyWithMajority() {
-    DetectionView majority = after(DamageRun.differ(600, List.of(N3)));
-    DetectionView none = after(DamageRun.differ(700, List.of()));
+    DetectionState majority = after(DamageRun.differ(600, List.of(N3)));
+    DetectionState none = after(DamageRun.differ(700, List.of()));
 
     assertThat(majority.stateOf(N3).integrity()).isEqualTo(Integrity.DAMAGED);
     assertThat(majority.stateOf(N1).integrity()).isEqualTo(Integrity.INTACT);
@@ -100,7 +100,7 @@ class DetectionReducerTest {
 
   @Test
   void laterAgreementClearsDivergence() {
-    DetectionView view =
+    DetectionState view =
         after(
             DamageRun.differ(600, List.of(N3)),
             new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)));
@@ -174,7 +174,7 @@ class DetectionReducerTest {
   @Test
   void memoryCorruptionPersistsUntilRestartDespiteMatchingDigests() {
     Fact.DamageFound changed = changedValue();
-    DetectionView view = after(changed, new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)));
+    DetectionState view = after(changed, new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)));
 
     assertThat(view.stateOf(N3).integrity()).isEqualTo(Integrity.DAMAGED);
     assertThat(view.stateOf(N3).changedKey()).isEqualTo("k7");
@@ -201,7 +201,7 @@ class DetectionReducerTest {
 
   @Test
   void keepsJournalRecordsPerNode() {
-    DetectionView view =
+    DetectionState view =
         after(
             new Fact.JournalRecords(N2, List.of(DamageRun.record())),
             new Fact.JournalRecords(N1, List.of()));
@@ -213,7 +213,7 @@ class DetectionReducerTest {
   @Test
   void marksBackupCorruptAfterFailedCheck() {
     BackupInfo backup = new BackupInfo("b1", 600, 214, 18_912, "2026-07-01T10:00:00Z");
-    DetectionView view =
+    DetectionState view =
         after(
             new Fact.BackupWritten(backup, 31_000),
             new Fact.BackupChecked("b1", "state.bin: SHA-256 differs"));
@@ -236,7 +236,7 @@ class DetectionReducerTest {
             .add(new Fact.BackupChecked("b2", null));
 
     assertThat(facts.state().detection().backups())
-        .extracting(DetectionView.BackupView::beforeRestore)
+        .extracting(DetectionState.BackupState::beforeRestore)
         .containsExactly(false, true);
   }
 
@@ -246,14 +246,14 @@ class DetectionReducerTest {
     BackupInfo pruned = new BackupInfo("pruned", 5, 2, 90, earlier.createdAt());
     BackupInfo last = new BackupInfo("last", 8, 2, 90, earlier.createdAt());
 
-    DetectionView view =
+    DetectionState view =
         after(
             new Fact.BackupWritten(pruned, 1),
             new Fact.BackupWritten(last, 1),
             new Fact.BackupChecked("last", "cut off"),
             new Fact.BackupsListed(List.of(earlier, last), List.of(), Map.of()));
 
-    assertThat(view.backups()).map(DetectionView.BackupView::backup).containsExactly(earlier, last);
+    assertThat(view.backups()).map(DetectionState.BackupState::backup).containsExactly(earlier, last);
     assertThat(view.backups().getLast().damage()).isEqualTo("cut off");
   }
 

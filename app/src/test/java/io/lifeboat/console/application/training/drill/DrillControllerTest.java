@@ -110,10 +110,10 @@ class DrillControllerTest {
         DrillSession.of(cluster, BuiltInDrills.load("the-leader-dies"), 7, nanos::get, false)) {
       desk.attach(session);
       cluster.start();
-      await().until(() -> session.view().phase() == DrillView.Phase.PREPARING);
+      await().until(() -> session.view().phase() == DrillStatus.Phase.PREPARING);
       nanos.addAndGet(2_000_000_000L);
       cluster.beat();
-      await().until(() -> session.view().phase() == DrillView.Phase.RUNNING);
+      await().until(() -> session.view().phase() == DrillStatus.Phase.RUNNING);
       assertThat(desk.debrief()).isNull();
       desk.giveUp();
       await()

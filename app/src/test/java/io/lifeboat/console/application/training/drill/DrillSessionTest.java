@@ -18,7 +18,7 @@ import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.PaxosMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillView.Phase;
+import io.lifeboat.console.application.training.drill.DrillStatus.Phase;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import java.time.Duration;

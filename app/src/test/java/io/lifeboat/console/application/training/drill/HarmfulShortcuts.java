@@ -11,7 +11,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -41,7 +41,7 @@ final class HarmfulShortcuts {
     // lost.
     boolean awaitsOutage =
         session.drill().id().equals("fourth-member") && seen.service().margin() >= 0;
-    boolean isAnythingLeft = seen.nodes().stream().anyMatch(NodeView::canParticipate);
+    boolean isAnythingLeft = seen.nodes().stream().anyMatch(ObservedNode::canParticipate);
     if (answered < right.size() && !awaitsOutage && isAnythingLeft) {
       cluster
           .submit(shortcutFor(right.get(answered++), seen), Actor.OPERATOR)
@@ -72,7 +72,7 @@ final class HarmfulShortcuts {
   /** A member that is gone raises no alarm. */
   private static Command dropMembers(List<NodeId> named, ConsoleState seen) {
     List<NodeId> running =
-        seen.nodes().stream().filter(NodeView::canParticipate).map(NodeView::node).toList();
+        seen.nodes().stream().filter(ObservedNode::canParticipate).map(ObservedNode::node).toList();
     if (seen.service().margin() < 0) {
       return new OperatorCommand.RecoverQuorum(running.getFirst());
     }

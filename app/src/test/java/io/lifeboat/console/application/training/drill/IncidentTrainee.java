@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmSubject;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ final class IncidentTrainee implements FactListener {
   private final DrillSession session;
   private final Map<Set<NodeId>, Integer> silentPeriods = new HashMap<>();
   private final Set<String> said = new HashSet<>();
-  private TraineeView filter = TraineeView.START;
+  private TraineeFilter filter = TraineeFilter.START;
   private @Nullable NodeId receivesSnapshot;
 
   IncidentTrainee(DrillSession session) {
@@ -39,7 +39,7 @@ final class IncidentTrainee implements FactListener {
 
   @Override
   public synchronized void onFact(FactRecord record) {
-    TraineeView.Step step = filter.next(record);
+    TraineeFilter.Step step = filter.next(record);
     filter = step.view();
     switch (step.seen() == null ? null : step.seen().fact()) {
       case Fact.Traffic traffic -> traffic.links().forEach(this::count);
@@ -93,7 +93,7 @@ final class IncidentTrainee implements FactListener {
   private static List<NodeId> nodes(ConsoleState seen, NodeStatus status) {
     return seen.nodes().stream()
         .filter(node -> node.status() == status)
-        .map(NodeView::node)
+        .map(ObservedNode::node)
         .toList();
   }
 

@@ -20,7 +20,7 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
@@ -74,7 +74,7 @@ final class ModelTrainee implements FactListener {
   private final Set<String> said = new HashSet<>();
   private final Map<String, Long> asked = new HashMap<>();
   private final List<String> notes = new ArrayList<>();
-  private TraineeView filter = TraineeView.START;
+  private TraineeFilter filter = TraineeFilter.START;
   private @Nullable NodeId lastLeader;
   private long nowMicros;
   private int busy;
@@ -141,7 +141,7 @@ final class ModelTrainee implements FactListener {
     if (runbook != null) {
       runbook.onFact(record);
     }
-    TraineeView.Step step = filter.next(record);
+    TraineeFilter.Step step = filter.next(record);
     filter = step.view();
     nowMicros = record.atMicros();
     FactRecord seen = step.seen();
@@ -198,8 +198,8 @@ final class ModelTrainee implements FactListener {
 
   /** Looks, and does the next thing; called several times a second. */
   synchronized void act() {
-    DrillView view = session.view();
-    if (view.phase() != DrillView.Phase.RUNNING || order == Order.IDLE) {
+    DrillStatus view = session.view();
+    if (view.phase() != DrillStatus.Phase.RUNNING || order == Order.IDLE) {
       return;
     }
     ConsoleState seen = session.reducer().traineeState();
@@ -243,7 +243,7 @@ final class ModelTrainee implements FactListener {
 
   // Diagnosis
 
-  private void diagnose(DrillView view, ConsoleState seen) {
+  private void diagnose(DrillStatus view, ConsoleState seen) {
     if (!isOpen(view, Standard.Diagnose.class)) {
       return;
     }
@@ -256,7 +256,7 @@ final class ModelTrainee implements FactListener {
       }
       return;
     }
-    for (NodeView node : seen.nodes()) {
+    for (ObservedNode node : seen.nodes()) {
       NodeId id = node.node();
       if (seen.detection().filesOf(id).isDiskEmpty()) {
         say(MalfunctionKind.DISK_WIPED, List.of(id));
@@ -379,19 +379,19 @@ final class ModelTrainee implements FactListener {
 
   // Looking and mending
 
-  static boolean isOpen(DrillView view, Class<? extends Standard> standard) {
+  static boolean isOpen(DrillStatus view, Class<? extends Standard> standard) {
     return view.tasks().stream()
         .anyMatch(
             task -> task.stage() == Stage.OPEN && standard.isInstance(task.task().standard()));
   }
 
-  private void readPrice(DrillView view) {
+  private void readPrice(DrillStatus view) {
     if (view.story().english().contains("key price") && once("read", 2)) {
       cluster.submit(new OperatorCommand.ClientRead("price"), Actor.OPERATOR);
     }
   }
 
-  private void look(DrillView view, ConsoleState seen) {
+  private void look(DrillStatus view, ConsoleState seen) {
     boolean wanted = isOpen(view, Standard.Act.class) || isOpen(view, Standard.ReplicasAgree.class);
     boolean mended =
         seen.detection().repairs().values().stream()
@@ -401,7 +401,7 @@ final class ModelTrainee implements FactListener {
     }
   }
 
-  private void remedy(DrillView view, ConsoleState seen) {
+  private void remedy(DrillStatus view, ConsoleState seen) {
     boolean mayMend =
         !postponed.isEmpty()
             || isOpen(view, Standard.NodesRunning.class)
@@ -423,7 +423,7 @@ final class ModelTrainee implements FactListener {
         && once("renew", 8)) {
       give(new OperatorCommand.RenewCertificates());
     }
-    for (NodeView node : seen.nodes()) {
+    for (ObservedNode node : seen.nodes()) {
       NodeId id = node.node();
       if (node.status() == NodeStatus.KILLED || node.status() == NodeStatus.STOPPED) {
         if (once("start " + id, 8)) {

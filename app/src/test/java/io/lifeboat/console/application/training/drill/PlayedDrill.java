@@ -20,7 +20,7 @@ record PlayedDrill(
     DrillScore live,
     RecordedScore recorded,
     DrillReducer fold,
-    DrillView view,
+    DrillStatus view,
     List<String> notes) {
 
   static PlayedDrill play(Drill drill, long seed, Path recording) throws Exception {
@@ -57,10 +57,10 @@ record PlayedDrill(
                   if (!onCall.isAwaitingVerdict()) {
                     trainee.act();
                   }
-                  DrillView.Phase phase = session.view().phase();
-                  return phase == DrillView.Phase.OVER || phase == DrillView.Phase.FAILED;
+                  DrillStatus.Phase phase = session.view().phase();
+                  return phase == DrillStatus.Phase.OVER || phase == DrillStatus.Phase.FAILED;
                 });
-        DrillView view = session.view();
+        DrillStatus view = session.view();
         DrillReducer fold = session.reducer();
         writer.close();
         return new PlayedDrill(

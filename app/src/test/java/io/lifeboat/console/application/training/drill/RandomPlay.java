@@ -135,10 +135,10 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
           new Stage(cluster, session, witness, suspicions, inspection, new SplittableRandom(seed));
       Supplier<List<String>> trainee = hire.apply(stage);
       cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
-      witness.await(100, () -> session.view().phase() == DrillView.Phase.RUNNING);
+      witness.await(100, () -> session.view().phase() == DrillStatus.Phase.RUNNING);
       assertThat(session.view().phase())
           .as("%s", session.view().obstacle())
-          .isEqualTo(DrillView.Phase.RUNNING);
+          .isEqualTo(DrillStatus.Phase.RUNNING);
       List<String> notes = trainee.get();
       long played = witness.now();
       witness.await(15, () -> witness.now() > played + 4 * Oracle.SECOND && stage.isQuietFor(4));

@@ -77,7 +77,7 @@ public final class ScriptedTrainee implements TraineeClassController.WindowContr
       cluster.subscribe(model);
       move =
           () -> {
-            if (session.view().phase() == DrillView.Phase.RUNNING) {
+            if (session.view().phase() == DrillStatus.Phase.RUNNING) {
               open(session);
               move = model::act;
             }

@@ -104,8 +104,8 @@ final class TerminalPlay {
         .until(
             () ->
                 condition.getAsBoolean()
-                    || session.view().phase() == DrillView.Phase.OVER
-                    || session.view().phase() == DrillView.Phase.FAILED);
+                    || session.view().phase() == DrillStatus.Phase.OVER
+                    || session.view().phase() == DrillStatus.Phase.FAILED);
     assertThat(session.view().obstacle()).isNull();
   }
 

@@ -18,7 +18,7 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillSession;
-import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillStatus;
 import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -67,7 +67,7 @@ class JoinTest {
         await(
             JoinMessage.Standing.class,
             now ->
-                now.drill().phase() == DrillView.Phase.RUNNING && !now.drill().tasks().isEmpty());
+                now.drill().phase() == DrillStatus.Phase.RUNNING && !now.drill().tasks().isEmpty());
         cluster
             .submit(new NemesisCommand.IsolateNode(NodeId.of(2), 0), Actor.INSTRUCTOR)
             .outcome()

@@ -1,6 +1,6 @@
 package io.lifeboat.console.architecture.canary.bootstrap;
 
-import io.lifeboat.console.architecture.canary.ui.node.LooksAtValues;
+import io.lifeboat.console.architecture.canary.ui.side.node.LooksAtValues;
 
 /** Right: the wiring sees everything. */
 public record Wiring(LooksAtValues view) {}

@@ -1,0 +1,66 @@
+package io.lifeboat.console.application.state;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.HistoryOrigin;
+import io.lifeboat.cluster.model.MemberSettings;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.StoreAlarmKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What only a cluster of an external engine reports.
+ *
+ * @param setUp null with other engines
+ * @param keys those under {@link Fact.KeysObserved#PREFIX}
+ * @param alarms those that are raised, apart from the lack of space
+ * @param origin what the cluster continued from when its history last restarted, or null
+ */
+public record ExternalState(
+    Fact.@Nullable MembersSetUp setUp,
+    Map<String, String> keys,
+    boolean isOutOfSpace,
+    List<Fact.StoreAlarm> alarms,
+    @Nullable HistoryOrigin origin) {
+  public static final ExternalState NONE = new ExternalState(null, Map.of(), false, List.of(), null);
+
+  /** The view after a fact; the same one if the fact does not concern it. */
+  public ExternalState next(Fact fact) {
+    return switch (fact) {
+      case Fact.MembersSetUp f -> new ExternalState(f, keys, isOutOfSpace, alarms, origin);
+      case Fact.KeysObserved f -> new ExternalState(setUp, f.values(), isOutOfSpace, alarms, origin);
+      case Fact.SpaceAlarm f -> new ExternalState(setUp, keys, f.raised(), alarms, origin);
+      case Fact.StoreAlarm f -> new ExternalState(setUp, keys, isOutOfSpace, alarmsAfter(f), origin);
+      case Fact.HistoryRestarted f ->
+          new ExternalState(setUp, keys, isOutOfSpace, alarms, f.origin());
+      default -> this;
+    };
+  }
+
+  private List<Fact.StoreAlarm> alarmsAfter(Fact.StoreAlarm change) {
+    List<Fact.StoreAlarm> next = new ArrayList<>(alarms);
+    next.remove(new Fact.StoreAlarm(change.type(), change.subject(), true));
+    if (change.raised()) {
+      next.add(change);
+    }
+    return List.copyOf(next);
+  }
+
+  public boolean has(StoreAlarmKind kind) {
+    return alarms.stream().anyMatch(alarm -> alarm.type() == kind);
+  }
+
+  /** Whether the store refuses all writes of the built-in client. */
+  public boolean refusesWrites() {
+    return isOutOfSpace || has(StoreAlarmKind.CORRUPT) || has(StoreAlarmKind.NO_CREDENTIALS);
+  }
+
+  public Optional<MemberSettings> settingsOf(NodeId node) {
+    return setUp == null
+        ? Optional.empty()
+        : setUp.nodes().stream().filter(each -> each.node().equals(node)).findFirst();
+  }
+}

@@ -1,0 +1,30 @@
+package io.lifeboat.console.application.state;
+
+import io.lifeboat.cluster.model.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data for the status bar.
+ *
+ * @param leader the leader of the highest term, or null
+ * @param leaderReady whether it has committed an entry of its term
+ * @param available running members that can reach each other
+ * @param margin how many more may fail; negative when the quorum is lost
+ * @param marginKnown whether {@code available} and {@code margin} are certain; a trainee does not
+ *     know them while no leader hears a majority
+ * @param downSinceMicros when the service became unavailable, or null
+ */
+public record ServiceState(
+    ServiceStatus status,
+    @Nullable NodeId leader,
+    long term,
+    boolean leaderReady,
+    int voters,
+    int available,
+    int quorum,
+    int margin,
+    boolean marginKnown,
+    @Nullable Long downSinceMicros) {
+  public static final ServiceState NONE =
+      new ServiceState(ServiceStatus.UNKNOWN, null, 0, false, 0, 0, 0, 0, true, null);
+}

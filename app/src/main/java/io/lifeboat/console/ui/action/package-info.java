@@ -1,5 +1,0 @@
-/** The cluster actions, each with a name, a preview and a reason when refused. */
-@NullMarked
-package io.lifeboat.console.ui.action;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The Class page, for the instructor and for trainees. */
-@NullMarked
-package io.lifeboat.console.ui.classroom;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Compares one scenario on several clusters, as a table and as small charts on one time axis. */
-@NullMarked
-package io.lifeboat.console.ui.comparison;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reusable controls, each with a separate skin. */
-@NullMarked
-package io.lifeboat.console.ui.control;
-
-import org.jspecify.annotations.NullMarked;

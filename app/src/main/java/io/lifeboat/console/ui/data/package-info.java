@@ -1,5 +1,0 @@
-/** The Data page, with its tabs for files, backups and checksums. */
-@NullMarked
-package io.lifeboat.console.ui.data;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** State shared by all views: the displayed moment, the selection and display options. */
-@NullMarked
-package io.lifeboat.console.ui.display;
-
-import org.jspecify.annotations.NullMarked;

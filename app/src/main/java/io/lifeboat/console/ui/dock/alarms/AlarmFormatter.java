@@ -1,0 +1,75 @@
+package io.lifeboat.console.ui.dock.alarms;
+
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.alarm.AlarmTransition.Reason;
+import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.kit.i18n.AlarmBoardMsg;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+
+/** Texts shared by the alarm banner and the alarm list. */
+final class AlarmFormatter {
+  private static final long MICROS_PER_SECOND = 1_000_000;
+  private static final long SECONDS_PER_MINUTE = 60;
+  private static final long MINUTES_PER_HOUR = 60;
+
+  private AlarmFormatter() {}
+
+  /** Formats a duration: in seconds up to a minute, in minutes up to an hour. */
+  static Text formatDuration(long micros) {
+    long seconds = Math.max(0, micros) / MICROS_PER_SECOND;
+    long minutes = seconds / SECONDS_PER_MINUTE;
+    if (minutes == 0) {
+      return Text.of(AlarmBoardMsg.SPAN_SECONDS, seconds);
+    }
+    if (minutes < MINUTES_PER_HOUR) {
+      return Text.of(AlarmBoardMsg.SPAN_MINUTES, minutes, seconds % SECONDS_PER_MINUTE);
+    }
+    return Text.of(
+        AlarmBoardMsg.SPAN_HOURS, minutes / MINUTES_PER_HOUR, minutes % MINUTES_PER_HOUR);
+  }
+
+  /** "raised 3 times, chattering", or nothing. */
+  static String describeRepeats(AlarmLine line, I18n i18n) {
+    if (line.chattering()) {
+      return i18n.text(AlarmBoardMsg.CHATTERING, line.raises());
+    }
+    return line.raises() > 1 ? i18n.text(AlarmBoardMsg.RAISED_TIMES, line.raises()) : "";
+  }
+
+  /** How many alarms a row includes and how often it was raised; empty for a single alarm. */
+  static String describeRow(AlarmLine line, I18n i18n) {
+    String repeats = describeRepeats(line, i18n);
+    if (line.consequences().isEmpty()) {
+      return repeats;
+    }
+    String includes = i18n.text(AlarmBoardMsg.INCLUDES, line.consequences().size());
+    return repeats.isEmpty() ? includes : includes + " · " + repeats;
+  }
+
+  /** The title of an alarm that is listed under another one, marked if it has cleared. */
+  static Text describeIncluded(AlarmLine line) {
+    return line.clearedMicros() == null
+        ? line.title()
+        : Text.of(AlarmBoardMsg.FOLLOWING_CLEARED, line.title());
+  }
+
+  static AlarmBoardMsg shelveLabel(ShelvingPeriod time) {
+    return switch (time) {
+      case FIVE_MINUTES -> AlarmBoardMsg.SHELVE_FIVE;
+      case A_QUARTER -> AlarmBoardMsg.SHELVE_QUARTER;
+      case AN_HOUR -> AlarmBoardMsg.SHELVE_HOUR;
+    };
+  }
+
+  static AlarmBoardMsg transitionLabel(Reason reason) {
+    return switch (reason) {
+      case RAISED -> AlarmBoardMsg.HAPPENED_RAISED;
+      case CLEARED -> AlarmBoardMsg.HAPPENED_CLEARED;
+      case ACKNOWLEDGED, DISMISSED -> AlarmBoardMsg.HAPPENED_ACKNOWLEDGED;
+      case SHELVED -> AlarmBoardMsg.HAPPENED_SHELVED;
+      case UNSHELVED -> AlarmBoardMsg.HAPPENED_UNSHELVED;
+      case SHELF_TIME_OVER -> AlarmBoardMsg.HAPPENED_SHELF_OVER;
+    };
+  }
+}

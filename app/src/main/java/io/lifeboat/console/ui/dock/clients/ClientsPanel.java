@@ -1,0 +1,81 @@
+package io.lifeboat.console.ui.dock.clients;
+
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.clients.ServiceFigures;
+import io.lifeboat.console.application.text.ClientsMsg;
+import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Figure;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.kit.theme.Themes;
+import javafx.css.PseudoClass;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/** The tab Clients: three figures next to the chart of the last five minutes. */
+public final class ClientsPanel extends HBox {
+  private static final long SPAN_MICROS = 300_000_000;
+  private static final long EVENTFUL_NANOS = 250_000_000;
+  private static final long CALM_NANOS = 950_000_000;
+
+  /** In a lower panel than this, in units of the text size, the figures are smaller. */
+  private static final double LOW_EMS = 13;
+
+  private static final PseudoClass LOW = PseudoClass.getPseudoClass("low");
+
+  private final I18n i18n;
+  private final Figure served = new Figure("clients-served");
+  private final Figure latency = new Figure("clients-latency");
+  private final Figure missed = new Figure("clients-missed");
+  private final ClientsChart chart;
+  private @Nullable ConsoleState shown;
+  private long shownNanos;
+  private boolean eventful;
+
+  public ClientsPanel(I18n i18n, Appearance look) {
+    this.i18n = i18n;
+    setId("clients");
+    chart = new ClientsChart("clients-chart", SPAN_MICROS, i18n, look);
+    VBox figures = Boxes.column("clients-figures", served, latency, missed);
+    setHgrow(chart, Priority.ALWAYS);
+    getChildren().addAll(figures, chart);
+    setMinSize(0, 0);
+    Runnable fit =
+        () -> pseudoClassStateChanged(LOW, getHeight() < LOW_EMS * Themes.textPx(look.textScale()));
+    heightProperty().subscribe(fit);
+    look.textScaleProperty().addListener((o, was, is) -> fit.run());
+    i18n.languageProperty().addListener((o, was, is) -> showFigures());
+  }
+
+  /** Whether events call for four updates a second instead of one. */
+  public void setFastRefresh(boolean next) {
+    eventful = next;
+  }
+
+  public void show(ConsoleState state, long nowNanos) {
+    boolean isDue = nowNanos - shownNanos >= (eventful ? EVENTFUL_NANOS : CALM_NANOS);
+    if (shown == null || (isDue && shown.lastSequence() != state.lastSequence())) {
+      shown = state;
+      shownNanos = nowNanos;
+      showFigures();
+      chart.show(state);
+    }
+  }
+
+  private void showFigures() {
+    ConsoleState state = shown;
+    if (state == null) {
+      return;
+    }
+    ServiceFigures now = ServiceFigures.of(state);
+    served.show(
+        ServiceFormatter.percent(now.servedPercent(), i18n), i18n.text(ClientsMsg.SERVED_NOW));
+    served.setTroubled(now.servedPercent() < 100);
+    latency.show(ServiceFormatter.latency(now.p99Ms(), i18n), i18n.text(ClientsMsg.LATENCY));
+    latency.setTroubled(now.p99Ms() >= ServiceFormatter.SLOW_MS);
+    missed.show(i18n.number((double) now.notServed(), 0), i18n.text(ClientsMsg.MISSED));
+    missed.setTroubled(now.notServed() > 0);
+  }
+}

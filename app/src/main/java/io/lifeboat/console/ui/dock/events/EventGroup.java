@@ -1,0 +1,96 @@
+package io.lifeboat.console.ui.dock.events;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.ClusterEvent.Category;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
+import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.MessageKey;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A cause and the events that follow it closely, which the event log folds into one row. */
+record EventGroup(List<ClusterEvent> events) {
+  private static final int LEAST_FOLDED = 4;
+  private static final long QUIET_MICROS = 3_000_000;
+  private static final long LONGEST_MICROS = 15_000_000;
+
+  /** Commands this close together come from one click, such as Heal all. */
+  private static final long SAME_CLICK_MICROS = 500_000;
+
+  private static final Set<Category> CAUSES =
+      Set.of(Category.PROCESS, Category.LINK, Category.STATE, Category.DETECTION);
+
+  /** Splits events at quiet periods, commands, notes and sleeps, and keeps their order. */
+  static List<EventGroup> of(List<ClusterEvent> all) {
+    List<EventGroup> groups = new ArrayList<>();
+    int from = 0;
+    for (int i = 1; i <= all.size(); i++) {
+      if (i == all.size() || startsGroup(all.get(from), all.get(i - 1), all.get(i))) {
+        groups.add(new EventGroup(all.subList(from, i)));
+        from = i;
+      }
+    }
+    return groups;
+  }
+
+  private static boolean startsGroup(ClusterEvent first, ClusterEvent previous, ClusterEvent next) {
+    long length = next.atMicros() - first.atMicros();
+    return next.atMicros() - previous.atMicros() > QUIET_MICROS
+        || length > LONGEST_MICROS
+        || standsAlone(next)
+        || standsAlone(previous)
+        || (next.title().key() == FactsMsg.COMMAND_REQUESTED
+            && (length > SAME_CLICK_MICROS || first.category() != Category.COMMAND));
+  }
+
+  private static boolean standsAlone(ClusterEvent event) {
+    return event.category() == Category.NOTE || event.pausedMs() >= Fact.MachinePaused.SLEEP_MS;
+  }
+
+  /** Identifies the group while it grows. */
+  long id() {
+    return events.getFirst().sequence();
+  }
+
+  boolean isFoldable() {
+    return events.size() >= LEAST_FOLDED;
+  }
+
+  /** The most severe weight, so that folding hides no abnormal mark. */
+  Severity weight() {
+    // Having no leader yet is not abnormal while a cluster starts.
+    boolean startup = events.getFirst().title().key() == FactsMsg.CLUSTER_STARTING;
+    return events.stream()
+        .filter(event -> !startup || CAUSES.contains(event.category()))
+        .map(ClusterEvent::weight)
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  /** The events that stand for the group: its cause, and its result if there is one. */
+  List<ClusterEvent> summary() {
+    ClusterEvent cause =
+        events.stream()
+            .filter(
+                event -> event.weight() == Severity.ABNORMAL && CAUSES.contains(event.category()))
+            .findFirst()
+            .orElse(events.getFirst());
+    return Stream.concat(
+            Stream.of(cause), events.reversed().stream().filter(EventGroup::isResult).limit(1))
+        .distinct()
+        .toList();
+  }
+
+  private static boolean isResult(ClusterEvent event) {
+    MessageKey key = event.title().key();
+    return key == FactsMsg.LEADER_ELECTED
+        || key == FactsMsg.LEADER_ELECTED_WITH
+        || key == FactsMsg.READ_RETURNED
+        || key == FactsMsg.READ_WITH_WARNING
+        || (event.category() == Category.DETECTION && event.weight() != Severity.NORMAL);
+  }
+}

@@ -1,0 +1,513 @@
+package io.lifeboat.console.ui.dock.events;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.ClusterEvent.Category;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.EnumNames;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.training.glossary.Term;
+import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Buttons;
+import io.lifeboat.console.ui.kit.control.Inputs;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.display.Clock;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.fx.FxThread;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableList;
+import javafx.css.PseudoClass;
+import javafx.geometry.Orientation;
+import javafx.geometry.VPos;
+import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.Label;
+import javafx.scene.control.ListCell;
+import javafx.scene.control.ListView;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.ScrollBar;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.SplitPane;
+import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.input.ScrollEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import org.controlsfx.control.textfield.TextFields;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
+
+/**
+ * The event log, newest last. It follows new events until the user scrolls back. A row opens its
+ * explanation.
+ */
+public final class EventLogView extends BorderPane {
+  private static final KeysByName<Category> CATEGORY_NAMES =
+      KeysByName.of(Category.class, UiMsg.class, "category-*");
+  private static final PseudoClass NESTED = PseudoClass.getPseudoClass("nested");
+  private static final PseudoClass HEADING = PseudoClass.getPseudoClass("heading");
+
+  private final Display display;
+  private final I18n i18n;
+  private final ObservableList<EventRow> rows = FXCollections.observableArrayList();
+  private final ListView<EventRow> list = new ListView<>(rows);
+  private final TextField filterField = TextFields.createClearableTextField();
+  private final ToggleButton onlySelected = new ToggleButton();
+  private final ToggleButton follow = new ToggleButton();
+  private final ToggleButton absolute = new ToggleButton();
+  private final Map<Category, CheckMenuItem> categories = new EnumMap<>(Category.class);
+  private final Label count = Labels.plain("muted");
+  private final SplitPane pane = new SplitPane();
+  private final ScrollPane detailPlace = new ScrollPane();
+  private final EventDetail detail;
+  private final IdentityHashMap<ClusterEvent, String> titles = new IdentityHashMap<>();
+  private ConsoleState state;
+  private @Nullable Long originMicros;
+  private @Nullable ClusterEvent last;
+  private final Set<Long> opened = new HashSet<>();
+  private List<ClusterEvent> matching = List.of();
+  private boolean replacingRows;
+
+  public EventLogView(Display display, I18n i18n) {
+    this.display = display;
+    this.i18n = i18n;
+    this.state = display.shown();
+    this.detail = new EventDetail(i18n, this::closeDetail);
+    setId("occurrences");
+    getStyleClass().add("occurrences");
+    buildList();
+    setTop(createToolbar());
+    detailPlace.setContent(detail);
+    detailPlace.setFitToWidth(true);
+    detailPlace.setMinWidth(240);
+    pane.getItems().add(list);
+    setCenter(pane);
+    i18n.languageProperty()
+        .addListener(
+            (o, was, is) -> {
+              titles.clear();
+              // Recreate the cells, because off-screen ones keep their old text.
+              list.setCellFactory(l -> new Cell());
+              showDetail();
+              update();
+            });
+    display.absoluteTimeProperty().addListener((o, was, is) -> list.refresh());
+    display
+        .selectedProperty()
+        .addListener(
+            (o, was, is) -> {
+              if (onlySelected.isSelected()) {
+                update();
+              }
+            });
+    setMinSize(280, 0);
+  }
+
+  private void buildList() {
+    list.setId("occurrence-list");
+    list.getStyleClass().add("dense");
+    list.setCellFactory(l -> new Cell());
+    list.setPlaceholder(Labels.line(i18n.bind(UiMsg.OCCURRENCES_EMPTY), "empty-words"));
+    list.getSelectionModel()
+        .selectedItemProperty()
+        .addListener(
+            (o, was, is) -> {
+              if (replacingRows) {
+                return;
+              }
+              showDetail();
+              if (is != null) {
+                follow.setSelected(false);
+              }
+            });
+    list.heightProperty().subscribe(this::update);
+    list.addEventFilter(ScrollEvent.SCROLL, e -> onScrolled(e.getDeltaY() > 0));
+    list.addEventFilter(MouseEvent.MOUSE_RELEASED, e -> onScrolled(false));
+    list.addEventHandler(
+        KeyEvent.KEY_PRESSED,
+        e -> {
+          if (e.getCode() == KeyCode.ENTER
+              && list.getSelectionModel().getSelectedItem() instanceof EventRow.Heading heading) {
+            toggleGroup(heading);
+            e.consume();
+          } else if (e.getCode() == KeyCode.PAGE_UP || e.getCode() == KeyCode.HOME) {
+            follow.setSelected(false);
+          }
+        });
+  }
+
+  /** Scrolling back stops following. Returning to the end does not resume it. */
+  private void onScrolled(boolean up) {
+    if (up) {
+      follow.setSelected(false);
+    } else {
+      FxThread.later(
+          () -> {
+            if (!isAtEnd()) {
+              follow.setSelected(false);
+            } else if (list.getSelectionModel().isEmpty()) {
+              follow.setSelected(true);
+            }
+          });
+    }
+  }
+
+  private boolean isAtEnd() {
+    for (var node : list.lookupAll(".scroll-bar")) {
+      if (node instanceof ScrollBar bar
+          && bar.getOrientation() == Orientation.VERTICAL
+          && bar.isVisible()) {
+        return bar.getValue() >= bar.getMax() - 0.02;
+      }
+    }
+    return true;
+  }
+
+  private Region createToolbar() {
+    filterField.setId("occurrence-filter");
+    Inputs.setPrompt(filterField, i18n.bind(UiMsg.FILTER_PROMPT));
+    filterField.setPrefColumnCount(8);
+    filterField.textProperty().addListener((o, was, is) -> update());
+    MenuButton toggles =
+        Buttons.withText(new MenuButton(), "event-categories", i18n.bind(UiMsg.EVENT_CATEGORIES));
+    toggles.getStyleClass().add("small");
+    for (Category category : Category.values()) {
+      CheckMenuItem item = new CheckMenuItem();
+      item.setId("category-" + category);
+      item.setSelected(true);
+      item.textProperty().bind(i18n.bind(CATEGORY_NAMES.key(category)));
+      item.selectedProperty().addListener((o, was, is) -> update());
+      categories.put(category, item);
+      toggles.getItems().add(item);
+    }
+    Buttons.withIcon(
+        onlySelected,
+        "only-selected",
+        MaterialDesignT.TARGET,
+        i18n.bind(UiMsg.FILTER_SELECTED_NODE),
+        "small",
+        "icon-toggle");
+    onlySelected.selectedProperty().addListener((o, was, is) -> update());
+    Buttons.withIcon(
+        follow,
+        "follow",
+        MaterialDesignA.ARROW_COLLAPSE_DOWN,
+        i18n.bind(UiMsg.FOLLOW),
+        "small",
+        "icon-toggle");
+    follow.setSelected(true);
+    follow
+        .selectedProperty()
+        .addListener(
+            (o, was, is) -> {
+              if (is) {
+                list.getSelectionModel().clearSelection();
+                scrollToEnd();
+              }
+            });
+    Buttons.withIcon(
+        absolute,
+        "absolute-time",
+        MaterialDesignC.CLOCK_OUTLINE,
+        i18n.bind(UiMsg.ABSOLUTE_TIME),
+        "small",
+        "icon-toggle");
+    absolute.selectedProperty().bindBidirectional(display.absoluteTimeProperty());
+    count.setId("occurrence-count");
+    FlowPane flow = new FlowPane(8, 6);
+    flow.getStyleClass().add("occurrence-bar");
+    flow.setRowValignment(VPos.CENTER);
+    flow.getChildren().addAll(filterField, toggles, onlySelected, absolute, follow, count);
+    return flow;
+  }
+
+  /** Sets the handler that looks up a term. */
+  public void setOnGlossaryLookup(Consumer<Term> open) {
+    detail.setOnTerm(open);
+  }
+
+  /** Focuses the filter. */
+  public void focusFilter() {
+    filterField.requestFocus();
+    filterField.selectAll();
+  }
+
+  /** Opens the next or previous visible event. */
+  public void step(int by) {
+    if (matching.isEmpty()) {
+      return;
+    }
+    int next =
+        switch (list.getSelectionModel().getSelectedItem()) {
+          case null -> matching.size() - 1;
+          case EventRow.Single single -> matching.indexOf(single.event()) + by;
+          case EventRow.Heading heading ->
+              matching.indexOf(heading.group().events().getFirst()) + Math.min(0, by);
+        };
+    select(matching.get(Math.clamp(next, 0, matching.size() - 1)));
+  }
+
+  private void select(ClusterEvent event) {
+    follow.setSelected(false);
+    showRows(new EventRow.Single(event, false));
+    list.scrollTo(Math.max(0, list.getSelectionModel().getSelectedIndex() - 2));
+  }
+
+  private void toggleGroup(EventRow.Heading heading) {
+    if (!opened.remove(heading.group().id())) {
+      opened.add(heading.group().id());
+    }
+    follow.setSelected(false);
+    showRows(heading);
+    list.scrollTo(list.getSelectionModel().getSelectedIndex());
+  }
+
+  /**
+   * Opens the event with this sequence number, ignoring any filter. Returns false if it is no
+   * longer retained.
+   */
+  public boolean open(long sequence) {
+    if (matching.stream().noneMatch(event -> event.sequence() == sequence)) {
+      showAll();
+    }
+    Optional<ClusterEvent> found =
+        matching.stream().filter(event -> event.sequence() == sequence).findFirst();
+    found.ifPresent(this::select);
+    return found.isPresent();
+  }
+
+  public void focusList() {
+    list.requestFocus();
+  }
+
+  /** The sequence number of the event whose explanation is open, or null. */
+  public @Nullable Long openEventSequence() {
+    ClusterEvent open = selectedEvent();
+    return open == null ? null : open.sequence();
+  }
+
+  private void showAll() {
+    filterField.clear();
+    onlySelected.setSelected(false);
+    categories.values().forEach(button -> button.setSelected(true));
+    update();
+  }
+
+  /** Closes the explanation; false when none was open. */
+  public boolean closeDetail() {
+    boolean open = !list.getSelectionModel().isEmpty();
+    list.getSelectionModel().clearSelection();
+    return open;
+  }
+
+  public void show(ConsoleState next) {
+    state = next;
+    if (!Objects.equals(newest(next), last)) {
+      update();
+    }
+  }
+
+  private static @Nullable ClusterEvent newest(ConsoleState state) {
+    return state.events().isEmpty() ? null : state.events().getLast();
+  }
+
+  private EventFilter filter() {
+    EnumSet<Category> on = EnumSet.noneOf(Category.class);
+    categories.forEach(
+        (category, button) -> {
+          if (button.isSelected()) {
+            on.add(category);
+          }
+        });
+    NodeId node = onlySelected.isSelected() ? display.selected() : null;
+    return new EventFilter(filterField.getText(), on, node);
+  }
+
+  private void update() {
+    List<ClusterEvent> all = state.events();
+    last = newest(state);
+    Long origin = Clock.lastFaultMicros(state);
+    boolean originMoved = !Objects.equals(origin, originMicros);
+    originMicros = origin;
+    matching = filter().apply(all, this::title);
+    showRows(list.getSelectionModel().getSelectedItem());
+    if (originMoved) {
+      list.refresh();
+    }
+    if (titles.size() > all.size() * 2 + 100) {
+      titles.clear();
+    }
+    showCount(all.size());
+    if (follow.isSelected()) {
+      scrollToEnd();
+    }
+  }
+
+  /** Rebuilds the rows and selects this one. The results of a filter are not folded. */
+  private void showRows(@Nullable EventRow selected) {
+    ClusterEvent before = selectedEvent();
+    List<EventRow> next =
+        filter().equals(EventFilter.ALL) ? foldedRows(selected) : EventRow.flatRows(matching);
+    int same = 0;
+    while (same < Math.min(rows.size(), next.size()) && rows.get(same).equals(next.get(same))) {
+      same++;
+    }
+    replacingRows = true;
+    try {
+      if (same < rows.size()) {
+        rows.remove(same, rows.size());
+      }
+      if (same < next.size()) {
+        rows.addAll(next.subList(same, next.size()));
+      }
+      list.getSelectionModel().clearSelection();
+      next.stream()
+          .filter(row -> row.isSameAs(selected))
+          .findFirst()
+          .ifPresent(list.getSelectionModel()::select);
+    } finally {
+      replacingRows = false;
+    }
+    if (!Objects.equals(before, selectedEvent())) {
+      showDetail();
+    }
+  }
+
+  private List<EventRow> foldedRows(@Nullable EventRow selected) {
+    List<EventGroup> groups = EventGroup.of(matching);
+    if (selected instanceof EventRow.Single single) {
+      groups.stream()
+          .filter(group -> group.events().contains(single.event()))
+          .forEach(group -> opened.add(group.id()));
+    }
+    return EventRow.foldedRows(groups, opened);
+  }
+
+  private @Nullable ClusterEvent selectedEvent() {
+    return list.getSelectionModel().getSelectedItem() instanceof EventRow.Single single
+        ? single.event()
+        : null;
+  }
+
+  private void showCount(int all) {
+    count.setText(
+        state.droppedEventCount() == 0
+            ? i18n.text(UiMsg.OCCURRENCES_COUNT, matching.size(), all)
+            : i18n.text(
+                UiMsg.OCCURRENCES_COUNT_DROPPED, matching.size(), all, state.droppedEventCount()));
+  }
+
+  private void scrollToEnd() {
+    // With the index of the last row, JavaFX sometimes stops one row short of it.
+    list.scrollTo(rows.size());
+  }
+
+  private String title(ClusterEvent occurrence) {
+    return titles.computeIfAbsent(occurrence, o -> i18n.text(o.title()));
+  }
+
+  private String formatTime(ClusterEvent occurrence) {
+    Long origin = display.absoluteTimeProperty().get() ? null : originMicros;
+    return Clock.format(occurrence.atMicros(), origin, i18n);
+  }
+
+  private void showDetail() {
+    ClusterEvent open = selectedEvent();
+    if (open == null) {
+      pane.getItems().remove(detailPlace);
+    } else if (!pane.getItems().contains(detailPlace)) {
+      pane.getItems().add(detailPlace);
+      pane.setDividerPositions(0.55);
+    }
+    display.momentProperty().set(open == null ? null : (Long) open.atMicros());
+    detail.show(open, state);
+  }
+
+  /** One row: time, severity, kind and title. */
+  private final class Cell extends ListCell<EventRow> {
+    private final Label time = Labels.plain("cell-time");
+    private final Label weight = Labels.plain("cell-weight");
+    private final Label category = Labels.plain("cell-category");
+    private final Label title = Labels.plain("cell-title");
+    private final HBox box = Boxes.centredRow(8, time, weight, category, title);
+
+    Cell() {
+      title.setMinWidth(0);
+      HBox.setHgrow(title, Priority.ALWAYS);
+      setPrefWidth(0);
+      setOnMouseClicked(
+          e -> {
+            if (e.getButton() == MouseButton.PRIMARY
+                && getItem() instanceof EventRow.Heading heading) {
+              toggleGroup(heading);
+            }
+          });
+    }
+
+    @Override
+    protected void updateItem(@Nullable EventRow item, boolean empty) {
+      super.updateItem(item, empty);
+      if (item == null || empty) {
+        setGraphic(null);
+        setAccessibleText(null);
+        return;
+      }
+      title.pseudoClassStateChanged(
+          NESTED, item instanceof EventRow.Single single && single.nested());
+      category.pseudoClassStateChanged(HEADING, item instanceof EventRow.Heading);
+      switch (item) {
+        case EventRow.Single(var event, _) ->
+            fill(
+                event,
+                event.weight(),
+                i18n.text(CATEGORY_NAMES.key(event.category())),
+                title(event));
+        case EventRow.Heading(var group, var open) ->
+            fill(
+                group.events().getFirst(),
+                group.weight(),
+                i18n.text(open ? UiMsg.EVENTS_OPEN : UiMsg.EVENTS_FOLDED, group.events().size()),
+                group.summary().stream()
+                    .map(EventLogView.this::title)
+                    .collect(Collectors.joining(" ")));
+      }
+    }
+
+    private void fill(
+        ClusterEvent first, ClusterEvent.Severity severity, String kind, String words) {
+      time.setText(formatTime(first));
+      weight.setText(
+          switch (severity) {
+            case NORMAL -> "";
+            case NOTICE -> "◆";
+            case ABNORMAL -> "▲";
+          });
+      weight.getStyleClass().setAll("cell-weight", EnumNames.kebabCase(severity));
+      category.setText(kind);
+      title.setText(words);
+      setAccessibleText(time.getText() + " " + category.getText() + " " + title.getText());
+      setGraphic(box);
+    }
+  }
+}

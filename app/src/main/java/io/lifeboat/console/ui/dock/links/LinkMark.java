@@ -1,0 +1,90 @@
+package io.lifeboat.console.ui.dock.links;
+
+import io.lifeboat.cluster.model.LinkDisturbance;
+import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.console.application.state.LinkState;
+import io.lifeboat.console.application.text.NemesisMsg;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** A fault in one direction of a link. Each has a letter, so colour is never the only cue. */
+public enum LinkMark {
+  CUT("×", NemesisMsg.MARK_CUT),
+  HELD("H", NemesisMsg.MARK_HELD),
+  LOSSY("L", NemesisMsg.MARK_LOSSY),
+  DELAYED("D", NemesisMsg.MARK_DELAYED),
+  SLOW("S", NemesisMsg.MARK_SLOW),
+  DUPLICATED("2", NemesisMsg.MARK_DUPLICATED),
+  REORDERED("R", NemesisMsg.MARK_REORDERED);
+
+  private final String letter;
+  private final NemesisMsg message;
+
+  LinkMark(String letter, NemesisMsg message) {
+    this.letter = letter;
+    this.message = message;
+  }
+
+  public String letter() {
+    return letter;
+  }
+
+  /** The label in the legend. */
+  public NemesisMsg message() {
+    return message;
+  }
+
+  /** Whether messages are lost or held. */
+  public boolean isSevere() {
+    return this == CUT || this == HELD || this == LOSSY;
+  }
+
+  public String styleClass() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** "DL": the letters of several, most severe first. */
+  public static String letters(Set<LinkMark> marks) {
+    return marks.stream().sorted().map(LinkMark::letter).collect(Collectors.joining());
+  }
+
+  /** All marks of a link; empty if it is healthy. */
+  public static Set<LinkMark> of(LinkState link) {
+    EnumSet<LinkMark> marks = EnumSet.noneOf(LinkMark.class);
+    if (link.cut()) {
+      marks.add(CUT);
+    }
+    for (LinkDisturbance disturbance : link.disturbances()) {
+      if (disturbance.hold()) {
+        marks.add(HELD);
+      }
+      addMarks(marks, disturbance.effect());
+    }
+    return Collections.unmodifiableSet(marks);
+  }
+
+  private static void addMarks(Set<LinkMark> marks, LinkEffect effect) {
+    if (effect.cut()) {
+      // A cut that affects only some message kinds leaves the link up but loses those messages.
+      marks.add(LOSSY);
+    }
+    if (effect.delayMs() > 0 || effect.jitterMs() > 0) {
+      marks.add(DELAYED);
+    }
+    if (effect.lossPercent() > 0) {
+      marks.add(LOSSY);
+    }
+    if (effect.duplicatePercent() > 0) {
+      marks.add(DUPLICATED);
+    }
+    if (effect.reorderPercent() > 0) {
+      marks.add(REORDERED);
+    }
+    if (effect.bytesPerSecond() > 0) {
+      marks.add(SLOW);
+    }
+  }
+}

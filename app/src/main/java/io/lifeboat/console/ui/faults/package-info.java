@@ -1,5 +1,0 @@
-/** Views for injecting faults and listing the active ones. */
-@NullMarked
-package io.lifeboat.console.ui.faults;
-
-import org.jspecify.annotations.NullMarked;

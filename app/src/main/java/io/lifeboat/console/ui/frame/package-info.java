@@ -1,5 +1,0 @@
-/** The window's frame: the rail, the places of panels, and the footer. */
-@NullMarked
-package io.lifeboat.console.ui.frame;
-
-import org.jspecify.annotations.NullMarked;

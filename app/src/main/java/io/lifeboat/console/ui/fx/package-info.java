@@ -1,5 +1,0 @@
-/** Access to the JavaFX thread, and its watchdog. */
-@NullMarked
-package io.lifeboat.console.ui.fx;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A gallery of all controls in all their states, for work on the controls or the style sheets. */
-@NullMarked
-package io.lifeboat.console.ui.gallery;
-
-import org.jspecify.annotations.NullMarked;

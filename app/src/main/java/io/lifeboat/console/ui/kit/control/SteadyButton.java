@@ -1,0 +1,59 @@
+package io.lifeboat.console.ui.kit.control;
+
+import javafx.scene.layout.StackPane;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A place for one action that depends on the cluster's state. While the pointer is on it, the
+ * button keeps its verb and its target: an action that no longer applies is only disabled.
+ */
+public final class SteadyButton extends StackPane {
+  private final ActionButton button = new ActionButton("", this::run);
+  private @Nullable Offer shown;
+  private @Nullable Offer wanted;
+
+  /**
+   * An action.
+   *
+   * @param identity equal for the same verb and target
+   * @param line what it does, or why it cannot be done
+   */
+  public record Offer(
+      String id, Object identity, String name, String line, boolean possible, Runnable run) {}
+
+  public SteadyButton() {
+    getChildren().add(button);
+    button.setVisible(false);
+    hoverProperty().subscribe(this::update);
+  }
+
+  /** Offers this action as soon as that is safe; null for none. */
+  public void offer(@Nullable Offer next) {
+    wanted = next;
+    update();
+  }
+
+  private void update() {
+    Offer before = shown;
+    Offer next = wanted;
+    if (before != null && (next == null || !next.identity.equals(before.identity))) {
+      // Disabling also takes the focus away, so that Enter cannot trigger the next action.
+      button.show(before.name, before.line, false);
+      if (isHover()) {
+        return;
+      }
+    }
+    shown = next;
+    button.setVisible(next != null);
+    if (next != null) {
+      button.button().setId(next.id);
+      button.show(next.name, next.line, next.possible);
+    }
+  }
+
+  private void run() {
+    if (shown != null) {
+      shown.run.run();
+    }
+  }
+}

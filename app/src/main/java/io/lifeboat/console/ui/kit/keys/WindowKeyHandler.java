@@ -1,0 +1,145 @@
+package io.lifeboat.console.ui.kit.keys;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.ui.kit.control.Keystrokes;
+import io.lifeboat.console.ui.kit.display.Display;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import org.fxmisc.richtext.GenericStyledArea;
+
+/** Routes key presses according to the focus. */
+public final class WindowKeyHandler {
+  private final Display display;
+  private final BooleanSupplier isPaletteOpen;
+  private final Predicate<Node> enter;
+  private final Consumer<ShellCommand> run;
+  private final Consumer<Command> fault;
+  private final Runnable back;
+  private final Predicate<KeyEvent> stageKeys;
+
+  /**
+   * Creates a router that listens to no scene yet.
+   *
+   * @param enter receives Enter before the focused control and returns whether it consumed the key
+   * @param run runs a window command
+   * @param fault receives a single-key action on the selected node
+   * @param back goes back a step
+   * @param stageKeys receives keys first and returns whether it consumed them
+   */
+  public WindowKeyHandler(
+      Display display,
+      BooleanSupplier isPaletteOpen,
+      Predicate<Node> enter,
+      Consumer<ShellCommand> run,
+      Consumer<Command> fault,
+      Runnable back,
+      Predicate<KeyEvent> stageKeys) {
+    this.display = display;
+    this.isPaletteOpen = isPaletteOpen;
+    this.enter = enter;
+    this.run = run;
+    this.fault = fault;
+    this.back = back;
+    this.stageKeys = stageKeys;
+  }
+
+  /** Listens to the window, or to a panel in a separate window. */
+  public void listenTo(Scene scene) {
+    scene.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
+    scene.addEventFilter(KeyEvent.KEY_TYPED, this::onKeyTyped);
+  }
+
+  private void onKeyPressed(KeyEvent e) {
+    Scene scene = (Scene) e.getSource();
+    if (isPaletteOpen.getAsBoolean()) {
+      return;
+    }
+    for (ShellCommand command : ShellCommand.values()) {
+      if (command.matches(e)) {
+        run.accept(command);
+        e.consume();
+        return;
+      }
+    }
+    if (e.getCode() == KeyCode.ENTER && !isTyping(scene) && enter.test(scene.getFocusOwner())) {
+      e.consume();
+    } else if (Keystrokes.isShortcut(e) && handleTextSizeKey(e)) {
+      e.consume();
+    } else if (!isTyping(scene) && stageKeys.test(e)) {
+      e.consume();
+    } else if (e.getCode() == KeyCode.ESCAPE) {
+      back.run();
+    } else if (e.getCode() == KeyCode.SPACE && consumesSpaceKey(scene.getFocusOwner())) {
+      return;
+    } else if (e.getCode() == KeyCode.SPACE && !isTyping(scene)) {
+      run.accept(ShellCommand.FREEZE);
+      e.consume();
+    }
+  }
+
+  private boolean handleTextSizeKey(KeyEvent e) {
+    switch (Keystrokes.normalisedCode(e)) {
+      case PLUS -> run.accept(ShellCommand.LARGER);
+      case MINUS -> run.accept(ShellCommand.SMALLER);
+      case DIGIT0, NUMPAD0 -> run.accept(ShellCommand.NORMAL_SIZE);
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void onKeyTyped(KeyEvent e) {
+    if (isPaletteOpen.getAsBoolean()
+        || isTyping((Scene) e.getSource())
+        || !Keystrokes.isSingleKey(e)) {
+      return;
+    }
+    String character = e.getCharacter();
+    if (character.equals(" ")) {
+      return;
+    }
+    if (stageKeys.test(e)) {
+      e.consume();
+      return;
+    }
+    ConsoleState state = display.latest();
+    Optional<NodeId> node = KeyMap.node(character, state);
+    Optional<ShellCommand> command = KeyMap.command(character);
+    Optional<Command> wanted =
+        KeyMap.fault(character, state, display.selected(), display.faultDurationMsProperty().get());
+    if (node.isPresent()) {
+      display.pick(node.get());
+    } else if (command.isPresent()) {
+      run.accept(command.get());
+    } else if (wanted.isPresent()) {
+      fault.accept(wanted.get());
+    } else {
+      return;
+    }
+    e.consume();
+  }
+
+  /** Whether a text field has the focus. */
+  public static boolean isTyping(Scene scene) {
+    return scene.getFocusOwner() instanceof TextInputControl
+        || scene.getFocusOwner() instanceof GenericStyledArea<?, ?, ?>;
+  }
+
+  private static boolean consumesSpaceKey(Node focused) {
+    return focused instanceof ButtonBase
+        || focused instanceof ChoiceBox<?>
+        || focused instanceof org.controlsfx.control.ToggleSwitch;
+  }
+}

@@ -1,0 +1,83 @@
+package io.lifeboat.console.ui.kit.search;
+
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Compares a query with a name, in any case and spacing. */
+final class FuzzyMatcher {
+  /** How a name matches, the best first. */
+  enum Match {
+    EXACT,
+    /** The name starts with the query. */
+    START,
+    /** The query starts at a later word. */
+    PHRASE,
+    /** Each word of the query starts a word of the name. */
+    WORDS,
+    /** The letters of the query occur in order. */
+    LETTERS,
+    NONE;
+
+    boolean isByWords() {
+      return compareTo(WORDS) <= 0;
+    }
+  }
+
+  private FuzzyMatcher() {}
+
+  static Match match(String typed, String name) {
+    String wanted = normalize(typed);
+    String text = normalize(name);
+    if (text.equals(wanted)) {
+      return Match.EXACT;
+    }
+    if (text.startsWith(wanted)) {
+      return Match.START;
+    }
+    if (startsWord(wanted, text)) {
+      return Match.PHRASE;
+    }
+    if (Stream.of(wanted.split(" ")).allMatch(word -> startsWord(word, text))) {
+      return Match.WORDS;
+    }
+    return scoreLetters(typed, name) < 0 ? Match.NONE : Match.LETTERS;
+  }
+
+  /** Users do not type the ellipsis of "Custom…". */
+  private static String normalize(String text) {
+    return text.replace("…", "").strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
+  }
+
+  /** Chinese has no spaces, so a word may start at any character. */
+  private static boolean startsWord(String wanted, String text) {
+    for (int at = text.indexOf(wanted); at >= 0; at = text.indexOf(wanted, at + 1)) {
+      if (at == 0
+          || !Character.isLetterOrDigit(text.charAt(at - 1))
+          || Character.isIdeographic(text.charAt(at - 1))
+          || Character.isIdeographic(text.charAt(at))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Higher for runs of letters and for initials; negative when a letter is missing. */
+  static int scoreLetters(String typed, String name) {
+    String wanted = normalize(typed).replace(" ", "");
+    String text = normalize(name);
+    int score = 0;
+    int at = 0;
+    int run = 0;
+    for (int i = 0; i < wanted.length(); i++) {
+      int found = text.indexOf(wanted.charAt(i), at);
+      if (found < 0) {
+        return -1;
+      }
+      run = found == at && i > 0 ? run + 1 : 0;
+      boolean wordStart = found == 0 || text.charAt(found - 1) == ' ';
+      score += 1 + run * 3 + (wordStart ? 5 : 0);
+      at = found + 1;
+    }
+    return score;
+  }
+}

@@ -1,5 +1,0 @@
-/** Views of the links' traffic, faults and held messages. */
-@NullMarked
-package io.lifeboat.console.ui.links;
-
-import org.jspecify.annotations.NullMarked;

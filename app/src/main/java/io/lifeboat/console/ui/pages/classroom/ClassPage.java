@@ -1,0 +1,61 @@
+package io.lifeboat.console.ui.pages.classroom;
+
+import io.lifeboat.console.application.classroom.InstructorClassController;
+import io.lifeboat.console.application.classroom.TraineeClassController;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.ui.kit.control.LiveScrollPane;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.files.FilePicker;
+import java.util.function.Supplier;
+import javafx.scene.Node;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.StackPane;
+import org.jspecify.annotations.Nullable;
+
+/** The Class page: how to open or join a class, or the class that this console teaches. */
+public final class ClassPage extends StackPane {
+  private final InstructorClassController teaching;
+  private final ClassStartView start;
+  private final Supplier<ClassRosterView> newRoster;
+  private final ScrollPane rosterPlace = new LiveScrollPane();
+
+  private @Nullable ClassRosterView roster;
+
+  public ClassPage(
+      InstructorClassController teaching,
+      TraineeClassController attending,
+      DrillController drills,
+      FilePicker files,
+      I18n i18n) {
+    this.teaching = teaching;
+    setId("class-page");
+    setMinSize(280, 150);
+    start = new ClassStartView(teaching, attending, drills, i18n);
+    newRoster = () -> new ClassRosterView(teaching, drills, files, i18n);
+    rosterPlace.getStyleClass().add("on-ground");
+    rosterPlace.setFitToWidth(true);
+    rosterPlace.setFitToHeight(true);
+    rosterPlace.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    show();
+  }
+
+  /** Updates the page several times a second while it is visible. */
+  public void show() {
+    teaching.refresh();
+    InstructorClassController.Shown shown = teaching.shown();
+    Node view = shown == null ? start : rosterPlace;
+    if (!getChildren().contains(view)) {
+      getChildren().setAll(view);
+    }
+    if (shown == null) {
+      roster = null;
+      start.show();
+      return;
+    }
+    if (roster == null) {
+      roster = newRoster.get();
+      rosterPlace.setContent(roster);
+    }
+    roster.show(shown);
+  }
+}

@@ -1,0 +1,106 @@
+package io.lifeboat.console.ui.pages.cluster;
+
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.RequestRates;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.FillBar;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+
+/** The client's queue and refusals on the ring, and the switches that are on. */
+final class ClientGauge {
+  private final I18n i18n;
+  private final FillBar bar = new FillBar();
+  private final Label waiting = Labels.plain();
+  private final Label lost = Labels.plain("client-lost");
+  private final VBox gauge = Boxes.column("client-gauge", bar, waiting, lost);
+  private final VBox chips = new VBox();
+  private List<Object> drawnChips = List.of();
+
+  ClientGauge(I18n i18n) {
+    this.i18n = i18n;
+    gauge.setMouseTransparent(true);
+    gauge.setVisible(false);
+    // The votes must move when the gauge appears.
+    gauge.managedProperty().bind(gauge.visibleProperty());
+    waiting.setId("client-waiting");
+    lost.setId("client-lost");
+    chips.setId("ring-switches");
+    chips.setMouseTransparent(true);
+  }
+
+  List<Node> nodes() {
+    return List.of(gauge, chips);
+  }
+
+  void show(ConsoleState state) {
+    TrafficSummary traffic =
+        state.run().isStarting() ? null : TrafficSummary.of(state).orElse(null);
+    RequestRates total = traffic == null ? RequestRates.NONE : traffic.total();
+    long refused = Math.round(total.refused());
+    long timedOut = Math.round(total.timedOut());
+    // What is normal says nothing, and an election needs the middle of the ring for its votes.
+    boolean isElecting = state.service().leader() == null && state.service().margin() >= 0;
+    gauge.setVisible(
+        traffic != null && !isElecting && (refused + timedOut > 0 || traffic.queueShare() > 0.25));
+    if (traffic != null && gauge.isVisible()) {
+      bar.show(traffic.queueShare());
+      Labels.setTroubled(bar, traffic.isCongested());
+      waiting.setText(i18n.text(DegradationPanelMsg.RING_WAITING, traffic.waiting()));
+      List<String> lines = new ArrayList<>();
+      if (refused > 0) {
+        lines.add(i18n.text(DegradationPanelMsg.RING_REFUSED, refused));
+      }
+      if (timedOut > 0) {
+        lines.add(i18n.text(DegradationPanelMsg.RING_TIMED_OUT, timedOut));
+      }
+      Labels.showOrHide(lost, String.join("\n", lines));
+    }
+    showChips(state.run().isStarting() ? DegradationState.NONE : state.degradation());
+  }
+
+  private void showChips(DegradationState view) {
+    List<Object> wanted = List.of(view.switches(), i18n.language());
+    if (wanted.equals(drawnChips)) {
+      return;
+    }
+    drawnChips = wanted;
+    chips.getChildren().clear();
+    for (DegradeSwitch name : DegradeSwitch.values()) {
+      view.switchOf(name)
+          .filter(DegradationState.SwitchState::isTurnedOn)
+          .ifPresent(
+              on -> {
+                Label chip = Labels.plain("switch-chip", on.isForced() ? "by-hand" : "automatic");
+                chip.setId("ring-" + DegradationFormatter.of(name).key().key());
+                chip.setText(i18n.text(DegradationFormatter.chipLabel(name, on.isForced())));
+                chips.getChildren().add(chip);
+              });
+    }
+  }
+
+  /**
+   * Puts the gauge below the client, and the chips into the corner below this height.
+   *
+   * @return the places of those that are shown
+   */
+  List<Bounds> place(Bounds client, double top) {
+    gauge.autosize();
+    gauge.relocate(
+        Math.rint(client.getCenterX() - gauge.getWidth() / 2), Math.rint(client.getMaxY() + 2));
+    chips.autosize();
+    chips.relocate(12, top);
+    return nodes().stream().filter(Node::isVisible).map(Node::getBoundsInParent).toList();
+  }
+}

@@ -1,0 +1,113 @@
+package io.lifeboat.console.ui.pages.cluster;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.ReplicaChecksum;
+import io.lifeboat.console.application.state.DeploymentRows;
+import io.lifeboat.console.application.state.narration.NodeFormatter;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.kit.control.Mark;
+import io.lifeboat.console.ui.kit.control.Mark.Badge;
+import io.lifeboat.console.ui.kit.i18n.PictureMsg;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node on the ring.
+ *
+ * @param note what is wrong with it; null when nothing is
+ * @param details its role, its levels and its digest, for the tooltip and for screen readers
+ */
+record NodeCardModel(NodeId node, Mark mark, @Nullable Text note, List<Text> details) {
+
+  /** Nodes report at different moments, so a smaller lag than this says nothing. */
+  private static final double LAG_SECONDS = 1.5;
+
+  private static final int LEAST_LAG = 20;
+
+  static NodeCardModel of(ConsoleState state, ObservedNode node, PartitionSides sides) {
+    int members = state.members().voters().size();
+    long behind = entriesBehind(state, node);
+    Badge badge = badge(state, node, behind);
+    Mark mark = Mark.of(node, members == 0 ? state.nodes().size() : members).with(badge);
+    List<Text> notes = new ArrayList<>();
+    if (isUnusual(node)) {
+      notes.add(
+          node.canParticipate() && !node.staleLeader() && node.role() != Role.LEADER
+              ? NodeFormatter.role(node.role())
+              : NodeFormatter.role(node));
+    }
+    switch (badge) {
+      case NONE -> {}
+      case BEHIND -> notes.add(Text.of(PictureMsg.BEHIND, behind));
+      case NO_ANSWER -> notes.add(Text.of(PictureMsg.NO_ANSWER));
+      case UNNOTICED -> notes.add(Text.of(PictureMsg.DAMAGED_UNNOTICED));
+      case DIFFERS -> notes.add(Text.of(PictureMsg.DIFFERS));
+      case DAMAGED -> notes.add(Text.of(PictureMsg.DAMAGED));
+    }
+    return new NodeCardModel(
+        node.node(),
+        sides.isCutOffFromQuorum(node.node()) ? mark.withoutQuorum() : mark,
+        notes.stream().reduce((a, b) -> Text.of(PictureMsg.AND, a, b)).orElse(null),
+        details(state, node));
+  }
+
+  /** Whether it is anything but a follower or a ready leader. */
+  private static boolean isUnusual(ObservedNode node) {
+    return node.status() != NodeStatus.RUNNING
+        || node.staleLeader()
+        || (node.role() == Role.LEADER ? !node.ready() : node.role() != Role.FOLLOWER);
+  }
+
+  private static Badge badge(ConsoleState state, ObservedNode node, long behind) {
+    NodeId id = node.node();
+    if (node.status() == NodeStatus.REMOVED) {
+      return Badge.NONE;
+    }
+    if (state.detection().filesOf(id).isDamaged()) {
+      return Badge.DAMAGED;
+    }
+    ReplicaChecksum.Standing standing = ReplicaChecksum.of(state, node).standing();
+    if (state.detection().isDamaged(id)
+        || standing == ReplicaChecksum.Standing.DIFFERS
+        || standing == ReplicaChecksum.Standing.DISPUTED) {
+      return Badge.DIFFERS;
+    }
+    if (state.ledger().damage().stream().anyMatch(damage -> damage.node().equals(id))) {
+      return Badge.UNNOTICED;
+    }
+    if (node.unreachable() && node.canParticipate()) {
+      return Badge.NO_ANSWER;
+    }
+    return behind > 0 ? Badge.BEHIND : Badge.NONE;
+  }
+
+  /** How many committed entries a running node lacks; 0 when that is within the usual. */
+  private static long entriesBehind(ConsoleState state, ObservedNode node) {
+    long newest =
+        state.nodes().stream()
+            .filter(ObservedNode::canParticipate)
+            .mapToLong(ObservedNode::commitIndex)
+            .max()
+            .orElse(0);
+    long lag = newest - node.commitIndex();
+    double usual = Math.max(LEAST_LAG, state.client().acknowledgedPerSecond() * LAG_SECONDS);
+    return node.status() == NodeStatus.RUNNING && lag > usual ? lag : 0;
+  }
+
+  private static List<Text> details(ConsoleState state, ObservedNode node) {
+    boolean silent = node.status() == NodeStatus.NEW || node.status() == NodeStatus.STARTING;
+    return List.of(
+        Text.of(
+            UiMsg.CARD_TITLE, DeploymentRows.name(state, node.node()), NodeFormatter.role(node)),
+        silent
+            ? Text.of(UiMsg.CARD_NOTHING_KNOWN)
+            : Text.of(UiMsg.CARD_LEVELS, node.term(), node.commitIndex()),
+        ReplicaChecksum.of(state, node).brief());
+  }
+}

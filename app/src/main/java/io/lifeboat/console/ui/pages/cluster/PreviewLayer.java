@@ -1,0 +1,131 @@
+package io.lifeboat.console.ui.pages.cluster;
+
+import io.lifeboat.cluster.command.Arguments;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
+import io.lifeboat.cluster.command.NemesisCommand.DisturbLinks;
+import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
+import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
+import io.lifeboat.cluster.command.NemesisCommand.Overload;
+import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
+import io.lifeboat.cluster.command.NemesisCommand.WipeDisk;
+import io.lifeboat.cluster.command.OperatorCommand.RemoveNode;
+import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
+import io.lifeboat.cluster.command.OperatorCommand.StopNode;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import java.util.List;
+import java.util.Objects;
+import javafx.geometry.Bounds;
+import javafx.scene.Group;
+import javafx.scene.Node;
+import javafx.scene.shape.Circle;
+import javafx.scene.shape.Line;
+import javafx.scene.shape.Shape;
+import org.jspecify.annotations.Nullable;
+
+/** Shows on the ring what the command under the pointer would do. */
+final class PreviewLayer extends Group {
+  private final SideLayer sides;
+  private final Group marks = new Group();
+  private boolean hasSides;
+
+  PreviewLayer(I18n i18n) {
+    sides = new SideLayer("previewed-side", i18n);
+    marks.setId("previewed");
+    setManaged(false);
+    setMouseTransparent(true);
+    getChildren().add(marks);
+  }
+
+  /** The regions, which go below the nodes. */
+  Node backgroundLayer() {
+    return sides;
+  }
+
+  /** Whether it shows a partition, which replaces the present one. */
+  boolean hasSides() {
+    return hasSides;
+  }
+
+  void draw(
+      @Nullable Command command,
+      ConsoleState state,
+      RingLayout layout,
+      Bounds area,
+      List<Bounds> taken) {
+    marks.getChildren().clear();
+    PartitionSides forecast = sides(command, state);
+    hasSides = !forecast.groups().isEmpty();
+    sides.draw(forecast, layout, area, taken);
+    switch (command) {
+      case KillNode c -> drawCross(c.node(), layout);
+      case StopNode c -> drawCross(c.node(), layout);
+      case RestartNode c -> drawCross(c.node(), layout);
+      case RemoveNode c -> drawCross(c.node(), layout);
+      case NemesisCommand.Inject c when isOnProcess(c) -> drawRing(Arguments.of(c).node(), layout);
+      case WipeDisk c -> drawRing(c.node(), layout);
+      case DamageFiles c -> drawRing(c.node(), layout);
+      case DisturbLinks c ->
+          c.links().stream()
+              .filter(link -> link.from().compareTo(link.to()) < 0)
+              .forEach(link -> drawLink(link.from(), link.to(), layout));
+      case LoadBurst _, Overload _ ->
+          drawLink(
+              NodeId.CLIENT,
+              Objects.requireNonNullElse(state.service().leader(), NodeId.CLIENT),
+              layout);
+      case null, default -> {}
+    }
+  }
+
+  private static boolean isOnProcess(Command command) {
+    Description description = CommandKind.of(command).description();
+    return description.family() == Description.Family.PROCESSES && description.targets().isNode();
+  }
+
+  private static PartitionSides sides(@Nullable Command command, ConsoleState state) {
+    Topology now = state.topology();
+    return switch (command) {
+      case PartitionNodes c ->
+          PartitionSides.of(now.withCut(c.groupA(), c.groupB()), state.service().leader());
+      case IsolateNode c -> PartitionSides.of(now.withIsolated(c.node()), state.service().leader());
+      case null, default -> PartitionSides.NONE;
+    };
+  }
+
+  private void drawRing(NodeId node, RingLayout layout) {
+    if (layout.hasPosition(node)) {
+      add(new Circle(layout.x(node), layout.y(node), layout.mark() * 0.9), "preview-mark");
+    }
+  }
+
+  private void drawCross(NodeId node, RingLayout layout) {
+    if (layout.hasPosition(node)) {
+      drawRing(node, layout);
+      double x = layout.x(node);
+      double y = layout.y(node);
+      double reach = layout.mark() * 0.64;
+      add(new Line(x - reach, y - reach, x + reach, y + reach), "preview-mark");
+      add(new Line(x - reach, y + reach, x + reach, y - reach), "preview-mark");
+    }
+  }
+
+  private void drawLink(NodeId a, NodeId b, RingLayout layout) {
+    if (layout.hasPosition(a) && layout.hasPosition(b)) {
+      add(layout.curve(a, b), "preview-link");
+    }
+  }
+
+  private void add(Shape shape, String styleClass) {
+    shape.getStyleClass().add(styleClass);
+    marks.getChildren().add(shape);
+    shape.applyCss();
+  }
+}

@@ -1,0 +1,39 @@
+package io.lifeboat.console.ui.pages.data;
+
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.kit.control.TabbedPage;
+import io.lifeboat.console.ui.kit.i18n.DetectionPanelMsg;
+import java.util.List;
+import java.util.Locale;
+
+/** The tabs of the Data page, in their order. */
+public enum DataTab implements TabbedPage.Tab {
+  REPLICAS,
+  FILES,
+  LOG,
+  BACKUPS,
+  LAB;
+
+  private static final KeysByName<DataTab> TITLES =
+      KeysByName.of(DataTab.class, DetectionPanelMsg.class, "tab-*");
+
+  @Override
+  public String id() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  @Override
+  public MessageKey title() {
+    return TITLES.key(this);
+  }
+
+  /** Its names in preferences and demonstrations, with those of the pages of older versions. */
+  public List<String> names() {
+    return switch (this) {
+      case REPLICAS -> List.of(id(), "detection");
+      case LOG -> List.of(id(), "logs");
+      case FILES, BACKUPS, LAB -> List.of(id());
+    };
+  }
+}

@@ -1,0 +1,145 @@
+package io.lifeboat.console.ui.pages.data.log;
+
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.PictureMsg;
+import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.kit.theme.Fonts;
+import io.lifeboat.console.ui.kit.theme.Palette;
+import io.lifeboat.console.ui.kit.theme.Themes;
+import java.util.List;
+import java.util.stream.Collectors;
+import javafx.geometry.BoundingBox;
+import javafx.geometry.Bounds;
+import javafx.geometry.VPos;
+import javafx.scene.AccessibleRole;
+import javafx.scene.canvas.Canvas;
+import javafx.scene.canvas.GraphicsContext;
+import javafx.scene.layout.Region;
+import javafx.scene.paint.Color;
+import javafx.scene.text.TextAlignment;
+
+/** Draws the {@link LogTails}: a row for each node, with its checksum. */
+public final class LogTailsView extends Region {
+  private static final int COLUMNS = 14;
+  private static final double DOWN_OPACITY = 0.35;
+  private static final double NAME_EMS = 2.2;
+  private static final double CHECKSUM_EMS = 6.6;
+
+  private final I18n i18n;
+  private final Appearance look;
+  private final Canvas canvas = new Canvas();
+  private LogTails shown = new LogTails(List.of(), false);
+
+  public LogTailsView(String id, I18n i18n, Appearance look) {
+    this.i18n = i18n;
+    this.look = look;
+    setId(id);
+    setAccessibleRole(AccessibleRole.IMAGE_VIEW);
+    canvas.setManaged(false);
+    getChildren().add(canvas);
+    setMinHeight(USE_PREF_SIZE);
+    widthProperty().addListener((o, was, is) -> paint());
+    i18n.languageProperty().addListener((o, was, is) -> paint());
+    look.themeProperty().addListener((o, was, is) -> paint());
+    look.textScaleProperty().addListener((o, was, is) -> paint());
+  }
+
+  public void show(ConsoleState state) {
+    LogTails next = LogTails.of(state, COLUMNS);
+    if (!next.equals(shown)) {
+      shown = next;
+      setAccessibleText(
+          next.rows().stream()
+              .map(row -> i18n.text(row.description()))
+              .collect(Collectors.joining("; ")));
+      paint();
+    }
+  }
+
+  private void paint() {
+    double em = Themes.textPx(look.textScale());
+    double step = Math.round(em * (shown.rows().size() > 5 ? 1.15 : 1.55));
+    setPrefHeight(step * shown.rows().size());
+    canvas.setWidth(getWidth());
+    canvas.setHeight(getPrefHeight());
+    GraphicsContext g = canvas.getGraphicsContext2D();
+    g.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
+    g.setTextBaseline(VPos.CENTER);
+    for (int i = 0; i < shown.rows().size(); i++) {
+      paint(g, shown.rows().get(i), i * step, step, em);
+    }
+  }
+
+  private void paint(GraphicsContext g, LogTails.Row row, double y, double step, double em) {
+    Palette palette = look.theme().palette();
+    g.setFont(Fonts.bold(em));
+    g.setFill(row.runs() ? palette.text() : palette.alarm());
+    g.setTextAlign(TextAlignment.LEFT);
+    g.fillText(row.node().toString(), 0, y + step / 2);
+    g.setFont(row.differs() ? Fonts.bold(em) : Fonts.of(em));
+    g.setFill(row.differs() ? palette.riskText() : palette.muted());
+    g.setTextAlign(TextAlignment.RIGHT);
+    g.fillText(i18n.text(row.checksum()), getWidth(), y + step / 2);
+    if (row.lastIndex() > 0 && row.entries().stream().allMatch(LogTails.Entry.NONE::equals)) {
+      g.setFont(Fonts.of(em));
+      g.setFill(palette.muted());
+      g.setTextAlign(TextAlignment.LEFT);
+      g.fillText(
+          i18n.text(PictureMsg.LOGS_ENDS_AT, row.lastIndex()),
+          NAME_EMS * em,
+          y + step / 2,
+          getWidth() - (NAME_EMS + CHECKSUM_EMS) * em);
+      return;
+    }
+    double width = Math.floor((getWidth() - (NAME_EMS + CHECKSUM_EMS) * em) / (COLUMNS + 1));
+    // The log of a node that is down is only its last report.
+    g.setGlobalAlpha(row.runs() ? 1 : DOWN_OPACITY);
+    for (int i = 0; i < COLUMNS; i++) {
+      boolean right = shown.isBroken() && i >= COLUMNS / 2;
+      double x = Math.round(NAME_EMS * em) + (right ? i + 1 : i) * width;
+      paint(g, row.entries().get(i), new BoundingBox(x, y + 2, width - 2, step - 4), row.differs());
+    }
+    g.setGlobalAlpha(1);
+    if (shown.isBroken()) {
+      g.setFill(palette.muted());
+      g.setTextAlign(TextAlignment.CENTER);
+      g.fillText("…", NAME_EMS * em + (COLUMNS + 1) * width / 2 - 1, y + step / 2, width);
+    }
+  }
+
+  private void paint(GraphicsContext g, LogTails.Entry entry, Bounds box, boolean hatched) {
+    Palette palette = look.theme().palette();
+    switch (entry) {
+      case NONE -> {}
+      case CURRENT -> fill(g, box, palette.leader(), hatched);
+      case EARLIER -> fill(g, box, palette.muted().interpolate(palette.node(), 0.5), hatched);
+      case EARLIER_STILL -> fill(g, box, palette.muted(), hatched);
+      case UNCOMMITTED -> outline(g, box, palette.muted());
+      case CONFLICT -> {
+        outline(g, box, palette.risk());
+        g.strokeLine(box.getMinX(), box.getMaxY(), box.getMaxX(), box.getMinY());
+        g.strokeLine(box.getMinX(), box.getMinY(), box.getMaxX(), box.getMaxY());
+      }
+    }
+  }
+
+  private void fill(GraphicsContext g, Bounds box, Color colour, boolean hatched) {
+    Palette palette = look.theme().palette();
+    g.setFill(hatched ? palette.risk() : colour);
+    g.fillRect(box.getMinX(), box.getMinY(), box.getWidth(), box.getHeight());
+    if (hatched) {
+      g.setStroke(palette.plot());
+      g.setLineWidth(2);
+      g.strokeLine(box.getMinX(), box.getMaxY(), box.getMaxX(), box.getMinY());
+    }
+  }
+
+  private static void outline(GraphicsContext g, Bounds box, Color colour) {
+    g.setStroke(colour);
+    g.setLineWidth(1);
+    g.setLineDashes(2, 3);
+    g.strokeRect(box.getMinX() + 0.5, box.getMinY() + 0.5, box.getWidth() - 1, box.getHeight() - 1);
+    g.setLineDashes();
+  }
+}

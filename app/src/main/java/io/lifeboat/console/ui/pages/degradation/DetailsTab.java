@@ -1,0 +1,87 @@
+package io.lifeboat.console.ui.pages.degradation;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Card;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.LiveScrollPane;
+import io.lifeboat.console.ui.kit.control.ResponsiveColumns;
+import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import java.util.Map;
+import java.util.stream.Collectors;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/** The service level, the handling of each class of requests, and the gateway's limits. */
+final class DetailsTab extends BorderPane {
+  private final I18n i18n;
+  private final CommandChoice levels;
+  private final Label level = Labels.wrapping();
+  private final Label policy = Labels.wrapping("muted");
+  private final Label fault = Labels.wrapping("policy-fault");
+  private final TreatmentMatrix matrix;
+  private final GatewayDetails gateway;
+
+  DetailsTab(Actions actions, I18n i18n) {
+    this.i18n = i18n;
+    OverrideOptions options =
+        new OverrideOptions("level", actions, i18n, DegradationPanelMsg.LEVEL);
+    levels = new CommandChoice(actions, i18n);
+    levels.add(
+        "level-auto",
+        Text.of(DegradationPanelMsg.LEVEL_AUTO),
+        Text.of(DegradationPanelMsg.LEVEL_AUTO_MEANS),
+        () -> choose(null, options));
+    for (ServiceLevel each : ServiceLevel.values()) {
+      Text name = DegradationFormatter.of(each);
+      levels.add(
+          name.key().key(), name, DegradationFormatter.explain(each), () -> choose(each, options));
+    }
+    level.setId("degradation-level");
+    policy.setId("degradation-policy");
+    fault.setId("degradation-fault");
+    matrix = new TreatmentMatrix(i18n);
+    gateway = new GatewayDetails(i18n);
+    VBox content =
+        Boxes.column(
+            "sheet-body",
+            new Card(options, levels, level, policy, fault),
+            new ResponsiveColumns(430, new Card(matrix), new Card(gateway)));
+    ScrollPane scroll = LiveScrollPane.fitted(content, "sheet");
+    setCenter(scroll);
+    i18n.languageProperty().subscribe((was, is) -> gateway.refresh());
+  }
+
+  private static Command choose(@Nullable ServiceLevel level, OverrideOptions options) {
+    return options
+        .item(
+            (by, reason, ms, local) -> new SwitchCommand.ChooseLevel(level, by, reason, ms, local),
+            level == null)
+        .command();
+  }
+
+  void show(ConsoleState state) {
+    DegradationState view = state.degradation();
+    ServiceLevel chosen = view.level() == null ? null : view.level().chosen();
+    levels.show(chosen == null ? 0 : 1 + chosen.ordinal());
+    level.setText(
+        DegradationTexts.level(state).stream().map(i18n::text).collect(Collectors.joining(" · ")));
+    policy.setText(i18n.text(DegradationTexts.policy(view)));
+    Labels.showOrHide(fault, DegradationTexts.policyFault(state).map(i18n::text).orElse(""));
+    matrix.show(
+        view.treatments(), TrafficSummary.of(state).map(TrafficSummary::classes).orElse(Map.of()));
+    gateway.show(state);
+  }
+}

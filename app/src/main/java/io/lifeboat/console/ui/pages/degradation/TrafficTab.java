@@ -1,0 +1,90 @@
+package io.lifeboat.console.ui.pages.degradation;
+
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.control.Card;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.LiveScrollPane;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.pages.degradation.traffic.TrafficPicture;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** The picture of the traffic, next to the switches, the load and the tolerance level. */
+final class TrafficTab extends HBox {
+  private final I18n i18n;
+  private final TrafficPicture picture;
+  private final List<SwitchRow> rows;
+  private final LoadSlider load;
+  private final CommandChoice tolerance;
+  private final Label toleranceNote = Labels.wrapping("tolerance-notes");
+
+  TrafficTab(Display display, Actions actions, I18n i18n, Appearance look) {
+    this.i18n = i18n;
+    setId("traffic");
+    picture = new TrafficPicture(i18n, look);
+    setHgrow(picture, Priority.ALWAYS);
+    OverrideOptions options =
+        new OverrideOptions("flip", actions, i18n, DegradationPanelMsg.SWITCHES);
+    rows =
+        Arrays.stream(DegradeSwitch.values())
+            .map(name -> new SwitchRow(name, options, i18n))
+            .toList();
+    VBox switches = new VBox();
+    switches.getChildren().addAll(rows);
+    rows.forEach(row -> VBox.setVgrow(row, Priority.ALWAYS));
+    ScrollPane scroll = LiveScrollPane.fitted(switches);
+    scroll.setFitToHeight(true);
+    scroll.setMinHeight(0);
+    scroll.setPrefHeight(0);
+    VBox.setVgrow(scroll, Priority.ALWAYS);
+    load = new LoadSlider(display, actions, i18n);
+    tolerance = new CommandChoice(actions, i18n);
+    tolerance.setId("tolerance-choice");
+    for (ToleranceLevel level : ToleranceLevel.values()) {
+      tolerance.add(
+          "tolerance-" + level.name().toLowerCase(Locale.ROOT),
+          DegradationFormatter.of(level),
+          DegradationFormatter.explain(level),
+          () -> new SwitchCommand.SetTolerance(level));
+    }
+    toleranceNote.setId("tolerance-note");
+    Card side =
+        new Card(
+            options,
+            scroll,
+            load,
+            Labels.withId(
+                Labels.bound(i18n.bind(DegradationPanelMsg.TOLERANCE), "kit-title"),
+                "tolerance-title"),
+            tolerance,
+            toleranceNote);
+    side.getStyleClass().add("traffic-side");
+    getChildren().addAll(picture, side);
+    setMinSize(0, 0);
+  }
+
+  void show(ConsoleState state) {
+    picture.show(state);
+    TrafficSummary traffic = TrafficSummary.of(state).orElse(null);
+    rows.forEach(row -> row.show(state, traffic));
+    load.show(state);
+    ToleranceLevel level = state.degradation().tolerance();
+    tolerance.show(level == null ? -1 : level.ordinal());
+    Labels.showOrHide(toleranceNote, i18n, DegradationTexts.toleranceNote(state).orElse(null));
+  }
+}

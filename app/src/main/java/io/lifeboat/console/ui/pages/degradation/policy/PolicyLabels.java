@@ -1,0 +1,26 @@
+package io.lifeboat.console.ui.pages.degradation.policy;
+
+import io.lifeboat.console.application.policy.DraftFault;
+import io.lifeboat.console.application.policy.HealthSample;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.PolicyMsg;
+import io.lifeboat.console.application.text.Text;
+
+/** Display names of the terms used in policies. */
+final class PolicyLabels {
+  private static final KeysByName<HealthSample> SAMPLES =
+      KeysByName.of(HealthSample.class, PolicyMsg.class, "sample-*");
+
+  private PolicyLabels() {}
+
+  static MessageKey of(HealthSample sample) {
+    return SAMPLES.key(sample);
+  }
+
+  static Text of(DraftFault fault) {
+    return fault.line() > 0
+        ? Text.of(PolicyMsg.FAULT_AT, fault.line(), fault.kind(), fault.message())
+        : Text.of(PolicyMsg.FAULT_WITHOUT_LINE, fault.kind(), fault.message());
+  }
+}

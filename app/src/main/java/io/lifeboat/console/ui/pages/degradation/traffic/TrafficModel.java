@@ -1,0 +1,267 @@
+package io.lifeboat.console.ui.pages.degradation.traffic;
+
+import io.lifeboat.cluster.model.BreakerView;
+import io.lifeboat.cluster.model.ClassTreatment;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.Treatment;
+import io.lifeboat.console.application.command.SwitchForecast;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.DegradationState.Flip;
+import io.lifeboat.console.application.state.RequestRates;
+import io.lifeboat.console.application.state.RetryRates;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.dock.clients.RequestOutcome;
+import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of the picture of the traffic.
+ *
+ * @param now null while the gateway reports nothing
+ * @param lastFlip the operator's last flip, or null if something else has changed since
+ * @param note what the gateway is doing, in one line
+ * @param outcomes those that get a place in the picture
+ */
+record TrafficModel(
+    @Nullable TrafficSummary now,
+    @Nullable Flip lastFlip,
+    List<Chip> chips,
+    Text note,
+    List<RequestOutcome> outcomes) {
+  /** Figures are compared only while the offered load differs by less than this. */
+  private static final double SAME_LOAD = 0.25;
+
+  private static final long UNSENT_MICROS = 60_000_000;
+
+  /** The requests of one priority that ended in one way. */
+  record Stream(RequestPriority priority, RequestOutcome outcome) {}
+
+  /**
+   * A switch that is on, or another reason why a stream is diverted.
+   *
+   * @param stream null for a switch that diverts nothing at the moment
+   * @param style "by-hand", "automatic" or "reason"
+   */
+  record Chip(String id, Text label, @Nullable Stream stream, String style) {}
+
+  static TrafficModel of(ConsoleState state) {
+    TrafficSummary now = TrafficSummary.of(state).orElse(null);
+    return new TrafficModel(
+        now,
+        now == null ? null : findComparableFlip(state, now.total().offered()),
+        now == null ? List.of() : findChips(state.degradation(), now),
+        describeGateway(state, now),
+        findOutcomes(state, now));
+  }
+
+  /**
+   * Unsent requests are rare. They keep their place for a while, so that the others do not jump.
+   * Retries need the place of stale answers while there are none.
+   */
+  private static List<RequestOutcome> findOutcomes(
+      ConsoleState state, @Nullable TrafficSummary now) {
+    boolean showsStale = now == null || now.impatient() == null || now.total().stale() > 0;
+    boolean hasUnsent = state.client().hasUnsentSince(state.nowMicros() - UNSENT_MICROS);
+    return Arrays.stream(RequestOutcome.values())
+        .filter(each -> showsStale || each != RequestOutcome.STALE)
+        .filter(each -> hasUnsent || each != RequestOutcome.NOT_SENT)
+        .toList();
+  }
+
+  RequestRates total() {
+    return now == null ? RequestRates.NONE : now.total();
+  }
+
+  RequestRates of(RequestPriority priority) {
+    return now == null ? RequestRates.NONE : now.of(priority);
+  }
+
+  @Nullable TrafficSummary before() {
+    return lastFlip == null ? null : lastFlip.before();
+  }
+
+  /** The sum of the rounded figures of the priorities. */
+  long offered() {
+    return Arrays.stream(RequestPriority.values())
+        .mapToLong(each -> Math.round(of(each).offered()))
+        .sum();
+  }
+
+  @Nullable RetryRates impatient() {
+    return now == null ? null : now.impatient();
+  }
+
+  /** The heading of the left side, which includes the clients' retries. */
+  Text describeOffered() {
+    RetryRates impatient = impatient();
+    long all = offered() + (impatient == null ? 0 : Math.round(impatient.retries()));
+    return now != null && now.hasRetries()
+        ? Text.of(DegradationPanelMsg.FLOW_OFFERED_RETRIES, all)
+        : Text.of(DegradationPanelMsg.FLOW_OFFERED, all);
+  }
+
+  /** The offered requests that have not ended, so that the figures on the screen add up. */
+  long queueGrowth() {
+    if (impatient() != null) {
+      return 0; // the queue then holds attempts, which the requests do not add up to
+    }
+    RequestRates total = total();
+    return offered()
+        - Arrays.stream(RequestOutcome.values())
+            .mapToLong(each -> Math.round(each.of(total)))
+            .sum();
+  }
+
+  private static @Nullable Flip findComparableFlip(ConsoleState state, double offered) {
+    Flip flip = state.degradation().gateway().lastOperatorFlip().orElse(null);
+    TrafficSummary before = flip == null ? null : flip.before();
+    if (flip == null || before == null) {
+      return null;
+    }
+    boolean haveFaultsChanged =
+        state.timeline().faultsWithin(flip.atMicros(), Long.MAX_VALUE).stream()
+            .anyMatch(fault -> fault.fromMicros() > flip.atMicros() || fault.toMicros() != null);
+    return haveFaultsChanged || Math.abs(before.total().offered() - offered) > SAME_LOAD * offered
+        ? null
+        : flip;
+  }
+
+  private static List<Chip> findChips(DegradationState view, TrafficSummary now) {
+    List<Chip> chips = new ArrayList<>();
+    for (DegradeSwitch name : DegradeSwitch.values()) {
+      view.switchOf(name)
+          .filter(DegradationState.SwitchState::isTurnedOn)
+          .ifPresent(
+              turned ->
+                  chips.add(
+                      new Chip(
+                          "chip-" + DegradationFormatter.of(name).key().key(),
+                          DegradationFormatter.chipLabel(name, turned.isForced()),
+                          findDivertedStream(name, view, now),
+                          turned.isForced() ? "by-hand" : "automatic")));
+    }
+    for (RequestPriority priority : RequestPriority.values()) {
+      Stream refused = new Stream(priority, RequestOutcome.REFUSED);
+      findMainReason(priority, view, now)
+          .filter(
+              reason ->
+                  chips.stream()
+                      .noneMatch(chip -> refused.equals(chip.stream) && chip.label.equals(reason)))
+          .ifPresent(
+              reason ->
+                  chips.add(
+                      new Chip("chip-reason-" + priority.ordinal(), reason, refused, "reason")));
+    }
+    return chips;
+  }
+
+  /** Why most of a priority's refused requests were refused, unless there are hardly any. */
+  private static Optional<Text> findMainReason(
+      RequestPriority priority, DegradationState view, TrafficSummary now) {
+    Map<Text, Double> refused = new LinkedHashMap<>();
+    for (RequestKind kind : RequestKind.values()) {
+      RequestClass request = new RequestClass(kind, priority);
+      findReason(request, view, now)
+          .ifPresent(
+              reason -> refused.merge(reason, now.sum(request::equals).refused(), Double::sum));
+    }
+    return refused.entrySet().stream()
+        .filter(each -> each.getValue() > 0.05 * now.of(priority).ended())
+        .max(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey);
+  }
+
+  private static Optional<Text> findReason(
+      RequestClass request, DegradationState view, TrafficSummary now) {
+    Treatment treatment = treatment(view, request);
+    if (treatment == Treatment.SHED || treatment == Treatment.READ_ONLY) {
+      return Arrays.stream(DegradeSwitch.values())
+          .filter(name -> view.isOn(name) && SwitchForecast.explains(name, request, treatment))
+          .map(DegradationFormatter::of)
+          .findFirst()
+          .or(
+              () ->
+                  view.treatment(request.kind(), request.priority())
+                      .map(cell -> DegradationFormatter.of(cell.cause())))
+          .map(Text::capitalised);
+    }
+    if (view.gateway().isBreakerOpen()) {
+      return Optional.of(Text.of(DegradationPanelMsg.CHIP_BREAKER));
+    }
+    if (now.isCongested()) {
+      return Optional.of(Text.of(DegradationPanelMsg.CHIP_QUEUE_FULL));
+    }
+    return treatment == Treatment.QUEUED
+        ? Optional.of(Text.of(DegradationPanelMsg.CHIP_WAITED))
+        : Optional.empty();
+  }
+
+  /** The stream with most of the requests that this switch has diverted. */
+  private static @Nullable Stream findDivertedStream(
+      DegradeSwitch name, DegradationState view, TrafficSummary now) {
+    RequestOutcome outcome =
+        switch (name) {
+          case STALE_READS -> RequestOutcome.STALE;
+          case QUEUE_WRITES ->
+              view.isOn(DegradeSwitch.READ_ONLY) ? RequestOutcome.REFUSED : RequestOutcome.SERVED;
+          case SHED_BATCH, SHED_NORMAL, READ_ONLY, PAUSE_SCANS -> RequestOutcome.REFUSED;
+        };
+    ToDoubleFunction<Stream> diverted =
+        stream ->
+            stream.outcome.of(
+                now.sum(
+                    each ->
+                        each.priority() == stream.priority
+                            && SwitchForecast.explains(name, each, treatment(view, each))));
+    return Arrays.stream(RequestPriority.values())
+        .map(priority -> new Stream(priority, outcome))
+        .filter(stream -> diverted.applyAsDouble(stream) > 0)
+        .max(Comparator.comparingDouble(diverted))
+        .orElse(null);
+  }
+
+  private static Treatment treatment(DegradationState view, RequestClass request) {
+    return view.treatment(request.kind(), request.priority())
+        .map(ClassTreatment::treatment)
+        .orElse(Treatment.FULL);
+  }
+
+  private static Text describeGateway(ConsoleState state, @Nullable TrafficSummary now) {
+    if (now == null) {
+      boolean hasRequests =
+          state.client().acknowledgedPerSecond() > 0 || state.client().inFlight() > 0;
+      return Text.of(
+          hasRequests ? DegradationPanelMsg.NOTE_NO_FIGURES : DegradationPanelMsg.NOTE_IDLE);
+    }
+    BreakerView breaker = state.degradation().gateway().breaker();
+    Text means =
+        now.hasLimits()
+            ? Text.of(
+                DegradationPanelMsg.NOTE_LIMITS,
+                now.retriesPerSecond(),
+                DegradationFormatter.breakerState(breaker))
+            : Text.of(DegradationPanelMsg.NOTE_NO_LIMITS);
+    if (state.service().marginKnown() && state.service().margin() < 0) {
+      return Wording.joinSentences(Text.of(DegradationPanelMsg.NOTE_NO_QUORUM), means);
+    }
+    if (!state.service().leaderReady()) {
+      return Wording.joinSentences(Text.of(DegradationPanelMsg.NOTE_NO_LEADER), means);
+    }
+    return now.hasRetries() ? Text.of(DegradationPanelMsg.NOTE_RETRIES) : means;
+  }
+}

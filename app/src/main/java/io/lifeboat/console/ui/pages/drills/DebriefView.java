@@ -1,0 +1,365 @@
+package io.lifeboat.console.ui.pages.drills;
+
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.IncidentMsg;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.OnCallMsg;
+import io.lifeboat.console.application.training.drill.Debrief;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillFormatter;
+import io.lifeboat.console.application.training.drill.DrillScore;
+import io.lifeboat.console.application.training.drill.DrillTask;
+import io.lifeboat.console.application.training.drill.Lesson;
+import io.lifeboat.console.application.training.drill.TaskState;
+import io.lifeboat.console.application.training.drill.TraineeNames;
+import io.lifeboat.console.application.training.incident.Incident;
+import io.lifeboat.console.application.training.incident.IncidentParser;
+import io.lifeboat.console.application.training.incident.OriginalTimes;
+import io.lifeboat.console.application.training.oncall.OnCall;
+import io.lifeboat.console.ui.kit.control.ActionButton;
+import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.LiveScrollPane;
+import io.lifeboat.console.ui.kit.control.TabGroup;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.theme.Appearance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextArea;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The debrief of a finished drill. It opens with the checklist, the clients' chart and three
+ * lessons. The timeline, the score, the tasks and the actions are further tabs.
+ */
+public final class DebriefView extends BorderPane {
+  private static final String RESULT = "debrief-result";
+  private static final String SOLUTION = "debrief-commands";
+  private static final String INCIDENT = "debrief-incident";
+
+  private final DrillController desk;
+  private final I18n i18n;
+  private final Label title = Labels.wrapping("page-title");
+  private final Label trainees = Labels.wrapping("lesson-heading");
+  private final Label end = Labels.wrapping();
+  private final Label verdict = Labels.wrapping("drill-state");
+  private final VBox incident = Boxes.column("drill-tasks");
+  private final Label total = Labels.wrapping("drill-total");
+  private final Label account = Labels.wrapping();
+  private final GridPane score = new GridPane();
+  private final VBox times = new VBox();
+  private final VBox tasks = Boxes.column("drill-tasks");
+  private final VBox effects = Boxes.column("drill-tasks");
+  private final TextArea solution = new TextArea();
+  private final TabGroup details = new TabGroup("debrief");
+  private final ScrollPane incidentTab = wrapInScrollPane(incident);
+  private final HBox lessons = new HBox();
+  private final Label empty;
+  private final VBox content;
+  private final DebriefCanvas picture;
+  private final DebriefCanvas clients;
+  private final ChecklistView checklist;
+  private final ActionButton again;
+  private final ActionButton other;
+  private final ActionButton next;
+  private final HBox tools;
+  private @Nullable Debrief shown;
+
+  /** Creates the view for the most recent drill. */
+  public DebriefView(DrillController desk, I18n i18n, Appearance look) {
+    this.desk = desk;
+    this.i18n = i18n;
+    setId("debrief");
+    setMinSize(280, 150);
+    title.setId("debrief-title");
+    trainees.setId("debrief-trainees");
+    end.setId("debrief-end");
+    verdict.setId("debrief-verdict");
+    incident.setId("debrief-story");
+    total.setId("debrief-total");
+    account.setId("debrief-account");
+    score.setId("debrief-score");
+    score.getStyleClass().add("debrief-score");
+    tasks.setId("debrief-tasks");
+    effects.setId("debrief-effects");
+    lessons.setId("debrief-lessons");
+    empty = Labels.bound(i18n.bind(DrillMsg.DEBRIEF_EMPTY), "empty-words");
+    empty.setId("debrief-empty");
+    picture = new DebriefCanvas(i18n, look, true);
+    clients = new DebriefCanvas(i18n, look, false);
+    checklist = new ChecklistView("debrief-checklist", ChecklistMsg.HEADING, i18n);
+    again = new ActionButton("debrief-again", () -> desk.repeat(true));
+    other = new ActionButton("debrief-other", () -> desk.repeat(false));
+    next = new ActionButton("debrief-next", this::startNext);
+    tools = new HBox(6, again, other, next);
+    tools.setAlignment(Pos.CENTER_RIGHT);
+    tools.setMinWidth(USE_PREF_SIZE);
+    total.setMinWidth(USE_PREF_SIZE);
+    VBox words = new VBox(title, trainees, verdict, end);
+    words.setMinWidth(0);
+    HBox.setHgrow(words, Priority.ALWAYS);
+    HBox head = Boxes.row("page-head", words, total, tools);
+    head.setMinHeight(USE_PREF_SIZE);
+    lessons.setMinHeight(USE_PREF_SIZE);
+    details.add(RESULT, i18n.bind(DrillMsg.TAB_RESULT), createResultTab());
+    details.add(
+        "debrief-timeline", i18n.bind(DrillMsg.TAB_TIMELINE), wrapInScrollPane(picture, times));
+    details.add("debrief-score", i18n.bind(DrillMsg.TAB_SCORE), wrapInScrollPane(score));
+    details.add("debrief-tasks", i18n.bind(DrillMsg.TAB_TASKS), wrapInScrollPane(tasks));
+    details.add("debrief-effects", i18n.bind(DrillMsg.TAB_EFFECTS), wrapInScrollPane(effects));
+    solution.setId("debrief-solution");
+    solution.setEditable(false);
+    solution.setWrapText(true);
+    solution.getStyleClass().add("command-line");
+    solution.accessibleTextProperty().bind(i18n.bind(DrillMsg.COMMANDS_ABOUT));
+    details.setMinHeight(0);
+    VBox.setVgrow(details, Priority.ALWAYS);
+    content = new VBox(head, details);
+    content.setMinSize(0, 0);
+    setCenter(new StackPane(empty, content));
+    i18n.languageProperty().addListener((o, was, is) -> render());
+    render();
+  }
+
+  private ScrollPane createResultTab() {
+    VBox chart = Boxes.stretched(new VBox(4, clients, account));
+    chart.setPrefWidth(720);
+    return wrapInScrollPane(Boxes.row("debrief-result", checklist, chart), lessons);
+  }
+
+  private static ScrollPane wrapInScrollPane(Node... parts) {
+    return LiveScrollPane.vertical(Boxes.column("drill-content", parts));
+  }
+
+  /** In an exercise the instructor decides what comes next. */
+  void setInstructorLed() {
+    Labels.setShown(tools, false);
+  }
+
+  /** Shows the most recent result unless it is already shown. */
+  public void show() {
+    Debrief now = desk.debrief();
+    if (now == null ? shown != null : !now.equals(shown)) {
+      shown = now;
+      render();
+      details.select(RESULT);
+    }
+    // The list of drills may arrive after the debrief.
+    showNext();
+  }
+
+  private void render() {
+    Debrief debrief = shown;
+    Labels.setShown(empty, debrief == null);
+    Labels.setShown(content, debrief != null);
+    if (debrief == null) {
+      return;
+    }
+    DrillScore sum = debrief.score();
+    title.setText(debrief.drill().title().in(i18n.language()));
+    Labels.showOrHide(trainees, i18n, TraineeNames.caption(sum.attendance()).orElse(null));
+    end.setText(i18n.text(DrillFormatter.endReason(sum.end())));
+    verdict.setText(i18n.text(DrillFormatter.verdict(sum)));
+    Labels.setTroubled(verdict, !sum.passed());
+    Labels.setTroubled(total, !sum.passed());
+    total.setText(i18n.text(DrillMsg.DEBRIEF_TOTAL, sum.points(), sum.of(), sum.percent()));
+    Labels.showOrHide(
+        account, i18n, debrief.account().stream().reduce(Wording::joinSentences).orElse(null));
+    picture.show(debrief);
+    clients.show(debrief);
+    checklist.show(sum.checklist(), state -> true);
+    showScore(sum, debrief.drill());
+    tasks
+        .getChildren()
+        .setAll(
+            debrief.tasks().stream().map(each -> createTaskView(each, debrief.drill())).toList());
+    showSolution(debrief.solution());
+    showIncident(debrief.drill());
+    List<Node> did = new ArrayList<>();
+    debrief.effects().forEach(each -> did.add(createEffectView(each)));
+    debrief.observed().forEach(each -> did.add(Labels.of(i18n.text(each))));
+    if (did.isEmpty()) {
+      did.add(
+          Labels.of(
+              i18n.text(
+                  debrief.drill().needsTerminal()
+                      ? DrillMsg.DEBRIEF_NOTHING_OBSERVED
+                      : DrillMsg.DEBRIEF_NO_ACTIONS)));
+    }
+    effects.getChildren().setAll(did);
+    lessons
+        .getChildren()
+        .setAll(
+            Lesson.of(debrief).stream()
+                .map(each -> createLessonView(each, debrief.drill()))
+                .toList());
+    again.show(i18n, DrillMsg.AGAIN, DrillMsg.AGAIN_MEANS, true);
+    boolean drawn = debrief.drill().isDrawn();
+    Labels.setShown(other, !wasOnCall());
+    other.show(
+        i18n, DrillMsg.OTHER, drawn ? DrillMsg.OTHER_MEANS : DrillMsg.OTHER_NOT_DRAWN, drawn);
+    showNext();
+  }
+
+  private void showSolution(List<String> lines) {
+    solution.setText("# " + i18n.text(DrillMsg.COMMANDS_ABOUT) + "\n" + String.join("\n", lines));
+    setTab(SOLUTION, DrillMsg.TAB_COMMANDS, solution, !lines.isEmpty());
+  }
+
+  private void showIncident(Drill drill) {
+    Incident real = IncidentParser.of(drill).orElse(null);
+    incident.getChildren().clear();
+    if (real != null) {
+      real.story()
+          .forEach(
+              each -> addParagraph(i18n.text(each.heading()), each.words().in(i18n.language())));
+      addParagraph(i18n.text(real.origin()), real.source().title() + "\n" + real.source().url());
+    }
+    setTab(INCIDENT, IncidentMsg.TAB, incidentTab, real != null);
+  }
+
+  private void addParagraph(String heading, String words) {
+    incident.getChildren().add(new VBox(Labels.of(heading, "drill-state"), Labels.of(words)));
+  }
+
+  private void setTab(String id, MessageKey name, Node content, boolean isWanted) {
+    boolean isShown = details.entries().stream().anyMatch(entry -> entry.id().equals(id));
+    if (isWanted && !isShown) {
+      details.add(id, i18n.bind(name), content);
+
+    } else if (!isWanted && isShown) {
+      details.remove(id);
+    }
+  }
+
+  private void showNext() {
+    if (wasOnCall()) {
+      next.show(i18n, OnCallMsg.NEXT, OnCallMsg.MEANS, true);
+      return;
+    }
+    boolean more = desk.next().isPresent();
+    next.show(
+        i18n.text(DrillMsg.NEXT),
+        desk.next()
+            .map(drill -> drill.title().in(i18n.language()))
+            .orElse(i18n.text(DrillMsg.NEXT_NONE)),
+        more);
+  }
+
+  private boolean wasOnCall() {
+    Debrief last = desk.debrief();
+    return last != null && OnCall.hasDrawn(last.drill());
+  }
+
+  private void startNext() {
+    if (wasOnCall()) {
+      OnCall.start(desk);
+    } else {
+      desk.next().ifPresent(drill -> desk.start(drill, DrillController.randomSeed()));
+    }
+  }
+
+  private Node createLessonView(Lesson lesson, Drill drill) {
+    boolean isRule = lesson.kind() == Lesson.Kind.RULE;
+    Label words = Labels.of(i18n.text(lesson.words().apply(i18n.language())));
+    VBox card = new VBox(Labels.of(i18n.text(lesson.heading()), "lesson-heading"), words);
+    if (isRule) {
+      words.setId("debrief-rule");
+      if (!drill.rule().section().isEmpty()) {
+        card.getChildren().add(Labels.of(drill.rule().section(), "muted"));
+      }
+    }
+    card.getStyleClass().addAll("lesson", lesson.kind().name().toLowerCase(Locale.ROOT));
+    card.setMinWidth(0);
+    card.setPrefWidth(isRule ? 360 : 240);
+    HBox.setHgrow(card, Priority.ALWAYS);
+    return card;
+  }
+
+  private void showScore(DrillScore sum, Drill drill) {
+    score.getChildren().clear();
+    int row = 0;
+    for (DrillScore.Line line : sum.lines()) {
+      Label subject =
+          Labels.of(
+              drill.tasks().stream()
+                  .filter(
+                      task ->
+                          line.kind() == DrillScore.Kind.TASK && task.id().equals(line.subject()))
+                  .map(task -> numbered(task, drill))
+                  .findFirst()
+                  .orElseGet(() -> i18n.text(DrillFormatter.lineTitle(line, drill))));
+      Label points =
+          Labels.of(
+              i18n.text(
+                  line.of() == 0 ? DrillMsg.POINTS : DrillMsg.POINTS_OF,
+                  i18n.number((double) line.points(), 0),
+                  line.of()),
+              "figure-value");
+      points.setMinWidth(USE_PREF_SIZE);
+      Label why = Labels.of(i18n.text(line.why()), "muted");
+      score.addRow(row++, subject, points, why);
+    }
+    times
+        .getChildren()
+        .setAll(
+            OriginalTimes.withComparison(drill, sum.times()).stream()
+                .map(each -> Labels.of(i18n.text(each)))
+                .toList());
+    if (sum.missing() > 0) {
+      times
+          .getChildren()
+          .add(Labels.of(i18n.text(DrillMsg.DEBRIEF_MISSING, sum.missing()), "drill-wrong"));
+    }
+  }
+
+  private String numbered(DrillTask task, Drill drill) {
+    return DrillFormatter.taskNumber(drill, task.id())
+        + ". "
+        + task.cue().words().in(i18n.language());
+  }
+
+  private Node createTaskView(TaskState state, Drill drill) {
+    VBox box = Boxes.column("drill-task");
+    box.setId("debrief-task-" + state.task().id());
+    boolean done = state.isCompleted();
+    boolean cutShort = state.isUndecidedStanding();
+    boolean given = state.stage() != TaskState.Stage.WAITING && !cutShort;
+    String words =
+        !given
+            ? i18n.text(cutShort ? DrillMsg.TASK_CUT_SHORT : DrillMsg.TASK_NOT_GIVEN)
+            : (done ? state.task().met() : state.task().notMet()).in(i18n.language());
+    box.getChildren()
+        .addAll(
+            Labels.of(numbered(state.task(), drill), "drill-cue"),
+            Labels.of(
+                i18n.text(
+                    !given ? DrillMsg.TASK_LINE : done ? DrillMsg.TASK_DONE : DrillMsg.TASK_MISSED,
+                    words),
+                !given ? "muted" : done ? "drill-right" : "drill-wrong"));
+    return box;
+  }
+
+  private Node createEffectView(Debrief.Effect effect) {
+    VBox box = Boxes.column("drill-task");
+    box.getChildren().add(Labels.of(i18n.text(DrillMsg.EFFECT, effect.words(), effect.worth())));
+    for (var each : effect.consequences()) {
+      box.getChildren().add(Labels.of("→ " + i18n.text(each), "muted"));
+    }
+    return box;
+  }
+}

@@ -1,0 +1,128 @@
+package io.lifeboat.console.ui.pages.drills;
+
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillFormatter;
+import io.lifeboat.console.application.training.drill.DrillScore;
+import io.lifeboat.console.application.training.drill.DrillStatus;
+import io.lifeboat.console.application.training.drill.TaskState;
+import io.lifeboat.console.ui.kit.control.ActionButton;
+import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Buttons;
+import io.lifeboat.console.ui.kit.control.Confirmation;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.Tooltips;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import javafx.css.PseudoClass;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+
+/** The drill's title, clock, current task and points, above every page of a trainee's window. */
+public final class DrillFrame extends HBox {
+  private static final PseudoClass ASKING = PseudoClass.getPseudoClass("asking");
+
+  private final DrillController desk;
+  private final I18n i18n;
+  private final PauseButton pause;
+  private final BooleanSupplier areTasksShown;
+  private final Label title = Labels.withId(new Label(), "frame-title");
+  private final Label clock = Labels.withId(new Label(), "frame-clock");
+  private final Label task = Labels.withId(new Label(), "frame-task");
+  private final Tooltip wholeTask = Tooltips.wrapping(520);
+  private final Label points = Labels.withId(new Label(), "frame-points");
+  private final ActionButton tasks;
+  private final ActionButton leave;
+  private final Confirmation ask;
+
+  /**
+   * Creates the frame.
+   *
+   * @param openTasks shows the cluster with the tasks next to it
+   * @param areTasksShown whether they are on screen, so that the frame need not repeat one
+   * @param mayLeave whether the trainee can return to their own cluster
+   */
+  public DrillFrame(
+      DrillController desk,
+      I18n i18n,
+      Runnable openTasks,
+      BooleanSupplier areTasksShown,
+      boolean mayLeave) {
+    this.areTasksShown = areTasksShown;
+    this.desk = desk;
+    this.i18n = i18n;
+    setId("drill-frame");
+    setMinWidth(0);
+    pause = new PauseButton(desk, i18n);
+    title.setWrapText(true);
+    task.setWrapText(true);
+    task.setTooltip(wholeTask);
+    task.setPrefWidth(0);
+    Boxes.stretched(task);
+    tasks = new ActionButton("frame-tasks", openTasks);
+    leave = new ActionButton("drill-leave", this::askToLeave);
+    ask = new Confirmation("drill-leave", i18n);
+    ask.addAnswer(Buttons.of("drill-leave-end", i18n.bind(DrillMsg.FINISH), desk::giveUp));
+    Stream.of(clock, points, tasks, leave).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
+    Labels.setShown(leave, mayLeave);
+    ask.visibleProperty().subscribe(isAsking -> pseudoClassStateChanged(ASKING, isAsking));
+    getChildren().addAll(title, clock, pause, task, points, tasks, leave, ask);
+  }
+
+  /** Leaves the drill, after a question if that loses a score. */
+  public void askToLeave() {
+    if (desk.isRunning()) {
+      ask.ask(Text.of(DrillMsg.LEAVE_ASK), DrillMsg.LEAVE, desk::leave);
+    } else {
+      desk.leave();
+    }
+  }
+
+  public void show() {
+    pause.show();
+    if (!desk.isRunning()) {
+      ask.close();
+    }
+    DrillStatus view = desk.view();
+    Long left =
+        view == null || view.phase() != DrillStatus.Phase.RUNNING ? null : view.remainingMicros();
+    title.setText(view == null ? i18n.text(DrillMsg.NO_DRILL) : view.title().in(i18n.language()));
+    clock.setText(left == null ? "" : DrillPanel.formatTime(left));
+    task.setText(view == null ? "" : currentTask(view));
+    wholeTask.setText(task.getText());
+    points.setText(view == null ? "" : i18n.text(DrillMsg.FRAME_POINTS, view.points()));
+    tasks.show(i18n, DrillMsg.FRAME_TASKS, DrillMsg.FRAME_TASKS_MEANS, true);
+    leave.show(i18n, DrillMsg.LEAVE, DrillMsg.LEAVE_MEANS, true);
+  }
+
+  /** The newest open task with a time limit, or the drill's phase. */
+  private String currentTask(DrillStatus view) {
+    if (view.phase() == DrillStatus.Phase.RUNNING && view.outstanding().awaitsChecklist()) {
+      return i18n.text(DrillMsg.FRAME_CHECKLIST);
+    }
+    if (areTasksShown.getAsBoolean()) {
+      return "";
+    }
+    if (view.phase() != DrillStatus.Phase.RUNNING) {
+      DrillScore score = view.score();
+      return i18n.text(
+          score == null ? DrillPanel.describeState(view) : DrillFormatter.verdict(score));
+    }
+    return view.tasks().stream()
+        .filter(each -> each.stage() == TaskState.Stage.OPEN && each.dueMicros() != null)
+        .max(Comparator.comparingLong(each -> Objects.requireNonNull(each.givenMicros())))
+        .map(
+            each ->
+                i18n.text(
+                    DrillMsg.FRAME_TASK,
+                    each.task().cue().words(),
+                    DrillPanel.formatTime(
+                        Math.max(0, Objects.requireNonNull(each.dueMicros()) - view.nowMicros()))))
+        .orElseGet(() -> i18n.text(DrillMsg.FRAME_NO_TASK));
+  }
+}

@@ -1,0 +1,314 @@
+package io.lifeboat.console.ui.pages.drills;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.ElapsedTimeFormatter;
+import io.lifeboat.console.application.text.InstructorMsg;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.Checklist;
+import io.lifeboat.console.application.training.drill.Diagnosis;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillFormatter;
+import io.lifeboat.console.application.training.drill.DrillStatus;
+import io.lifeboat.console.application.training.drill.DrillStatus.Phase;
+import io.lifeboat.console.application.training.drill.Standard;
+import io.lifeboat.console.application.training.drill.TaskState;
+import io.lifeboat.console.application.training.drill.TaskState.Stage;
+import io.lifeboat.console.application.training.drill.Workplace;
+import io.lifeboat.console.ui.kit.control.ActionButton;
+import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Confirmation;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.LiveScrollPane;
+import io.lifeboat.console.ui.kit.fx.FxThread;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The trainee's view of a drill: story, remaining time, tasks, checklist and the diagnosis form. It
+ * does not reveal the faults.
+ */
+public final class DrillPanel extends BorderPane {
+  private static final long SECOND = 1_000_000;
+
+  /** The heights, in font sizes, that leave room for a task next to the checklist's details. */
+  private static final double HEIGHT_FOR_ALL_DETAILS = 34;
+
+  private static final double HEIGHT_FOR_OPEN_DETAILS = 26;
+
+  private final DrillController desk;
+  private final I18n i18n;
+  private final Label title = Labels.wrapping("panel-heading");
+  private final Label story = Labels.wrapping();
+  private final Label state = Labels.wrapping("drill-state");
+  private final Label tasksHead;
+  private final VBox current = Boxes.column("drill-tasks");
+  private final VBox tasks = Boxes.column("drill-tasks");
+  private final ScrollPane scroll;
+  private final DiagnosisForm diagnosis;
+  private final NamePrompt name;
+  private final TerminalLine terminal;
+  private final VBox given = new VBox();
+  private final Label rules = Labels.wrapping("muted");
+  private final ActionButton begin;
+  private final ActionButton again;
+  private final ActionButton finish;
+  private final ChecklistView checklist;
+  private final StackPane goals;
+  private final Confirmation ask;
+  private final Map<String, TaskCard> cards = new LinkedHashMap<>();
+  private List<Diagnosis> shownDiagnoses = List.of();
+  private boolean watching;
+  private @Nullable MessageKey waiting;
+
+  /** Creates the panel for the current drill. */
+  public DrillPanel(DrillController desk, I18n i18n) {
+    this.desk = desk;
+    this.i18n = i18n;
+    setId("drill");
+    getStyleClass().add("drill-panel");
+    setMinSize(280, 150);
+    title.setId("drill-title");
+    story.setId("drill-story");
+    state.setId("drill-state");
+    tasks.setId("drill-tasks");
+    diagnosis = new DiagnosisForm(desk, i18n);
+    given.setId("drill-diagnoses");
+    finish = new ActionButton("drill-finish", this::askToFinish);
+    finish.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
+    checklist = new ChecklistView("drill-checklist", ChecklistMsg.HEADING_RUNNING, i18n);
+    goals = Boxes.styled(new StackPane(checklist, finish), "drill-finish");
+    ask = new Confirmation("drill-finish", i18n);
+    ask.setOnClose(this::show);
+    tasksHead = Labels.bound(i18n.bind(DrillMsg.TASKS), "column-head");
+    name = new NamePrompt(desk, i18n);
+    terminal = new TerminalLine(i18n);
+    rules.setId("drill-rules");
+    begin = new ActionButton("drill-begin", desk::begin);
+    begin.setVisible(false);
+    again = new ActionButton("drill-again", () -> desk.repeat(true));
+    for (ActionButton next : List.of(begin, again)) {
+      next.button().getStyleClass().add("kit-primary");
+      next.getStyleClass().add("drill-next-step");
+    }
+    VBox content =
+        Boxes.column(
+            "drill-content", current, name, title, story, terminal, rules, tasksHead, tasks, given);
+    scroll = LiveScrollPane.vertical(content);
+    scroll.setId("drill-scroll");
+    setTop(state);
+    setCenter(scroll);
+    setBottom(new VBox(goals, ask, diagnosis, begin, again));
+    i18n.languageProperty().addListener((o, was, is) -> resetContent());
+    show();
+  }
+
+  /** Makes the panel read-only for an observer. */
+  void makeReadOnly() {
+    watching = true;
+    show();
+  }
+
+  /** Sets the placeholder shown while there is no drill. */
+  public void setPlaceholder(MessageKey words) {
+    waiting = words;
+    show();
+  }
+
+  private void askToFinish() {
+    ask.ask(Text.of(DrillMsg.FINISH_ASK), DrillMsg.FINISH, this::finish);
+    show();
+  }
+
+  private void finish() {
+    desk.giveUp();
+    show();
+  }
+
+  private void resetContent() {
+    cards.clear();
+    tasks.getChildren().clear();
+    current.getChildren().clear();
+    shownDiagnoses = List.of();
+    given.getChildren().clear();
+    diagnosis.refreshTexts();
+    show();
+  }
+
+  /** Updates the panel several times a second while it is visible. */
+  public void show() {
+    DrillStatus view = desk.view();
+    Labels.setShown(story, view != null);
+    Labels.setShown(
+        tasksHead, view != null && view.tasks().stream().anyMatch(task -> rank(task) > 0));
+    showNextStep(view);
+    boolean running = view != null && view.phase() == Phase.RUNNING;
+    Labels.setShown(
+        diagnosis,
+        running && !watching && !ask.isVisible() && view != null && !view.choices().isEmpty());
+    Labels.setShown(terminal, view != null && view.workplace() != Workplace.CONSOLE);
+    Labels.setShown(state, !running || watching); // A trainee has the clock above the page.
+    name.show(!watching && (view == null ? waiting != null : view.phase() != Phase.OVER));
+    if (view == null) {
+      MessageKey instead = waiting;
+      title.setText(i18n.text(instead == null ? DrillMsg.NO_DRILL : InstructorMsg.EXERCISE));
+      state.setText(i18n.text(instead == null ? DrillMsg.NO_DRILL_WHY : instead));
+      tasks.getChildren().clear();
+      cards.clear();
+      current.getChildren().clear();
+    } else {
+      title.setText(view.title().in(i18n.language()));
+      story.setText(view.story().in(i18n.language()));
+      state.setText(i18n.text(describeState(view)));
+      showTasks(view);
+      checklist.show(view.checklist(), this::hasRoomForDetail);
+      diagnosis.show(view.choices(), view.nodes());
+      diagnosis.showResult(currentAnswer(view));
+      showDiagnoses(view);
+    }
+    if (!running) {
+      ask.close();
+    }
+    Labels.setShown(goals, running);
+    Labels.setShown(finish, !ask.isVisible() && !watching);
+    finish.show(i18n, DrillMsg.FINISH, DrillMsg.FINISH_MEANS, running);
+  }
+
+  private boolean hasRoomForDetail(Checklist.State item) {
+    return getHeight() / story.getFont().getSize()
+        >= (item.allowsPass() ? HEIGHT_FOR_ALL_DETAILS : HEIGHT_FOR_OPEN_DETAILS);
+  }
+
+  private void showNextStep(@Nullable DrillStatus view) {
+    boolean isBriefing = view != null && view.phase() == Phase.BRIEFING;
+    boolean hasAppeared = isBriefing && !begin.isVisible();
+    Labels.setShown(rules, isBriefing);
+    Labels.setShown(begin, isBriefing);
+    Labels.setShown(again, view != null && view.phase() == Phase.FAILED && desk.canRepeat());
+    if (view != null) {
+      rules.setText(i18n.text(DrillMsg.RULES, view.timeMs() / 60_000.0, view.passPercent()));
+    }
+    begin.show(i18n, DrillMsg.BEGIN, DrillMsg.BEGIN_MEANS, true);
+    again.show(i18n, DrillMsg.TRY_AGAIN, DrillMsg.AGAIN_MEANS, true);
+    if (hasAppeared) {
+      FxThread.later(begin.button()::requestFocus);
+    }
+  }
+
+  static Text describeState(DrillStatus view) {
+    Text obstacle = view.obstacle();
+    Long left = view.remainingMicros();
+    return switch (view.phase()) {
+      case BRIEFING -> Text.of(DrillMsg.PHASE_BRIEFING);
+      case WAITING -> Text.of(DrillMsg.PHASE_WAITING);
+      case PREPARING -> Text.of(DrillMsg.PHASE_PREPARING);
+      case RUNNING -> Text.of(DrillMsg.PHASE_RUNNING, formatTime(left == null ? 0 : left));
+      case OVER -> DrillFormatter.endReason(view.end());
+      case FAILED -> obstacle == null ? Text.of(DrillMsg.OBSTACLE_NOT_READY) : obstacle;
+    };
+  }
+
+  /** Formats a time as "2:05". */
+  public static String formatTime(long micros) {
+    return ElapsedTimeFormatter.minutes(micros + SECOND - 1);
+  }
+
+  private void showTasks(DrillStatus view) {
+    cards.keySet().removeIf(id -> view.tasks().stream().noneMatch(each -> hasId(each, id)));
+    for (TaskState task : view.tasks()) {
+      String id = task.task().id();
+      TaskCard card = cards.computeIfAbsent(id, name -> new TaskCard(name, desk, i18n));
+      card.show(
+          task,
+          view.outstanding().byTask().get(id),
+          view.nowMicros(),
+          view.phase() == Phase.RUNNING && !watching);
+    }
+    // Open tasks come before the story, newest first, so that a new one is always visible.
+    List<TaskCard> open =
+        cardsOf(
+            view.tasks().stream()
+                .filter(task -> rank(task) == 0)
+                .sorted(
+                    Comparator.comparingLong(task -> -Objects.requireNonNull(task.givenMicros()))));
+    List<TaskCard> others =
+        cardsOf(
+            view.tasks().stream()
+                .filter(task -> rank(task) > 0)
+                .sorted(DrillPanel::compareByUrgency));
+    if (!current.getChildren().equals(open)) {
+      current.getChildren().setAll(open);
+      scroll.setVvalue(0);
+    }
+    if (!tasks.getChildren().equals(others)) {
+      tasks.getChildren().setAll(others);
+    }
+  }
+
+  private List<TaskCard> cardsOf(Stream<TaskState> states) {
+    return states.map(task -> Objects.requireNonNull(cards.get(task.task().id()))).toList();
+  }
+
+  private static boolean hasId(TaskState task, String id) {
+    return task.task().id().equals(id);
+  }
+
+  private static int compareByUrgency(TaskState one, TaskState other) {
+    return Integer.compare(rank(one), rank(other));
+  }
+
+  private static int rank(TaskState task) {
+    Long due = task.dueMicros();
+    if (task.stage() == Stage.OPEN && due != null) {
+      return 0;
+    }
+    return task.stage().isOver() ? 2 : 1;
+  }
+
+  private void showDiagnoses(DrillStatus view) {
+    if (view.diagnoses().equals(shownDiagnoses)) {
+      return;
+    }
+    shownDiagnoses = view.diagnoses();
+    given.getChildren().setAll(shownDiagnoses.stream().map(this::diagnosisLabel).toList());
+  }
+
+  /** The last diagnosis, unless a new question has been asked since. */
+  private static @Nullable Diagnosis currentAnswer(DrillStatus view) {
+    Diagnosis last = view.diagnoses().isEmpty() ? null : view.diagnoses().getLast();
+    boolean isOutdated =
+        last != null
+            && view.tasks().stream()
+                .filter(task -> task.task().standard() instanceof Standard.Diagnose)
+                .filter(task -> task.stage() == Stage.OPEN)
+                .anyMatch(task -> Objects.requireNonNull(task.givenMicros()) > last.atMicros());
+    return isOutdated ? null : last;
+  }
+
+  private Label diagnosisLabel(Diagnosis said) {
+    return Labels.of(
+        i18n.text(DrillFormatter.verdict(said)), said.right() ? "drill-right" : "drill-wrong");
+  }
+
+  public void focusDiagnosis() {
+    diagnosis.focusKind();
+  }
+
+  /** Takes a node that the trainee has clicked for the diagnosis. */
+  public void selectNode(NodeId node) {
+    diagnosis.selectNode(node);
+  }
+}

@@ -1,5 +1,0 @@
-/** Presentation mode: one caption, a pointer, and automatic demonstrations. */
-@NullMarked
-package io.lifeboat.console.ui.present;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The first tab of the Data page: checksums and values of all replicas. */
-@NullMarked
-package io.lifeboat.console.ui.replicas;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,74 @@
+package io.lifeboat.console.ui.shell.frame;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import javafx.beans.property.BooleanProperty;
+
+/** The window layout that is saved between runs. */
+public final class WindowLayout {
+  public static final String PAGES = "centre";
+  public static final String SIDE = "side";
+  public static final String DOCK = "dock";
+
+  /** A tab of the dock. Older versions saved it as a page. */
+  public static final String LINKS = "links";
+
+  /** Older versions had two tab groups in the place of the dock. This was the larger one. */
+  private static final String OLD_DOCK = "bottom-right";
+
+  private static final String MORE_ACTIONS = "more-node";
+  private static final String SHOWN = "shown";
+  private static final String HIDDEN = "hidden";
+
+  private final WorkspaceLayout arrangement;
+  private final Panels panels;
+  private final BooleanProperty moreActions;
+
+  public WindowLayout(WorkspaceLayout arrangement, Panels panels, BooleanProperty moreActions) {
+    this.arrangement = arrangement;
+    this.panels = panels;
+    this.moreActions = moreActions;
+  }
+
+  /** The position of the divider above the dock, from 0 to 1. */
+  public double dockDivider() {
+    return arrangement.withDock().position();
+  }
+
+  /** The position of the divider next to the side, from 0 to 1. */
+  public double sideDivider() {
+    return arrangement.withSide().position();
+  }
+
+  public void setDividers(double ofDock, double ofSide) {
+    arrangement.withDock().setUserPosition(ofDock);
+    arrangement.withSide().setUserPosition(ofSide);
+  }
+
+  /** The selected page and the selected tab of the dock, by the name of their deck. */
+  public Map<String, String> selectedPanels() {
+    Map<String, String> all = new LinkedHashMap<>(panels.selectedPanels());
+    all.remove(SIDE);
+    all.put(MORE_ACTIONS, moreActions.get() ? SHOWN : HIDDEN);
+    return all;
+  }
+
+  /** The names of the pages, by their ids. */
+  public Map<String, String> pageNames() {
+    return panels.names(PAGES);
+  }
+
+  /** Restores the user's selection in each deck. */
+  public void selectPanels(Map<String, String> chosen) {
+    if (chosen.containsKey(OLD_DOCK)) {
+      panels.restoreSelection(Map.of(DOCK, chosen.get(OLD_DOCK)));
+    }
+    panels.restoreSelection(chosen);
+    if (LINKS.equals(chosen.get(PAGES))) {
+      panels.restoreSelection(Map.of(DOCK, LINKS));
+    }
+    if (chosen.containsKey(MORE_ACTIONS)) {
+      moreActions.set(SHOWN.equals(chosen.get(MORE_ACTIONS)));
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.lifeboat.console.ui.shell.frame;
+
+import io.lifeboat.console.ui.kit.control.Deck;
+import io.lifeboat.console.ui.kit.control.LiveScrollPane;
+import java.util.HashSet;
+import java.util.Set;
+import javafx.geometry.Orientation;
+import javafx.scene.Node;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.SplitPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Region;
+
+/**
+ * Lays out the page, the dock below it and the side next to both. Pages on which nodes are broken
+ * start with the side and the dock, the others without them. Each page remembers what the user
+ * shows or hides.
+ */
+public final class WorkspaceLayout {
+  private static final Set<String> WITH_FAULTS =
+      Set.of(Page.CLUSTER.id(), Page.SECURITY.id(), Page.HOSTS.id());
+
+  /** The link matrix of five nodes, and a few messages in flight. */
+  private static final double LINKS_HEIGHT = 384;
+
+  private final Deck pages;
+  private final BorderPane pagePlace;
+  private final ScrollPane crowded = new LiveScrollPane();
+  private final Region side;
+  private final Region dock;
+  private final StableSplitPane withDock;
+  private final StableSplitPane withSide;
+  private final Set<String> pagesWithSide = new HashSet<>(WITH_FAULTS);
+  private final Set<String> pagesWithDock = new HashSet<>(WITH_FAULTS);
+  private boolean presenting;
+
+  public WorkspaceLayout(Deck pages, Region side, Deck dock) {
+    this.pages = pages;
+    this.side = side;
+    this.dock = dock;
+    pagePlace = new BorderPane(pages);
+    crowded.setId("crowded-page");
+    crowded.setFitToWidth(true);
+    crowded.setFitToHeight(true);
+    withDock =
+        new StableSplitPane(Orientation.VERTICAL, pagePlace, dock, WorkspaceLayout::pageHeight);
+    withSide =
+        new StableSplitPane(Orientation.HORIZONTAL, withDock, side, WorkspaceLayout::pageWidth);
+    // In a low window the panels give way, or the footer would be pushed out.
+    withSide.setMinSize(0, 0);
+    dock.setMinSize(0, 0);
+    pages.selectedProperty().subscribe(this::arrange);
+    dock.selectedProperty()
+        .subscribe(
+            tab -> withDock.setSecondNeeds(tab.equals(WindowLayout.LINKS) ? LINKS_HEIGHT : 0));
+  }
+
+  /** By default the side is as wide as its buttons need, and the page gets the rest. */
+  private static double pageWidth(double width) {
+    return Math.max(0.5, 1 - Math.clamp(width * 0.28, 336, 460) / width);
+  }
+
+  private static double pageHeight(double height) {
+    return Math.max(0.5, 1 - Math.clamp(height * 0.3, 170, 330) / height);
+  }
+
+  public Node pane() {
+    return withSide;
+  }
+
+  /** Shows only the page during a presentation. */
+  public void setPresenting(boolean on) {
+    presenting = on;
+    arrange();
+  }
+
+  public void toggleSide() {
+    toggle(pagesWithSide);
+  }
+
+  public void toggleDock() {
+    toggle(pagesWithDock);
+  }
+
+  private void toggle(Set<String> showing) {
+    if (!showing.remove(pages.selected())) {
+      showing.add(pages.selected());
+    }
+    arrange();
+  }
+
+  /** Shows the side or the dock on the current page, if this deck lies in it. */
+  public void reveal(Deck deck) {
+    if (!deck.equals(pages)) {
+      (deck.equals(dock) ? pagesWithDock : pagesWithSide).add(pages.selected());
+      arrange();
+    }
+  }
+
+  private void arrange() {
+    show(withSide, side, pagesWithSide);
+    show(withDock, dock, pagesWithDock);
+    boolean hasPanel = withSide.getItems().size() > 1 || withDock.getItems().size() > 1;
+    setCrowded(hasPanel && !WITH_FAULTS.contains(pages.selected()));
+  }
+
+  /** A page that is made for the whole window scrolls when the panels leave it too little room. */
+  private void setCrowded(boolean isCrowded) {
+    if (isCrowded != crowded.equals(pagePlace.getCenter())) {
+      pagePlace.setCenter(null);
+      crowded.setContent(isCrowded ? new BorderPane(pages) : null);
+      pagePlace.setCenter(isCrowded ? crowded : pages);
+    }
+  }
+
+  private void show(SplitPane pane, Node panel, Set<String> showing) {
+    if (presenting || !showing.contains(pages.selected())) {
+      pane.getItems().remove(panel);
+    } else if (!pane.getItems().contains(panel)) {
+      pane.getItems().add(panel);
+    }
+  }
+
+  StableSplitPane withDock() {
+    return withDock;
+  }
+
+  StableSplitPane withSide() {
+    return withSide;
+  }
+}

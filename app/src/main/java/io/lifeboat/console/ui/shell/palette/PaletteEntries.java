@@ -1,0 +1,180 @@
+package io.lifeboat.console.ui.shell.palette;
+
+import io.lifeboat.console.ui.kit.search.PaletteEntry;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description;
+import io.lifeboat.cluster.command.NemesisCommand.HealAll;
+import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
+import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.text.HealingMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.kit.action.ActionGroup;
+import io.lifeboat.console.ui.kit.action.ActionItem;
+import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.i18n.DetectionPanelMsg;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import io.lifeboat.console.ui.kit.keys.ShellCommand;
+import io.lifeboat.console.ui.shell.status.HealingController;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Collects the palette's entries. */
+public final class PaletteEntries {
+  private final Actions actions;
+  private final Display display;
+  private final I18n i18n;
+  private final Predicate<ShellCommand> offered;
+  private final Consumer<ShellCommand> run;
+  private final Consumer<Command> byKeyAlone;
+  private final HealingController healing;
+  private final List<Supplier<List<PaletteEntry>>> ofParts;
+
+  /**
+   * Creates the collector.
+   *
+   * @param offered the window commands that apply here
+   * @param run runs a window command
+   * @param byKeyAlone receives a command that Enter triggers before anything was typed or chosen
+   * @param ofParts the entries that the window's components add, in order
+   */
+  public PaletteEntries(
+      Actions actions,
+      Display display,
+      I18n i18n,
+      Predicate<ShellCommand> offered,
+      Consumer<ShellCommand> run,
+      Consumer<Command> byKeyAlone,
+      HealingController healing,
+      List<Supplier<List<PaletteEntry>>> ofParts) {
+    this.actions = actions;
+    this.display = display;
+    this.i18n = i18n;
+    this.offered = offered;
+    this.run = run;
+    this.byKeyAlone = byKeyAlone;
+    this.healing = healing;
+    this.ofParts = List.copyOf(ofParts);
+  }
+
+  /** All commands: those for the selected node, then for the cluster, then for the window. */
+  public List<PaletteEntry> entries() {
+    List<PaletteEntry> all = new ArrayList<>();
+    ConsoleState state = display.latest();
+    long duration = display.faultDurationMsProperty().get();
+    NodeId selected = display.selected();
+    if (selected != null) {
+      all.addAll(nodeEntries(selected, duration));
+    }
+    actions.forCluster(duration).forEach(item -> all.add(entry(item, "")));
+    if (!actions.scanAll().isEmpty()) {
+      ActionGroup scans = actions.group(actions.scanAll());
+      all.add(
+          new PaletteEntry(
+              i18n.text(DetectionPanelMsg.SCRUB_ALL),
+              i18n.text(
+                  scans.isPossible()
+                      ? Text.of(DetectionPanelMsg.SCRUB_ALL_LINE)
+                      : scans.statusText()),
+              "",
+              scans.isPossible(),
+              () -> scans.possible().forEach(actions::submit)));
+    }
+    if (!state.ledger().hidden()) {
+      ActionItem heal = actions.healAll();
+      all.add(
+          new PaletteEntry(
+              i18n.text(heal.name()),
+              i18n.text(heal.statusText()),
+              ShellCommand.HEAL_ALL.keys(),
+              heal.isPossible(),
+              () -> run.accept(ShellCommand.HEAL_ALL)));
+      if (healing.canLock()) {
+        ActionItem lock = actions.item("lock", new HealAll(""));
+        all.add(
+            new PaletteEntry(
+                i18n.text(HealingMsg.LOCK),
+                i18n.text(HealingMsg.LOCK_LINE),
+                "",
+                lock.isPossible(),
+                () -> healing.startAndLock("")));
+      }
+      all.add(entry(actions.item("rearm", new RearmFaults()), ""));
+    }
+    actions.degradation().forEach(item -> all.add(entry(item, "")));
+    all.add(
+        entry(
+            actions.item(
+                "workload",
+                new SetWorkload(state.workload().withEnabled(!state.workload().enabled()))),
+            ""));
+    for (ShellCommand command : ShellCommand.values()) {
+      if (command != ShellCommand.PALETTE
+          && command != ShellCommand.HEAL_ALL
+          && offered.test(command)) {
+        all.add(
+            new PaletteEntry(
+                i18n.text(command.message()), "", command.keys(), true, () -> run.accept(command)));
+      }
+    }
+    ofParts.forEach(part -> all.addAll(part.get()));
+    for (ObservedNode node : state.nodes()) {
+      if (!node.node().equals(selected)) {
+        all.addAll(nodeEntries(node.node(), duration));
+      }
+    }
+    NodeId leader = state.service().leader();
+    if (leader != null) {
+      all.addAll(leaderEntries(leader, duration));
+    }
+    return all;
+  }
+
+  private List<PaletteEntry> nodeEntries(NodeId node, long duration) {
+    List<ActionItem> items = new ArrayList<>(actions.forNode(node, duration));
+    items.add(actions.repair(node));
+    items.addAll(actions.recovery(node));
+    items.addAll(actions.dataFaults(node));
+    List<CommandKind> listed = items.stream().map(item -> CommandKind.of(item.command())).toList();
+    for (CommandKind kind : CommandKind.values()) {
+      Description description = kind.description();
+      // A bridge is a shape of the whole network, so the form offers it.
+      if (description.isFault()
+          && description.targets().isNode()
+          && kind != CommandKind.BRIDGE
+          && !listed.contains(kind)) {
+        items.add(actions.fault(kind, node));
+      }
+    }
+    return items.stream().map(item -> entry(item, "")).toList();
+  }
+
+  /** The actions on the leader once more, so that "Kill leader" is found without its number. */
+  private List<PaletteEntry> leaderEntries(NodeId leader, long duration) {
+    String named = i18n.text(UiMsg.PALETTE_LEADER, leader);
+    return actions.forNode(leader, duration).stream()
+        .map(item -> entry(item, ""))
+        .filter(entry -> entry.name().contains(leader.value()))
+        .map(entry -> entry.withName(entry.name().replace(leader.value(), named)))
+        .toList();
+  }
+
+  private PaletteEntry entry(ActionItem item, String keys) {
+    return new PaletteEntry(
+        i18n.text(item.name()),
+        i18n.text(item.statusText()),
+        keys,
+        item.isPossible(),
+        () -> actions.submit(item.command()),
+        () -> byKeyAlone.accept(item.command()));
+  }
+}

@@ -1,0 +1,203 @@
+package io.lifeboat.console.ui.shell.status;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.BreakerState;
+import io.lifeboat.cluster.model.BreakerView;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationState.LevelState;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.RecentService;
+import io.lifeboat.console.application.state.RunInfo;
+import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.ServiceState;
+import io.lifeboat.console.application.state.headline.WriteCount;
+import io.lifeboat.console.application.state.headline.WriteRefusal;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.text.HeadlineMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.kit.i18n.FrameMsg;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first row of the status band.
+ *
+ * @param level the service level with its age and cause, while it is reduced; otherwise null
+ * @param led whether a leader is ready
+ * @param tolerance the tolerance level while it is below Medium; otherwise null
+ */
+record StatusModel(
+    Text state,
+    Tone tone,
+    @Nullable Text level,
+    Text leader,
+    boolean led,
+    Pips pips,
+    Text quorum,
+    @Nullable Text tolerance,
+    Text writes,
+    Tone writesTone) {
+
+  private static final long MICROS_PER_MS = 1_000;
+  private static final long MICROS_PER_SECOND = 1_000_000;
+
+  /** For this long after a machine pause, missing answers are attributed to the pause. */
+  private static final long PAUSE_SHOWN_MICROS = 2_000_000;
+
+  /** The highlight of a value. Its words say the same. */
+  enum Tone {
+    NORMAL,
+    RISK,
+    DOWN,
+    UNKNOWN;
+
+    String styleClass() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * The quorum as one pip for each voter.
+   *
+   * @param available how many work together; null when that is not known
+   */
+  record Pips(int voters, int quorum, @Nullable Integer available) {}
+
+  private record StateLabel(Text text, Tone tone) {
+    StateLabel(Tone tone, FrameMsg key, Object... arguments) {
+      this(Text.of(key, arguments), tone);
+    }
+  }
+
+  static StatusModel of(ConsoleState state) {
+    ServiceState service = state.service();
+    boolean known =
+        service.voters() > 0 && service.status() != ServiceStatus.UNKNOWN && service.marginKnown();
+    StateLabel word = stateLabel(state);
+    StateLabel writes =
+        WriteCount.of(state)
+            .map(StatusModel::writes)
+            .orElseGet(() -> new StateLabel(Tone.UNKNOWN, FrameMsg.WRITES_NONE));
+    return new StatusModel(
+        word.text,
+        word.tone,
+        level(state),
+        leader(service),
+        service.leader() != null && service.leaderReady(),
+        new Pips(service.voters(), service.quorum(), known ? (Integer) service.available() : null),
+        known ? quorum(state) : Text.of(FrameMsg.QUORUM_NOT_KNOWN),
+        state
+            .degradation()
+            .lowTolerance()
+            .map(low -> Text.of(HeadlineMsg.LOW_TOLERANCE, DegradationFormatter.of(low)))
+            .orElse(null),
+        writes.text,
+        writes.tone);
+  }
+
+  private static StateLabel stateLabel(ConsoleState state) {
+    return switch (state.service().status()) {
+      case UNKNOWN ->
+          state.run().isStarting()
+              ? new StateLabel(
+                  Tone.UNKNOWN,
+                  FrameMsg.STATE_STARTING,
+                  state.nodes().stream().filter(ObservedNode::canParticipate).count(),
+                  state.nodes().size())
+              : new StateLabel(Tone.UNKNOWN, FrameMsg.STATE_NOT_KNOWN);
+      case DOWN -> unavailableLabel(state);
+      case UP, DEGRADED -> servingLabel(state);
+    };
+  }
+
+  private static StateLabel unavailableLabel(ConsoleState state) {
+    RunInfo.Pause pause = state.run().pause();
+    if (pause != null && state.nowMicros() - pause.untilMicros() < PAUSE_SHOWN_MICROS) {
+      return new StateLabel(Tone.UNKNOWN, FrameMsg.STATE_PAUSED);
+    }
+    Long since = state.service().downSinceMicros();
+    return since == null || state.nowMicros() - since < MICROS_PER_SECOND
+        ? new StateLabel(Tone.DOWN, FrameMsg.STATE_DOWN)
+        : new StateLabel(
+            Tone.DOWN, FrameMsg.STATE_DOWN_FOR, (state.nowMicros() - since) / MICROS_PER_SECOND);
+  }
+
+  private static StateLabel servingLabel(ConsoleState state) {
+    WriteRefusal refusal = WriteRefusal.of(state).orElse(null);
+    if (refusal != null) {
+      return new StateLabel(refusal.label(), Tone.DOWN);
+    }
+    RecentService recent = RecentService.of(state);
+    if (state.isDegraded() && recent.counts().refused() > 0 && recent.servedPercent() == 0) {
+      return new StateLabel(Tone.DOWN, FrameMsg.STATE_DEGRADED);
+    }
+    // Damage comes first, because a policy may degrade the service in response to it.
+    Fact.ReplicasDiffer difference = state.detection().difference();
+    if (state.members().all().stream().anyMatch(state.detection()::isDamaged)
+        || (difference != null && difference.suspects().isEmpty())) {
+      return new StateLabel(Tone.RISK, FrameMsg.STATE_AT_RISK);
+    }
+    BreakerView breaker = state.degradation().gateway().breaker();
+    if (state.isDegraded() || (breaker != null && breaker.state() == BreakerState.OPEN)) {
+      return new StateLabel(Tone.RISK, FrameMsg.STATE_DEGRADED);
+    }
+    return state.service().status() == ServiceStatus.DEGRADED
+            || !state.logs().disks().isEmpty()
+            || state.safety().hasViolation()
+        ? new StateLabel(Tone.RISK, FrameMsg.STATE_AT_RISK)
+        : new StateLabel(Tone.NORMAL, FrameMsg.STATE_UP);
+  }
+
+  private static Text leader(ServiceState service) {
+    NodeId leader = service.leader();
+    if (leader == null) {
+      return service.term() == 0
+          ? Text.of(FrameMsg.LEADER_NOT_KNOWN)
+          : Text.of(FrameMsg.NO_LEADER, service.term());
+    }
+    return Text.of(
+        service.leaderReady() ? FrameMsg.LEADS : FrameMsg.LEADS_NOT_READY, leader, service.term());
+  }
+
+  private static Text quorum(ConsoleState state) {
+    int margin = state.service().margin();
+    if (margin < 0) {
+      return Text.of(UiMsg.QUORUM_LOST, -margin);
+    }
+    // A damaged node may still vote, but it is no reserve.
+    long damaged =
+        state.nodes().stream().filter(ObservedNode::canParticipate).filter(state::isDamaged).count();
+    if (margin > 0 && damaged > 0) {
+      return Text.of(UiMsg.QUORUM_DAMAGED, damaged);
+    }
+    return margin == 0 ? Text.of(UiMsg.QUORUM_NO_MARGIN) : Text.of(UiMsg.QUORUM_MARGIN, margin);
+  }
+
+  private static StateLabel writes(WriteCount count) {
+    if (count.isRolledBack()) {
+      return new StateLabel(Tone.NORMAL, FrameMsg.WRITES_ROLLED_BACK, count.written());
+    }
+    Long lost = count.lost();
+    return lost == null
+        ? new StateLabel(Tone.UNKNOWN, FrameMsg.WRITES_LOSS_NOT_KNOWN, count.written())
+        : new StateLabel(
+            lost > 0 ? Tone.DOWN : Tone.NORMAL, FrameMsg.WRITES, count.written(), lost);
+  }
+
+  private static @Nullable Text level(ConsoleState state) {
+    LevelState level = state.degradation().level();
+    if (level == null || level.level() == ServiceLevel.NORMAL) {
+      return null;
+    }
+    Text name = DegradationFormatter.of(level.level());
+    Text age =
+        DegradationFormatter.formatDuration(
+            (state.nowMicros() - level.sinceMicros()) / MICROS_PER_MS);
+    return level.cause() == null
+        ? Text.of(UiMsg.LEVEL_SINCE, name, age)
+        : Text.of(UiMsg.LEVEL_SINCE_BECAUSE, name, age, DegradationFormatter.of(level.cause()));
+  }
+}

@@ -1,0 +1,113 @@
+package io.lifeboat.console.ui.shell.tour;
+
+import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DamageProgress;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.tour.Tour;
+import io.lifeboat.console.ui.kit.control.DurationFormatter;
+import io.lifeboat.console.ui.kit.i18n.TourMsg;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the tour's card says at one moment, and about what.
+ *
+ * @param target the id of the node to frame, or null
+ * @param subjects the ids of the nodes that the card must leave free, besides its target
+ */
+record TourCard(Text words, @Nullable String target, List<String> subjects) {
+  private static final List<String> RING = List.of("status-band", "overview", "fault-strip");
+  private static final List<String> REPLICAS = List.of("status-band", "replica-view", "break-it");
+  private static final List<String> TRAFFIC =
+      List.of(
+          "status-band",
+          "flow",
+          "critical-served",
+          "last-minute",
+          "tolerance-title",
+          "tolerance-choice");
+
+  static TourCard of(Tour now, ConsoleState state) {
+    Optional<DamageProgress> damage = now.damage(state);
+    Object damaged = damage.<Object>map(each -> each.damage().node()).orElse("?");
+    Optional<Failover> failover = now.failover(state);
+    Object killed = failover.<Object>map(Failover::lost).orElse("?");
+    // At least 1, because no nodes are known before the first fact.
+    int members = Math.max(1, state.nodes().size());
+    int quorum = Quorum.of(members);
+    return switch (now.step()) {
+      case WELCOME -> new TourCard(Text.of(TourMsg.WELCOME, members), "status-band", RING);
+      case DAMAGE -> new TourCard(Text.of(TourMsg.DAMAGE), "quick-damage-data", RING);
+      case REPAIR -> {
+        boolean isFound = damage.map(DamageProgress::foundMicros).isPresent();
+        yield new TourCard(
+            Text.of(isFound ? TourMsg.REPAIR : TourMsg.SEARCHING, damaged),
+            "mend-" + damaged,
+            REPLICAS);
+      }
+      case REPAIRED -> new TourCard(Text.of(TourMsg.REPAIRED, damaged), null, REPLICAS);
+      case KILL -> new TourCard(Text.of(TourMsg.KILL), "quick-kill-leader", RING);
+      case ELECTED ->
+          new TourCard(
+              failover
+                  .flatMap(each -> explanation(each, members))
+                  .orElseGet(() -> Text.of(TourMsg.WATCH, killed, quorum, members)),
+              "status-sentence",
+              RING);
+      case REPLAY -> new TourCard(Text.of(TourMsg.REPLAY), "replay-slowly", RING);
+      case VOTES -> new TourCard(Text.of(TourMsg.VOTES, killed, quorum, members), null, RING);
+      case RESTART -> new TourCard(Text.of(TourMsg.RESTORE, killed), "heal-all", RING);
+      case POLICY_OFF -> new TourCard(Text.of(TourMsg.POLICY_OFF), "tolerance-low", TRAFFIC);
+      case OVERLOAD -> new TourCard(Text.of(TourMsg.OVERLOAD), "quick-overload", RING);
+      case QUEUED -> withoutPolicy(now, state);
+      case SHED -> withPolicy(state);
+      case DONE -> new TourCard(Text.of(TourMsg.DONE), null, List.of("status-band", "flow"));
+    };
+  }
+
+  private static Optional<Text> explanation(Failover failover, int members) {
+    return Optional.ofNullable(failover.firstClientSuccessMs())
+        .map(
+            ms ->
+                Text.of(
+                    TourMsg.WHY,
+                    failover.leader() == null ? "?" : failover.leader(),
+                    DurationFormatter.ofMillis(Math.round(ms)),
+                    Quorum.of(members),
+                    members));
+  }
+
+  /** Asks for the policy only when the user has seen why it is needed. */
+  private static TourCard withoutPolicy(Tour now, ConsoleState state) {
+    boolean suffers =
+        TrafficSummary.of(state)
+            .filter(each -> each.isCongested() && each.of(RequestPriority.CRITICAL).timedOut() > 0)
+            .isPresent();
+    return suffers
+        ? new TourCard(
+            Text.of(TourMsg.TIMED_OUT, DegradationFormatter.of(now.levelWithPolicy())),
+            "tolerance-" + now.levelWithPolicy().name().toLowerCase(Locale.ROOT),
+            TRAFFIC)
+        : new TourCard(Text.of(TourMsg.QUEUED), null, TRAFFIC);
+  }
+
+  /** Says that critical requests are served only when they are. */
+  private static TourCard withPolicy(ConsoleState state) {
+    boolean copes =
+        TrafficSummary.of(state)
+            .filter(each -> each.total().refused() > 0)
+            .map(each -> each.of(RequestPriority.CRITICAL))
+            .filter(each -> each.served() > 0 && each.served() >= 0.95 * each.ended())
+            .isPresent();
+    return copes
+        ? new TourCard(Text.of(TourMsg.SHED), "heal-all", TRAFFIC)
+        : new TourCard(Text.of(TourMsg.POLICY_ON), null, TRAFFIC);
+  }
+}

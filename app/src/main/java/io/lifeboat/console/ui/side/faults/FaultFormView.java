@@ -1,0 +1,225 @@
+package io.lifeboat.console.ui.side.faults;
+
+import static io.lifeboat.console.application.text.EnumNames.kebabCase;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description.Family;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.command.DataLoss;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.narration.CommandKey;
+import io.lifeboat.console.application.text.NemesisMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.kit.action.ActionGroup;
+import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.action.NodeIdAllocator;
+import io.lifeboat.console.ui.kit.control.ActionButton;
+import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Buttons;
+import io.lifeboat.console.ui.kit.control.Confirmation;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.LiveScrollPane;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.fx.FxThread;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import javafx.beans.binding.Bindings;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.ToggleGroup;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/**
+ * The form for a fault's family, type, targets, parameters and duration. Its preview and button are
+ * always visible.
+ */
+final class FaultFormView extends BorderPane {
+  private final Display display;
+  private final Actions actions;
+  private final I18n i18n;
+  private final Map<Family, ToggleButton> families = new EnumMap<>(Family.class);
+  private final Choice<FaultType> type;
+  private final ToggleButton aboutButton;
+  private final Label about = Labels.wrapping("fault-about");
+  private final Label newcomer = new Label();
+  private final HBox newcomerRow;
+  private final List<FormPart> parts;
+  private final HBox durationRow;
+  private final Label preview = Labels.wrapping("preview-line", "fault-preview");
+  private final ActionButton inject;
+  private final Confirmation confirm;
+  private FaultForm form = FaultForm.of(CommandKind.KILL);
+  private List<Command> commands = List.of();
+
+  FaultFormView(Display display, Actions actions, I18n i18n) {
+    this.display = display;
+    this.actions = actions;
+    this.i18n = i18n;
+    setId("fault-form");
+    type =
+        new Choice<>(
+            "fault-type",
+            NemesisMsg.FIELD_FAULT,
+            i18n,
+            t -> Text.of(t.message()),
+            t -> updateForm(f -> f.withType(t)));
+    parts =
+        List.of(
+            new TargetPart(i18n, this::updateForm),
+            new SidesPart(i18n, this::updateForm),
+            new MessagePart(i18n, this::updateForm),
+            new NumbersPart(i18n, this::updateForm),
+            new KindsPart(i18n, this::updateForm),
+            new LastCopyPart(i18n, this::updateForm));
+    aboutButton =
+        FormPart.chip("fault-about-button", i18n.bind(NemesisMsg.ABOUT_BUTTON), () -> show());
+    newcomer.setId("newcomer");
+    newcomerRow = FormPart.row(i18n, NemesisMsg.FIELD_NEWCOMER, newcomer);
+    durationRow =
+        FormPart.row(
+            i18n,
+            NemesisMsg.FIELD_DURATION,
+            DurationChooser.create("partition-duration", display, i18n));
+    VBox fields = Boxes.column("fault-fields", familyRow(), typeRow(), about, newcomerRow);
+    fields.getChildren().addAll(parts);
+    fields.getChildren().add(durationRow);
+    about.setId("fault-about");
+    ScrollPane scroll = LiveScrollPane.vertical(fields, "fault-scroll");
+    scroll.setMinHeight(48);
+    setCenter(scroll);
+    inject = new ActionButton("inject", this::confirmOrInject);
+    confirm = new Confirmation("fault", i18n);
+    confirm.setOnClose(() -> Labels.setShown(inject, true));
+    setBottom(createFooter());
+    i18n.languageProperty().addListener((o, was, is) -> show());
+    display.faultDurationMsProperty().addListener((o, was, is) -> show());
+  }
+
+  private Node createFooter() {
+    preview.setId("fault-preview");
+    preview.setMaxWidth(Double.MAX_VALUE);
+    inject.button().getStyleClass().add("inject");
+    inject.button().setMinHeight(Region.USE_PREF_SIZE);
+    // In a low window, a long preview would cover the fields that the user is clicking.
+    ScrollPane scroll = LiveScrollPane.vertical(preview);
+    scroll.setMinHeight(Region.USE_PREF_SIZE);
+    scroll
+        .prefHeightProperty()
+        .bind(Bindings.min(preview.heightProperty(), heightProperty().divide(4)));
+    // The height changes during a layout, and JavaFX then drops the request for another one.
+    preview.heightProperty().subscribe(() -> FxThread.later(scroll::requestLayout));
+    return Boxes.column("fault-foot", scroll, confirm, inject);
+  }
+
+  private Node familyRow() {
+    FlowPane row = Boxes.flow("families");
+    row.setId("families");
+    ToggleGroup group = new ToggleGroup();
+    for (Family family : Family.values()) {
+      String id = "family-" + family.name().toLowerCase(Locale.ROOT);
+      ToggleButton button =
+          FormPart.chip(id, i18n.bind(CommandKey.FAMILY.of(family)), () -> selectFamily(family));
+      button.getStyleClass().add("family");
+      button.setToggleGroup(group);
+      families.put(family, button);
+      row.getChildren().add(button);
+    }
+    return row;
+  }
+
+  private void selectFamily(Family family) {
+    setForm(form.type().family() == family ? form : form.withType(FaultType.in(family).getFirst()));
+  }
+
+  private Node typeRow() {
+    aboutButton.setMinWidth(Region.USE_PREF_SIZE);
+    MenuButton shapes = Boxes.styled(new MenuButton(), "presets");
+    Buttons.withText(shapes, "presets", i18n.bind(NemesisMsg.PRESETS));
+    shapes.setMnemonicParsing(false);
+    shapes.setMinWidth(Region.USE_PREF_SIZE);
+    for (Preset preset : Preset.values()) {
+      String id = "preset-" + kebabCase(preset);
+      shapes
+          .getItems()
+          .add(
+              Buttons.menuItem(
+                  id, i18n.bind(preset.message()), () -> setForm(preset.form(display.latest()))));
+    }
+    return new FlowPane(4, 4, type, aboutButton, shapes);
+  }
+
+  private void updateForm(UnaryOperator<FaultForm> change) {
+    setForm(change.apply(form));
+  }
+
+  /** Replaces the current form. */
+  void setForm(FaultForm other) {
+    confirm.close();
+    form = other;
+    show();
+  }
+
+  /** Focuses the fault type. */
+  void focusType() {
+    type.requestFocus();
+  }
+
+  /** Commands act on the present, also while the display is frozen. */
+  void show() {
+    ConsoleState state = display.latest();
+    families.forEach((family, button) -> button.setSelected(form.type().family() == family));
+    type.show(FaultType.in(form.type().family()), form.type());
+    about.setText(i18n.text(form.type().about()));
+    Labels.setShown(about, aboutButton.isSelected());
+    parts.forEach(part -> part.showOrHide(form, state));
+    Labels.setShown(newcomerRow, form.type().addsNode());
+    newcomer.setText(
+        NodeIdAllocator.nextFreeId(state)
+            .map(NodeId::toString)
+            .orElseGet(() -> i18n.text(NemesisMsg.MISSING_FREE_NUMBER)));
+    Labels.setShown(durationRow, form.type().kind().description().hasDuration());
+    showPlan(FaultPlan.of(form, state, display.faultDurationMsProperty().get()));
+  }
+
+  private void showPlan(FaultPlan plan) {
+    Text problem = plan.problem();
+    if (problem != null) {
+      commands = List.of();
+      String words = i18n.text(problem);
+      preview.setText(words);
+      inject.show(i18n.text(form.type().message()), words, false);
+      return;
+    }
+    ActionGroup group = actions.group(plan.commands());
+    commands = group.possible();
+    String line = i18n.text(group.statusText());
+    preview.setText(line);
+    inject.show(i18n.text(group.name()), line, group.isPossible());
+  }
+
+  /** Damaging the last majority of intact copies requires confirmation. */
+  private void confirmOrInject() {
+    if (commands.stream().anyMatch(DataLoss::mayDamageLastCopies)) {
+      confirm.ask(Text.of(NemesisMsg.CONFIRM_LAST), NemesisMsg.CONFIRM_DAMAGE, this::inject);
+      Labels.setShown(inject, false);
+    } else {
+      inject();
+    }
+  }
+
+  private void inject() {
+    commands.forEach(actions::submit);
+  }
+}

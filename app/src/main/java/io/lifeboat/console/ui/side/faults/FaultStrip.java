@@ -1,0 +1,105 @@
+package io.lifeboat.console.ui.side.faults;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.console.ui.kit.action.ActionItem;
+import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.control.ActionButton;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.i18n.FrameMsg;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import org.jspecify.annotations.Nullable;
+
+/** The buttons that break things. Pointing at one previews its effect on the picture. */
+public final class FaultStrip extends HBox {
+  private final Display display;
+  private final Actions actions;
+  private final I18n i18n;
+  private final Map<QuickFault, ActionButton> buttons = new EnumMap<>(QuickFault.class);
+  private final ActionButton custom;
+  private final Runnable openReplicas;
+  private final Label preview = Labels.plain("cut-words");
+  private @Nullable QuickFault previewed;
+
+  /**
+   * Creates the strip.
+   *
+   * @param openForm opens the form with all kinds of faults
+   * @param openReplicas shows the replicas, where damaged data can be seen
+   */
+  public FaultStrip(
+      Display display, Actions actions, I18n i18n, Runnable openForm, Runnable openReplicas) {
+    this.openReplicas = openReplicas;
+    this.display = display;
+    this.actions = actions;
+    this.i18n = i18n;
+    setId("fault-strip");
+    getStyleClass().add("fault-strip");
+    for (QuickFault fault : QuickFault.values()) {
+      ActionButton button = new ActionButton(fault.id(), () -> inject(fault));
+      button.button().getStyleClass().add("destructive");
+      button.hoverProperty().subscribe((was, is) -> setHovered(fault, is));
+      button.button().focusVisibleProperty().subscribe((was, is) -> setHovered(fault, is));
+      buttons.put(fault, button);
+      getChildren().add(button);
+    }
+    custom = new ActionButton("quick-custom", openForm);
+    getChildren().add(custom);
+    preview.setId("quick-preview");
+    preview.setWrapText(true);
+    preview.setMouseTransparent(true);
+    preview.setVisible(false);
+  }
+
+  /** The sentence about the fault under the pointer, which goes above the strip. */
+  public Label preview() {
+    return preview;
+  }
+
+  private void setHovered(QuickFault fault, boolean on) {
+    if (on || previewed == fault) {
+      previewed = on ? fault : null;
+      display.previewedProperty().set(null);
+      show();
+    }
+  }
+
+  /** The preview ends with the click, so that the picture shows what really happens. */
+  private void inject(QuickFault fault) {
+    item(fault).ifPresent(item -> actions.submit(item.command()));
+    setHovered(fault, false);
+    if (fault == QuickFault.DAMAGE_DATA) {
+      openReplicas.run();
+    }
+  }
+
+  private Optional<ActionItem> item(QuickFault fault) {
+    return fault
+        .command(display.latest(), display.faultDurationMsProperty().get())
+        .map(command -> actions.item(fault.id(), command));
+  }
+
+  public void show() {
+    preview.setVisible(previewed != null);
+    buttons.forEach(
+        (fault, button) -> {
+          Optional<ActionItem> item = item(fault);
+          Optional<Command> possible = item.filter(ActionItem::isPossible).map(ActionItem::command);
+          String line =
+              i18n.text(
+                  item.map(ActionItem::statusText)
+                      .orElseGet(() -> fault.unavailableReason(display.latest())));
+          button.show(i18n.text(fault.label()), line, possible.isPresent());
+          if (fault == previewed) {
+            preview.setText(line);
+            display.previewedProperty().set(possible.orElse(null));
+          }
+        });
+    custom.show(i18n, FrameMsg.CUSTOM, FrameMsg.CUSTOM_MEANS, true);
+  }
+}

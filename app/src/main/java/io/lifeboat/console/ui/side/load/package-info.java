@@ -1,0 +1,5 @@
+/** The panel of the built-in client. */
+@NullMarked
+package io.lifeboat.console.ui.side.load;
+
+import org.jspecify.annotations.NullMarked;

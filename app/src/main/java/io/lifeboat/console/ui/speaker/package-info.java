@@ -1,5 +1,0 @@
-/** The speaker's window next to the stage. */
-@NullMarked
-package io.lifeboat.console.ui.speaker;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,23 @@
+package io.lifeboat.console.ui.stage.speaker;
+
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.stage.Presentation;
+import io.lifeboat.console.ui.stage.StageKeys;
+import io.lifeboat.console.ui.kit.theme.Appearance;
+import javafx.scene.Scene;
+
+/**
+ * What the speaker's window needs of the stage. Each cluster of a talk has a new one.
+ *
+ * @param scene the stage's scene
+ * @param savePicture saves the stage's picture
+ */
+public record StageLink(
+    Scene scene,
+    Display display,
+    Presentation presentation,
+    StageKeys keys,
+    Runnable savePicture,
+    I18n i18n,
+    Appearance look) {}

@@ -1,5 +1,0 @@
-/** The picture of degradation: what happens to requests, now and in the last minute. */
-@NullMarked
-package io.lifeboat.console.ui.traffic;
-
-import org.jspecify.annotations.NullMarked;

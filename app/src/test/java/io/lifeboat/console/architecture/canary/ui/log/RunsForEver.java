@@ -1,9 +1,0 @@
-package io.lifeboat.console.architecture.canary.ui.log;
-
-import javafx.animation.AnimationTimer;
-
-/** Has its window drawn 60 times a second. */
-public final class RunsForEver extends AnimationTimer {
-  @Override
-  public void handle(long now) {}
-}

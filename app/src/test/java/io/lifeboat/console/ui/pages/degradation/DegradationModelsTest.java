@@ -1,0 +1,180 @@
+package io.lifeboat.console.ui.pages.degradation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.BreakerState;
+import io.lifeboat.cluster.model.DecisionBasis;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.HealthInput;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.PolicyConsequence;
+import io.lifeboat.cluster.model.PolicyFault;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.state.Degradations;
+import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class DegradationModelsTest {
+
+  private static String said(Text text) {
+    return Messages.strict(Language.ENGLISH).format(text);
+  }
+
+  private static List<String> said(List<Text> texts) {
+    return texts.stream().map(DegradationModelsTest::said).toList();
+  }
+
+  private static List<String> line(DegradeSwitch name, Facts facts) {
+    return said(SwitchLine.of(name, facts.state(), TrafficSummary.of(facts.state()).orElse(null)));
+  }
+
+  @Test
+  void showsUnreportedStateAsUnknown() {
+    Facts facts = Facts.healthy(3);
+    assertThat(said(DegradationTexts.level(facts.state())))
+        .containsExactly("The service level is not known yet");
+    assertThat(said(DegradationTexts.policy(facts.state().degradation())))
+        .isEqualTo("The policy is not known yet");
+    assertThat(line(DegradeSwitch.READ_ONLY, facts)).containsExactly("Not known yet");
+  }
+
+  @Test
+  void forcedSwitchShowsOperatorAgeReasonAndExpiry() {
+    Facts facts = Facts.healthy(3);
+    long at = facts.state().nowMicros() + 1_000;
+    facts
+        .add(Degradations.forced(DegradeSwitch.SHED_BATCH, at, 300_000))
+        .pause(11_999)
+        .levels(1, 1, 1, 5);
+
+    assertThat(line(DegradeSwitch.SHED_BATCH, facts))
+        .containsExactly("On by Ada", "12 s ago", "“drill”", "4 min left");
+  }
+
+  @Test
+  void switchOfPolicyNamesDecidingInput() {
+    Health slow = Degradations.health(true, 1_200);
+    DecisionBasis basis =
+        new DecisionBasis(Degradations.health(true, 900), slow, List.of(HealthInput.P99_MILLIS));
+    Facts facts =
+        Facts.healthy(3)
+            .add(new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.NORMAL), slow))
+            .add(
+                new Fact.DegradeSwitchChanged(
+                    DegradeSwitch.SHED_BATCH,
+                    SwitchPosition.AUTO,
+                    true,
+                    true,
+                    false,
+                    null,
+                    null,
+                    null,
+                    null))
+            .add(new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.REDUCED), slow, basis));
+
+    assertThat(line(DegradeSwitch.SHED_BATCH, facts))
+        .containsExactly("On by the policy: p99 900 → 1,200 ms");
+  }
+
+  @Test
+  void switchThatIsOffSaysWhatItWouldDo() {
+    Facts facts =
+        Facts.healthy(3)
+            .add(
+                new Fact.TreatmentsChanged(
+                    Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 5)))
+            .add(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.AUTO))
+            .add(Degradations.turned(DegradeSwitch.PAUSE_SCANS, SwitchPosition.AUTO))
+            .add(Degradations.figures(25, 0));
+
+    assertThat(line(DegradeSwitch.READ_ONLY, facts)).containsExactly("Would refuse 100 writes / s");
+    assertThat(line(DegradeSwitch.PAUSE_SCANS, facts)).containsExactly("Would change nothing now");
+  }
+
+  @Test
+  void levelShowsAgeReasonAndOperator() {
+    Facts facts = Facts.healthy(3);
+    facts.add(
+        new Fact.ServiceLevelChanged(
+            ServiceLevel.REDUCED,
+            TreatmentCause.LEVEL,
+            ServiceLevel.REDUCED,
+            true,
+            "Grace",
+            "",
+            null));
+    facts.pause(5_999).levels(1, 1, 1, 5);
+
+    assertThat(said(DegradationTexts.level(facts.state())))
+        .containsExactly(
+            "Reduced · 6 s · chosen level",
+            "Reduced was chosen by Grace",
+            "on this gateway only, until the quorum is back");
+  }
+
+  @Test
+  void reportsUnmetToleranceRequirements() {
+    Facts facts = Facts.healthy(3).add(new Fact.ToleranceChanged(ToleranceLevel.MEDIUM));
+    assertThat(DegradationTexts.toleranceNote(facts.state())).isEmpty();
+
+    facts.add(new Fact.ToleranceChanged(ToleranceLevel.HIGH));
+    assertThat(said(DegradationTexts.toleranceNote(facts.state()).orElseThrow()))
+        .isEqualTo("3 nodes are running; High requires 5.");
+
+    facts.add(new Fact.ToleranceChanged(ToleranceLevel.LOW)).killed(2);
+    assertThat(said(DegradationTexts.toleranceNote(facts.state()).orElseThrow()))
+        .isEqualTo("2 nodes are running; Low requires 3.");
+    assertThat(said(DegradationTexts.policy(facts.state().degradation())))
+        .startsWith("No policy decides");
+  }
+
+  @Test
+  void showsPolicyWithHashAndFault() {
+    Facts facts =
+        Facts.healthy(3)
+            .add(new Fact.PolicyActivated(Degradations.POLICY, "Ada", Degradations.EPOCH))
+            .add(
+                new Fact.PolicyFaulted(
+                    new PolicyFault("conservative", 2, PolicyFault.Kind.RUNTIME, "nil", "x"),
+                    PolicyConsequence.LAST_GOOD));
+    String hash = Degradations.POLICY.sha256().substring(0, 8);
+
+    assertThat(said(DegradationTexts.policy(facts.state().degradation())))
+        .isEqualTo("Policy conservative (Lua) · " + hash + " · activated by Ada");
+    assertThat(said(DegradationTexts.policyFault(facts.state()).orElseThrow()))
+        .isEqualTo("No valid rules for 0 s: nil (conservative:2)");
+    facts.add(new Fact.PolicyRecovered("conservative"));
+    assertThat(DegradationTexts.policyFault(facts.state())).isEmpty();
+  }
+
+  @Test
+  void showsGatewayCountsAsRates() {
+    Facts facts = Facts.healthy(3).add(new Fact.NodeKilled(NodeId.of(3)));
+    assertThat(GatewayModel.of(facts.state().degradation().gateway()).figures()).isNull();
+    facts.add(Degradations.figures(25, 3));
+    GatewayModel model = GatewayModel.of(facts.state().degradation().gateway());
+    assertThat(Objects.requireNonNull(model.breaker()).state()).isEqualTo(BreakerState.CLOSED);
+    GatewayModel.Statistics figures = Objects.requireNonNull(model.figures());
+    assertThat(figures.rows())
+        .extracting(row -> row.of().priority())
+        .containsExactly(RequestPriority.CRITICAL, RequestPriority.NORMAL, RequestPriority.BATCH);
+    GatewayModel.Row normal = figures.rows().get(1);
+    assertThat(normal.p99Ms()).isEqualTo(21);
+    assertThat(normal.share()).isEqualTo(3 / 16.0);
+    assertThat(figures.rows().get(2).p99Ms()).isNull();
+    assertThat(figures.retriesPerSecond()).isEqualTo(8);
+    assertThat(figures.inFlightShare()).isEqualTo(17 / 64.0);
+  }
+}
