@@ -25,11 +25,11 @@ public interface Cluster extends AutoCloseable {
   CompletionStage<Void> start();
 
   /** Submits a command and returns at once. */
-  Submission submit(Command command, Actor by);
+  Submission submit(Command command, Actor actor);
 
   /** Submits a command of a named person. A cluster that reports no names ignores the name. */
-  default Submission submit(Command command, Actor by, @Nullable String name) {
-    return submit(command, by);
+  default Submission submit(Command command, Actor actor, @Nullable String name) {
+    return submit(command, actor);
   }
 
   /** Submits a command as the operator. */

@@ -30,17 +30,17 @@ public final class AgeBenchmark implements BenchmarkRunner.Benchmark {
   }
 
   @Override
-  public void run(CompositionRoot console, Stage stage, Path recordings, Sleeper pause)
+  public void run(CompositionRoot console, Stage stage, Path recordings, Sleeper sleeper)
       throws InterruptedException {
     while (console.store().latest().phase() != ConsoleState.Phase.RUNNING) {
-      pause.sleep(POLL);
+      sleeper.sleep(POLL);
     }
     Cluster cluster = console.cluster();
     Path files = cluster.leaveData().orElseThrow();
     data = files;
     try {
       new AgeingBenchmark(
-              cluster, () -> console.store().latest().failovers(), files, recordings, pause)
+              cluster, () -> console.store().latest().failovers(), files, recordings, sleeper)
           .run(plan, measured);
     } catch (TimeoutException e) {
       log.warn("The benchmark ends early", e);

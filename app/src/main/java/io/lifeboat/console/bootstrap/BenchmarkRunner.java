@@ -25,7 +25,7 @@ public final class BenchmarkRunner implements ConsoleObserver {
 
   /** Measures a console on a separate thread. */
   public interface Benchmark {
-    void run(CompositionRoot console, Stage stage, Path recordings, Sleeper pause)
+    void run(CompositionRoot console, Stage stage, Path recordings, Sleeper sleeper)
         throws InterruptedException;
 
     /** Called after the console has ended. */

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * {@link #close}.
  */
 final class Classroom implements AutoCloseable {
-  private final InstructorClassController teaching;
-  private final TraineeClassController attending;
+  private final InstructorClassController instructor;
+  private final TraineeClassController controller;
   private final RecordingWindows consoles;
   private final FilePicker files = new NativeFilePicker();
 
@@ -40,7 +40,7 @@ final class Classroom implements AutoCloseable {
    * @param openDrill see {@link TraineeClassController.WindowControl#openDrill}
    */
   Classroom(Path data, BiPredicate<Drill, Long> openDrill) {
-    Executor work = task -> Thread.ofPlatform().daemon().name("class").start(task);
+    Executor background = task -> Thread.ofPlatform().daemon().name("class").start(task);
     Path folder = ClassFolder.parentIn(data);
     consoles =
         new RecordingWindows(
@@ -51,8 +51,8 @@ final class Classroom implements AutoCloseable {
                 withConsole(
                     now -> now.showError(Failure.OPEN_RECORDING, String.valueOf(e.getMessage()))),
             () -> {});
-    teaching = new InstructorClassController(folder, this::view, work, FxThread::later);
-    attending =
+    instructor = new InstructorClassController(folder, this::view, background, FxThread::later);
+    controller =
         new TraineeClassController(
             data.resolve("class-seats"),
             new TraineeClassController.WindowControl() {
@@ -66,7 +66,7 @@ final class Classroom implements AutoCloseable {
                 withConsole(now -> now.window().setBlocked(on));
               }
             },
-            work,
+            background,
             FxThread::later);
   }
 
@@ -84,23 +84,23 @@ final class Classroom implements AutoCloseable {
     preferences = chosen;
     next.window()
         .setClassroom(
-            () -> new ClassPage(teaching, attending, drills, files, next.i18n()),
-            new ClassBanner(attending, next.i18n()));
-    attending.attach(session.drill(), session.recording().file(), session.recording()::close);
+            () -> new ClassPage(instructor, controller, drills, files, next.i18n()),
+            new ClassBanner(controller, next.i18n()));
+    controller.attach(session.drill(), session.recording().file(), session.recording()::close);
   }
 
   void join(String line, String name) {
-    attending.join(line, name);
+    controller.join(line, name);
   }
 
   /** Puts the last class on its page if it was interrupted, and returns whether it was. */
   boolean showInterrupted() {
-    return teaching.viewInterrupted();
+    return instructor.viewInterrupted();
   }
 
   /** Closes the console, but asks first while trainees can be connected to it. */
   void confirmQuit(Runnable quit) {
-    if (teaching.isOpen() && console != null) {
+    if (instructor.isOpen() && console != null) {
       console.window().confirm(Text.of(ClassMsg.QUIT_ASK), ClassMsg.QUIT, quit);
     } else {
       quit.run();
@@ -115,7 +115,7 @@ final class Classroom implements AutoCloseable {
   /** Interrupts or leaves the class, which may take seconds. Safe to call twice. */
   @Override
   public void close() {
-    attending.close();
-    teaching.close();
+    controller.close();
+    instructor.close();
   }
 }

@@ -52,13 +52,13 @@ public final class CompositionRoot {
   private final ConsoleStore store;
   private final CommandService commands;
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final Display display;
-  private final PolicyController desk;
+  private final PolicyController policyController;
   private final ComparisonController comparisons;
   private final RunRecording recording;
   private final ConsoleWindow window;
-  private final WindowPreferences choices;
+  private final WindowPreferences windowPreferences;
   private final @Nullable LiveReplay live;
   private final @Nullable RecordingWindows recordings;
   private final FxWatchdog watchdog = new FxWatchdog();
@@ -74,7 +74,7 @@ public final class CompositionRoot {
    * @param store the state of the cluster, from {@link ConsoleStores}
    * @param policies the file in which the versions of policies are kept
    * @param files asks for files
-   * @param runs runs scenarios on separate clusters
+   * @param runner runs scenarios on separate clusters
    * @param recording the run's recording
    */
   public CompositionRoot(
@@ -84,7 +84,7 @@ public final class CompositionRoot {
       Preferences preferences,
       Path policies,
       FilePicker files,
-      ComparisonRunner runs,
+      ComparisonRunner runner,
       RunRecording recording) {
     FxThread.require();
     this.recording = recording;
@@ -93,7 +93,7 @@ public final class CompositionRoot {
     Fonts.load();
     this.store = store;
     i18n = new I18n(preferences.language());
-    look = new Appearance(WindowPreferences.theme(preferences.theme()), preferences.textScale());
+    appearance = new Appearance(WindowPreferences.theme(preferences.theme()), preferences.textScale());
     display = new Display(store.latest());
     display.reduceMotionProperty().set(preferences.reduceMotion());
     commands =
@@ -101,20 +101,20 @@ public final class CompositionRoot {
             ? CommandService.ofTrainee(cluster, store::latest)
             : new CommandService(cluster, store::latest);
     ConsolePolicies deciding = new ConsolePolicies(store::latest, commands);
-    desk = PolicyController.of(FxThread::later, policies, deciding, deciding::active, deciding);
-    comparisons = ComparisonController.of(runs, FxThread::later);
+    policyController = PolicyController.of(FxThread::later, policies, deciding, deciding::active, deciding);
+    comparisons = ComparisonController.of(runner, FxThread::later);
     window =
         new ConsoleWindow(
             store::latest,
             commands,
             this::submitAlarmAction,
             i18n,
-            look,
+            appearance,
             display,
-            desk,
+            policyController,
             files,
             comparisons);
-    choices = new WindowPreferences(i18n, look, display, window);
+    windowPreferences = new WindowPreferences(i18n, appearance, display, window);
     window.setRecentFacts(store.recentFacts());
     live = liveReplay();
     recordings = recordings(preferences, files);
@@ -156,8 +156,8 @@ public final class CompositionRoot {
   Preferences currentPreferences(Preferences preferences) {
     return preferences
         .withLanguage(i18n.language())
-        .withTextScale(look.normalTextScale())
-        .withTheme(look.theme().isDark() ? ThemeChoice.DARK : ThemeChoice.LIGHT);
+        .withTextScale(appearance.normalTextScale())
+        .withTheme(appearance.theme().isDark() ? ThemeChoice.DARK : ThemeChoice.LIGHT);
   }
 
   /** The open recording lets the user rewind the run. */
@@ -188,8 +188,8 @@ public final class CompositionRoot {
     return i18n;
   }
 
-  public Appearance look() {
-    return look;
+  public Appearance appearance() {
+    return appearance;
   }
 
   public Display display() {
@@ -201,7 +201,7 @@ public final class CompositionRoot {
   }
 
   WindowPreferences choices() {
-    return choices;
+    return windowPreferences;
   }
 
   Cluster cluster() {
@@ -226,7 +226,7 @@ public final class CompositionRoot {
    */
   public void open(Stage stage, Preferences preferences, Runnable quit) {
     this.quit = quit;
-    choices.restorePosition(stage, preferences);
+    windowPreferences.restorePosition(stage, preferences);
     window.show(stage);
     if (!preferences.tourSeen()) {
       window.startTour();
@@ -311,9 +311,9 @@ public final class CompositionRoot {
     if (!closing.compareAndSet(false, true)) {
       return;
     }
-    Preferences after = choices.capture(stage, before);
+    Preferences after = windowPreferences.capture(stage, before);
     window.abandonTour();
-    desk.saveDraft();
+    policyController.saveDraft();
     if (live != null) {
       live.close();
     }
@@ -345,7 +345,7 @@ public final class CompositionRoot {
 
   private void closeAll() {
     watchdog.close();
-    desk.close();
+    policyController.close();
     comparisons.close();
   }
 }

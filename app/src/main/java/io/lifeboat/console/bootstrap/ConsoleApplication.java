@@ -72,8 +72,8 @@ public final class ConsoleApplication {
   private static final String TRAINEE_POLICIES = "policies-trainee.json";
 
   private final SessionManager sessions;
-  private final PreferencesStore settings;
-  private final ComparisonRunner runs;
+  private final PreferencesStore preferencesStore;
+  private final ComparisonRunner runner;
   private final Path data;
   private final @Nullable String givenName;
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -121,25 +121,25 @@ public final class ConsoleApplication {
   /**
    * Creates a console without showing it.
    *
-   * @param runs runs scenarios on separate clusters
+   * @param runner runs scenarios on separate clusters
    * @param recordings where runs are recorded, or null to record nothing
    * @param data the folder for the user's drills and drill results
    * @param language the language for this run, or null for the one the user has chosen
    * @param theme the theme for this run, or null for the one the user has chosen
    */
   public ConsoleApplication(
-      StartupOptions beginning,
-      PreferencesStore settings,
-      ComparisonRunner runs,
+      StartupOptions options,
+      PreferencesStore preferencesStore,
+      ComparisonRunner runner,
       @Nullable Recordings recordings,
       Path data,
       @Nullable Language language,
       @Nullable ThemeChoice theme) {
-    this.sessions = new SessionManager(beginning, recordings);
-    this.settings = settings;
-    this.runs = runs;
+    this.sessions = new SessionManager(options, recordings);
+    this.preferencesStore = preferencesStore;
+    this.runner = runner;
     this.data = data;
-    this.givenName = beginning.config().access().name();
+    this.givenName = options.config().access().name();
     this.language = language;
     this.theme = theme;
     this.session = sessions.createInitial();
@@ -170,12 +170,12 @@ public final class ConsoleApplication {
   }
 
   /** Like {@link #run()}, with an observer. */
-  int run(ConsoleObserver visitor) {
+  int run(ConsoleObserver observer) {
     // A smoke test or a benchmark must not take the commands meant for the user's console.
-    servesTerminal = visitor.equals(ConsoleObserver.NOBODY);
+    servesTerminal = observer.equals(ConsoleObserver.NOBODY);
     // Handles a signal to the process. Closing twice is safe.
     Runtime.getRuntime().addShutdownHook(new Thread(this::closeOnSignal, "console-last-resort"));
-    return run(visitor, ToolkitLifecycle::startup, ToolkitLifecycle::exit);
+    return run(observer, ToolkitLifecycle::startup, ToolkitLifecycle::exit);
   }
 
   /**
@@ -184,14 +184,14 @@ public final class ConsoleApplication {
    * @param startup runs something on the JavaFX thread
    * @param exit stops the toolkit, unless the caller owns it
    */
-  int run(ConsoleObserver visitor, Consumer<Runnable> startup, Runnable exit) {
+  int run(ConsoleObserver observer, Consumer<Runnable> startup, Runnable exit) {
     this.exit = exit;
-    LoadResult loaded = settings.load(Locale.getDefault());
+    LoadResult loaded = preferencesStore.load(Locale.getDefault());
     chosen = loaded.preferences();
     TraineeName names = new TraineeName(data.resolve(TRAINEE_NAME));
     String name = givenName == null ? names.load() : TraineeName.clean(givenName);
     try {
-      startup.accept(() -> start(loaded, createDrills(name, names), visitor));
+      startup.accept(() -> start(loaded, createDrills(name, names), observer));
       ended.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -236,9 +236,9 @@ public final class ConsoleApplication {
     return possible;
   }
 
-  private void start(LoadResult loaded, DrillController desk, ConsoleObserver visitor) {
+  private void start(LoadResult loaded, DrillController drillController, ConsoleObserver observer) {
     Platform.setImplicitExit(false);
-    drills = desk;
+    drills = drillController;
     Classroom room = new Classroom(data, this::openClassDrill);
     classroom = room;
     Stage stage = new Stage();
@@ -251,7 +251,7 @@ public final class ConsoleApplication {
     OpenSession first = show(session, stage, loaded.preferences());
     String line = classLine;
     if (line != null) {
-      room.join(line, desk.name());
+      room.join(line, drillController.name());
       first.console().window().openPage(Page.CLASS);
     } else if (session.isUserCluster() && !opensChooser && room.showInterrupted()) {
       first.console().window().openPage(Page.CLASS);
@@ -259,7 +259,7 @@ public final class ConsoleApplication {
     if (opensChooser) {
       first.console().window().openStageChooser();
     }
-    visitor.onOpened(first.console(), stage, this::quit);
+    observer.onOpened(first.console(), stage, this::quit);
     if (loaded.problem() != null) {
       first
           .console()
@@ -280,17 +280,17 @@ public final class ConsoleApplication {
             next.store(),
             dialogs,
             preferences,
-            settings.siblingFile(POLICIES),
+            preferencesStore.siblingFile(POLICIES),
             new NativeFilePicker(),
-            runs,
+            runner,
             next.visibleRecording());
     dialogs.setOwner(stage, console.i18n());
     Thread.setDefaultUncaughtExceptionHandler(console::onUncaughtError);
     Thread.currentThread().setUncaughtExceptionHandler(console::onUncaughtError);
-    DrillController desk = Objects.requireNonNull(drills);
-    TraineeWindow trainee = wire(next, console, desk, stage, preferences);
+    DrillController drillController = Objects.requireNonNull(drills);
+    TraineeWindow trainee = wire(next, console, drillController, stage, preferences);
     if (!(next.visibleCluster() instanceof JoinedExercise)) {
-      Objects.requireNonNull(classroom).attach(console, next, desk, preferences);
+      Objects.requireNonNull(classroom).attach(console, next, drillController, preferences);
       connectHttp(next, console, trainee);
     }
     OpenSession shown = new OpenSession(console, next, stage, trainee);
@@ -391,52 +391,52 @@ public final class ConsoleApplication {
   private @Nullable TraineeWindow wire(
       Session next,
       CompositionRoot console,
-      DrillController desk,
+      DrillController drills,
       Stage stage,
       Preferences preferences) {
     if (servesTerminal) {
       next.serveTerminal(data);
     }
     if (next.visibleCluster() instanceof JoinedExercise joined) {
-      JoinedWindow.connect(joined, console, desk, this::returnToOwnCluster);
+      JoinedWindow.connect(joined, console, drills, this::returnToOwnCluster);
       return null;
     }
     Session.ExerciseState led = next.led();
-    desk.setHostingGuest(led != null);
+    drills.setHostingGuest(led != null);
     TraineeWindow trainee = null;
     Preferences saved = trainees;
-    desk.setOnLead(
+    drills.setOnLead(
         next.isTrainee() || led != null
             ? null
             : () -> switchTo(() -> sessions.ofExercise(null, DrillController.randomSeed())));
     if (led == null) {
-      console.window().setDrills(desk, next.isTrainee());
+      console.window().setDrills(drills, next.isTrainee());
     } else {
       trainee =
           new TraineeWindow(
               led.exercise(),
               next.operatorStore(),
-              desk,
+              drills,
               saved == null ? preferences.withWindow(null) : saved,
-              settings.siblingFile(TRAINEE_POLICIES),
-              runs,
+              preferencesStore.siblingFile(TRAINEE_POLICIES),
+              runner,
               after -> trainees = after);
       next.listenAt(ExerciseSocket.pathIn(data));
-      InstructorController instructor = instructorDesk(next, led, console, trainee, stage);
-      console.window().setInstructor(instructor, desk);
+      InstructorController instructor = createInstructorController(next, led, console, trainee, stage);
+      console.window().setInstructor(instructor, drills);
     }
     DrillSession drill = next.drill();
     if (drill == null && led != null) {
-      desk.clear();
+      drills.clear();
     } else if (drill == null) {
-      desk.detach();
+      drills.detach();
     } else {
-      desk.attach(drill);
+      drills.attach(drill);
     }
     return trainee;
   }
 
-  private InstructorController instructorDesk(
+  private InstructorController createInstructorController(
       Session next,
       Session.ExerciseState led,
       CompositionRoot console,
@@ -448,7 +448,7 @@ public final class ConsoleApplication {
             new ExerciseWindows(
                 trainee,
                 stage,
-                (condition, copy) -> restoreCheckpoint(next, condition, copy),
+                (checkpoint, copy) -> restoreCheckpoint(next, checkpoint, copy),
                 this::returnToOwnCluster),
             new CheckpointStore(data.resolve(CONDITIONS)),
             led.data(),
@@ -477,12 +477,12 @@ public final class ConsoleApplication {
 
   private static boolean isInProgress(@Nullable DrillSession drill) {
     return drill != null
-        && drill.view().phase() != DrillStatus.Phase.OVER
-        && drill.view().phase() != DrillStatus.Phase.FAILED;
+        && drill.status().phase() != DrillStatus.Phase.OVER
+        && drill.status().phase() != DrillStatus.Phase.FAILED;
   }
 
   /** Does nothing if the session has been replaced in the meantime. */
-  private void restoreCheckpoint(Session from, ClusterCheckpoint condition, Path copy) {
+  private void restoreCheckpoint(Session from, ClusterCheckpoint checkpoint, Path copy) {
     OpenSession now = open;
     if (now == null || !now.session().equals(from)) {
       Session.deleteDirectory(copy);
@@ -492,8 +492,8 @@ public final class ConsoleApplication {
     switchTo(
         () ->
             drill == null
-                ? sessions.ofExercise(null, 0, copy, condition)
-                : sessions.ofExercise(drill.drill(), drill.seed(), copy, condition));
+                ? sessions.ofExercise(null, 0, copy, checkpoint)
+                : sessions.ofExercise(drill.drill(), drill.seed(), copy, checkpoint));
   }
 
   /** Opens a drill, an exercise or a demonstration. */
@@ -610,7 +610,7 @@ public final class ConsoleApplication {
   /** Writes the latest preferences, so the order of concurrent calls does not matter. */
   private synchronized void save() {
     try {
-      settings.save(chosen);
+      preferencesStore.save(chosen);
     } catch (IOException e) {
       log.warn("LB-004: the settings could not be kept", e);
     }

@@ -17,8 +17,8 @@ record ExerciseWindows(
     TraineeWindow trainee, Stage stage, BiConsumer<ClusterCheckpoint, Path> back, Runnable end)
     implements InstructorController.WindowControl {
   @Override
-  public void restoreCheckpoint(ClusterCheckpoint condition, Path copy) {
-    back.accept(condition, copy);
+  public void restoreCheckpoint(ClusterCheckpoint checkpoint, Path copy) {
+    back.accept(checkpoint, copy);
   }
 
   @Override

@@ -60,7 +60,7 @@ public record HeadlessConsole(HttpGateway http, Consumer<Text> news, Consumer<Te
     session
         .recording()
         .addListeners(
-            session.store()::show, why -> report(Failure.RECORDING_STOPPED, why), problems);
+            session.store()::show, reason -> report(Failure.RECORDING_STOPPED, reason), problems);
   }
 
   private void announce() {
@@ -75,7 +75,7 @@ public record HeadlessConsole(HttpGateway http, Consumer<Text> news, Consumer<Te
     news.accept(Text.of(HttpMsg.RUNNING));
   }
 
-  private void report(Failure failure, Object why) {
-    problems.accept(Text.of(HttpMsg.FAILURE, failure.code(), Text.of(failure.headline()), why));
+  private void report(Failure failure, Object reason) {
+    problems.accept(Text.of(HttpMsg.FAILURE, failure.code(), Text.of(failure.headline()), reason));
   }
 }

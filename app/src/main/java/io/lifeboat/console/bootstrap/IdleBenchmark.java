@@ -45,19 +45,19 @@ public final class IdleBenchmark implements BenchmarkRunner.Benchmark {
   }
 
   @Override
-  public void run(CompositionRoot console, Stage stage, Path recordings, Sleeper pause)
+  public void run(CompositionRoot console, Stage stage, Path recordings, Sleeper sleeper)
       throws InterruptedException {
     FxThread.later(
         () -> console.window().scene().addPostLayoutPulseListener(pulses::incrementAndGet));
-    result.accept(measure(console, stage, pause));
+    result.accept(measure(console, stage, sleeper));
   }
 
-  private ConsoleCost measure(CompositionRoot console, Stage stage, Sleeper pause)
+  private ConsoleCost measure(CompositionRoot console, Stage stage, Sleeper sleeper)
       throws InterruptedException {
     long windowMs =
         System.currentTimeMillis() - ManagementFactory.getRuntimeMXBean().getStartTime();
     ProcessReading start = ProcessReading.now();
-    pause.sleep(FIRST);
+    sleeper.sleep(FIRST);
     double first = ProcessReading.now().coreSecondsSince(start);
     List<ConsoleCost.Row> rows = new ArrayList<>();
     Map<String, String> panels = console.window().layout().pageNames();
@@ -66,20 +66,20 @@ public final class IdleBenchmark implements BenchmarkRunner.Benchmark {
       if (!main) {
         FxThread.later(
             () -> console.window().layout().selectPanels(Map.of("centre", panel.getKey())));
-        pause.sleep(SETTLING);
+        sleeper.sleep(SETTLING);
       }
       rows.add(
           measureRow(
               panel.getKey(),
               panel.getValue(),
               main ? each.multipliedBy(MAIN_TIMES) : each,
-              pause));
+              sleeper));
     }
     FxThread.later(() -> stage.setIconified(true));
-    pause.sleep(SETTLING);
-    rows.add(measureRow(ConsoleCost.MINIMISED, "", each, pause));
+    sleeper.sleep(SETTLING);
+    rows.add(measureRow(ConsoleCost.MINIMISED, "", each, sleeper));
     ConsoleState end = console.store().latest();
-    rows.add(measureOverload(console, stage, pause));
+    rows.add(measureOverload(console, stage, sleeper));
     return new ConsoleCost(
         windowMs,
         first,
@@ -89,7 +89,7 @@ public final class IdleBenchmark implements BenchmarkRunner.Benchmark {
         ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
   }
 
-  private ConsoleCost.Row measureOverload(CompositionRoot console, Stage stage, Sleeper pause)
+  private ConsoleCost.Row measureOverload(CompositionRoot console, Stage stage, Sleeper sleeper)
       throws InterruptedException {
     FxThread.later(
         () -> {
@@ -97,15 +97,15 @@ public final class IdleBenchmark implements BenchmarkRunner.Benchmark {
           console.window().layout().selectPanels(Map.of("centre", "traffic"));
         });
     console.cluster().submit(new Overload(Overload.DEFAULT_FACTOR, 0));
-    pause.sleep(each); // until the policy has reacted, and the new paths are compiled
-    return measureRow(ConsoleCost.OVERLOADED, "", each.multipliedBy(MAIN_TIMES), pause);
+    sleeper.sleep(each); // until the policy has reacted, and the new paths are compiled
+    return measureRow(ConsoleCost.OVERLOADED, "", each.multipliedBy(MAIN_TIMES), sleeper);
   }
 
-  private ConsoleCost.Row measureRow(String id, String name, Duration time, Sleeper pause)
+  private ConsoleCost.Row measureRow(String id, String name, Duration time, Sleeper sleeper)
       throws InterruptedException {
     ProcessReading before = ProcessReading.now();
     long pulsesBefore = pulses.get();
-    pause.sleep(time);
+    sleeper.sleep(time);
     ProcessReading after = ProcessReading.now();
     double seconds = (after.atNanos() - before.atNanos()) / 1e9;
     return new ConsoleCost.Row(

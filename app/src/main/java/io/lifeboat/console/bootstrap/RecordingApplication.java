@@ -23,7 +23,7 @@ public final class RecordingApplication {
 
   private final Path file;
   private final Recordings recordings;
-  private final PreferencesStore settings;
+  private final PreferencesStore preferencesStore;
   private final @Nullable Language language;
   private final @Nullable ThemeChoice theme;
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -37,12 +37,12 @@ public final class RecordingApplication {
   public RecordingApplication(
       Path file,
       Recordings recordings,
-      PreferencesStore settings,
+      PreferencesStore preferencesStore,
       @Nullable Language language,
       @Nullable ThemeChoice theme) {
     this.file = file;
     this.recordings = recordings;
-    this.settings = settings;
+    this.preferencesStore = preferencesStore;
     this.language = language;
     this.theme = theme;
   }
@@ -54,7 +54,7 @@ public final class RecordingApplication {
    */
   public int run() {
     Preferences chosen =
-        settings.load(Locale.getDefault()).preferences().withOverrides(language, theme);
+        preferencesStore.load(Locale.getDefault()).preferences().withOverrides(language, theme);
     try {
       ToolkitLifecycle.startup(() -> open(chosen));
       ended.await();

@@ -56,7 +56,7 @@ public final class RecordingWindows implements AutoCloseable {
       ConsoleWindow window,
       ReplayPlayer player,
       I18n i18n,
-      Appearance look,
+      Appearance appearance,
       Runnable end) {}
 
   /**
@@ -137,14 +137,14 @@ public final class RecordingWindows implements AutoCloseable {
   private void show(
       ReplayPlayer player, RecordingLock lock, Preferences preferences, @Nullable String trainee) {
     I18n i18n = new I18n(preferences.language());
-    Appearance look =
+    Appearance appearance =
         new Appearance(WindowPreferences.theme(preferences.theme()), preferences.textScale());
     Display display = new Display(player.latest());
     display.reduceMotionProperty().set(preferences.reduceMotion());
     CommandService commands =
         CommandService.ofRecording(new RecordedCluster(player::latest), player::latest);
     ConsolePolicies was = new ConsolePolicies(player::latest, commands);
-    PolicyController desk =
+    PolicyController policies =
         PolicyController.ofRecording(
             FxThread::later, recordings.folder().resolve("policy-unsaved.json"), was, was::active);
     ComparisonController comparisons =
@@ -159,9 +159,9 @@ public final class RecordingWindows implements AutoCloseable {
             commands,
             action -> false,
             i18n,
-            look,
+            appearance,
             display,
-            desk,
+            policies,
             files,
             comparisons);
     Stage stage = new Stage();
@@ -176,24 +176,24 @@ public final class RecordingWindows implements AutoCloseable {
             name, trainee != null, console == null ? null : () -> backToLive(stage, console)));
     window.setRecordings(() -> createListView(i18n, () -> preferences));
     stage.getIcons().setAll(WindowIcons.load());
-    new WindowPreferences(i18n, look, display, window).restorePosition(stage, preferences);
+    new WindowPreferences(i18n, appearance, display, window).restorePosition(stage, preferences);
     Stage below = opened.isEmpty() ? console : opened.getLast().stage();
-    OpenWindow one =
+    OpenWindow openWindow =
         new OpenWindow(
             stage,
             window,
             player,
             i18n,
-            look,
+            appearance,
             () -> {
               window.stop();
-              desk.close();
+              policies.close();
               comparisons.close();
               player.close();
               lock.close();
             });
-    opened.add(one);
-    stage.setOnCloseRequest(e -> close(one));
+    opened.add(openWindow);
+    stage.setOnCloseRequest(e -> close(openWindow));
     if (below != null) {
       stage.setMaximized(false);
     }
@@ -226,24 +226,24 @@ public final class RecordingWindows implements AutoCloseable {
   }
 
   private void backToLive(Stage from, Stage console) {
-    openWindows().stream().filter(one -> one.stage.equals(from)).forEach(this::close);
+    openWindows().stream().filter(window -> window.stage.equals(from)).forEach(this::close);
     console.setIconified(false);
     console.toFront();
     console.requestFocus();
   }
 
   private void exportReport(
-      RecordingsController desk, Path file, ReportFormat format, Stage owner, I18n i18n) {
+      RecordingsController recordings, Path file, ReportFormat format, Stage owner, I18n i18n) {
     String name = Recordings.stem(file);
     files
         .save(owner, i18n.text(RecordingMsg.REPORT), format.suffix(), name + format.suffix())
-        .ifPresent(to -> desk.writeReport(file, format, i18n.language(), to));
+        .ifPresent(to -> recordings.writeReport(file, format, i18n.language(), to));
   }
 
-  private void close(OpenWindow one) {
-    if (opened.remove(one)) {
-      one.end.run();
-      one.stage.hide();
+  private void close(OpenWindow window) {
+    if (opened.remove(window)) {
+      window.end.run();
+      window.stage.hide();
       if (opened.isEmpty()) {
         whenLastClosed.run();
       }

@@ -251,7 +251,7 @@ final class Session implements AutoCloseable {
   }
 
   private TerminalService.Restriction terminalRestriction() {
-    if (drill != null && drill.view().workplace() == Workplace.TERMINAL_ONLY) {
+    if (drill != null && drill.status().workplace() == Workplace.TERMINAL_ONLY) {
       return TerminalService.Restriction.CLUSTER_HIDDEN;
     }
     if (drill != null && drill.clock().isHeld()) {

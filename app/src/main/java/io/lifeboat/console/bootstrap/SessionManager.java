@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class SessionManager {
   private static final Logger log = LoggerFactory.getLogger(SessionManager.class);
 
-  private final ConsoleApplication.StartupOptions beginning;
+  private final ConsoleApplication.StartupOptions options;
   private final @Nullable Recordings recordings;
 
   /** The user's own session while another one is in the window. */
@@ -46,22 +46,22 @@ final class SessionManager {
   /**
    * @param recordings where runs are recorded, or null to record nothing
    */
-  SessionManager(ConsoleApplication.StartupOptions beginning, @Nullable Recordings recordings) {
-    this.beginning = beginning;
-    this.own = beginning.config();
+  SessionManager(ConsoleApplication.StartupOptions options, @Nullable Recordings recordings) {
+    this.options = options;
+    this.own = options.config();
     this.recordings = recordings;
   }
 
   /** The initial session. */
   Session createInitial() {
-    Drill drill = beginning.drill();
-    if (beginning.demo() != null) {
-      return ofDemo(beginning.demo());
+    Drill drill = options.drill();
+    if (options.demo() != null) {
+      return ofDemo(options.demo());
     }
-    if (beginning.led()) {
-      return ofExercise(drill, beginning.seed());
+    if (options.led()) {
+      return ofExercise(drill, options.seed());
     }
-    return drill == null ? ofUserCluster() : ofDrill(drill, beginning.seed());
+    return drill == null ? ofUserCluster() : ofDrill(drill, options.seed());
   }
 
   /** An exercise on a new cluster. */
@@ -84,13 +84,13 @@ final class SessionManager {
     if (from == null) {
       config = fits == null ? own : config(fits, seed);
     } else {
-      ClusterConfig was = from.config(fits == null ? beginning.config().seed() : seed);
+      ClusterConfig was = from.config(fits == null ? options.config().seed() : seed);
       config = fits == null ? was : was.withPolicy(config(fits, seed).policy());
     }
     boolean dropped = drill != null && fits == null;
     try {
       return Session.led(
-          beginning.clusters(), forTrainee(config), recordings, fits, seed, data, from, dropped);
+          options.clusters(), forTrainee(config), recordings, fits, seed, data, from, dropped);
     } catch (RuntimeException e) {
       Session.deleteDirectory(data);
       throw e;
@@ -104,7 +104,7 @@ final class SessionManager {
   }
 
   private Session ofUserCluster() {
-    Cluster cluster = beginning.clusters().apply(own);
+    Cluster cluster = options.clusters().apply(own);
     SampleKeys.writeOnStart(cluster);
     return Session.of(cluster, recordings);
   }
@@ -179,7 +179,7 @@ final class SessionManager {
     }
     ClusterConfig config = demo.cluster().apply(own.seed());
     return Session.of(
-        beginning.clusters().apply(config.withAccess(own.access())),
+        options.clusters().apply(config.withAccess(own.access())),
         demo.isAuto() ? null : recordings,
         demo);
   }
@@ -187,7 +187,7 @@ final class SessionManager {
   /** A drill for one person. */
   Session ofDrill(Drill drill, long seed) {
     ClusterConfig config = config(drill, seed);
-    return Session.of(beginning.clusters().apply(config), recordings, drill, seed);
+    return Session.of(options.clusters().apply(config), recordings, drill, seed);
   }
 
   /**

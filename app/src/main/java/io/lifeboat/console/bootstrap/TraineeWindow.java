@@ -43,7 +43,7 @@ final class TraineeWindow {
       DrillController drills,
       Preferences preferences,
       Path policies,
-      ComparisonRunner runs,
+      ComparisonRunner runner,
       Consumer<Preferences> keeps) {
     this.preferences = preferences.withTourSeen(true);
     this.keeps = keeps;
@@ -57,7 +57,7 @@ final class TraineeWindow {
             this.preferences,
             policies,
             new NativeFilePicker(),
-            runs,
+            runner,
             RunRecording.NONE);
     dialogs.setOwner(stage, console.i18n());
     console.window().setInstructorLed(drills);

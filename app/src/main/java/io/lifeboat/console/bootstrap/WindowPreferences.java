@@ -29,20 +29,20 @@ final class WindowPreferences {
   private static final double HEIGHT = 900;
 
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final Display display;
   private final ConsoleWindow window;
   private Language language;
   private Theme theme;
   private boolean keepsPlace;
 
-  WindowPreferences(I18n i18n, Appearance look, Display display, ConsoleWindow window) {
+  WindowPreferences(I18n i18n, Appearance appearance, Display display, ConsoleWindow window) {
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     this.display = display;
     this.window = window;
     this.language = i18n.language();
-    this.theme = look.theme();
+    this.theme = appearance.theme();
   }
 
   static Theme theme(ThemeChoice chosen) {
@@ -100,8 +100,8 @@ final class WindowPreferences {
   void addChoiceListener(Runnable listener) {
     Stream.of(
             i18n.languageProperty(),
-            look.themeProperty(),
-            look.textScaleProperty(),
+            appearance.themeProperty(),
+            appearance.textScaleProperty(),
             display.reduceMotionProperty())
         .forEach(choice -> choice.addListener((o, was, is) -> listener.run()));
   }
@@ -111,14 +111,14 @@ final class WindowPreferences {
     Preferences after =
         before
             .withTourSeen(before.tourSeen() || window.hasSeenTour())
-            .withTextScale(look.normalTextScale())
+            .withTextScale(appearance.normalTextScale())
             .withReduceMotion(display.reduceMotionProperty().get());
     if (i18n.language() != language) {
       language = i18n.language();
       after = after.withLanguage(language);
     }
-    if (look.theme().isDark() != theme.isDark()) {
-      theme = look.theme();
+    if (appearance.theme().isDark() != theme.isDark()) {
+      theme = appearance.theme();
       after = after.withTheme(theme.isDark() ? ThemeChoice.DARK : ThemeChoice.LIGHT);
     }
     return after;

@@ -46,7 +46,7 @@ public final class FakeCluster implements Cluster {
   }
 
   @Override
-  public Submission submit(Command command, Actor by) {
+  public Submission submit(Command command, Actor actor) {
     asked.add(command);
     return new Submission(
         new CommandId("c" + asked.size()), CompletableFuture.completedStage(Outcome.Ok.PLAIN));

@@ -26,7 +26,7 @@ class SessionHttpTest {
         Cluster cluster = new EmbeddedCluster(DrillCluster.config(drill, 1).orElseThrow());
         try (Session session = Session.of(cluster, null, drill, 1)) {
           session.serveHttp(http);
-          boolean hides = session.drill().view().workplace() == Workplace.TERMINAL_ONLY;
+          boolean hides = session.drill().status().workplace() == Workplace.TERMINAL_ONLY;
           seen.add(hides);
           for (String path : List.of("/health", "/metrics", "/kv/a")) {
             Programs.Reply reply = Programs.curl("curl " + http.url().orElseThrow() + path);

@@ -68,13 +68,13 @@ public final class VisitedConsole {
       Path folder,
       @Nullable Demo demo)
       throws IOException {
-    PreferencesStore settings = new PreferencesStore(folder.resolve("preferences.json"));
-    settings.save(Preferences.defaults(Locale.ENGLISH).withTourSeen(true));
+    PreferencesStore preferencesStore = new PreferencesStore(folder.resolve("preferences.json"));
+    preferencesStore.save(Preferences.defaults(Locale.ENGLISH).withTourSeen(true));
     return new VisitedConsole(
         folder,
         new ConsoleApplication(
             new ConsoleApplication.StartupOptions(clusters, config, null, 0, false, demo),
-            settings,
+            preferencesStore,
             (scenario, run, variant) -> {
               throw new IllegalStateException("nothing is compared here");
             },

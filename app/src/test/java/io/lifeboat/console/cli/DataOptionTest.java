@@ -54,14 +54,14 @@ class DataOptionTest {
 
   @ParameterizedTest
   @CsvSource({"--nodes, 5, cluster of 3 nodes", "--algorithm, raft, a Paxos cluster"})
-  void rejectsConflictingOptionBeforeOpeningWindow(String option, String value, String words)
+  void rejectsConflictingOptionBeforeOpeningWindow(String option, String value, String text)
       throws IOException {
     note(HIGH_PAXOS);
 
     assertThat(open(option, value)).isEqualTo(ExitCode.USAGE);
 
     assertThat(opened).isEmpty();
-    assertThat(printed.toString()).contains(words).hasLineCount(1);
+    assertThat(printed.toString()).contains(text).hasLineCount(1);
   }
 
   @Test

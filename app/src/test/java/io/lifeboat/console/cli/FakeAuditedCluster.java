@@ -62,9 +62,9 @@ public final class FakeAuditedCluster implements AuditedCluster {
   }
 
   @Override
-  public Submission submit(Command command, Actor by) {
+  public Submission submit(Command command, Actor actor) {
     CommandId id = new CommandId("c" + ++commands);
-    tell(new Fact.CommandRequested(id, command, by));
+    tell(new Fact.CommandRequested(id, command, actor));
     if (command instanceof OperatorCommand.SetWorkload) {
       tell(new Fact.ClientOperations(250, 3, 4, 0, 0, 0, 0, 900, 1_000, 1_100));
       config.nodes().forEach(node -> tell(new Fact.ReplicaDigest(node, 9, "0000000000000001")));

@@ -67,7 +67,7 @@ public final class SleepingConsole {
         BufferedReader in =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       cluster.start().toCompletableFuture().join();
-      Awaitility.await().forever().until(() -> session.view().begunMicros() != null);
+      Awaitility.await().forever().until(() -> session.status().begunMicros() != null);
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         NodeId leader = store.latest().service().leader();
         switch (line) {
@@ -78,7 +78,7 @@ public final class SleepingConsole {
           default -> {}
         }
         System.out.println(
-            JsonMappers.ONE_LINE.writeValueAsString(report(store.latest(), session.view())));
+            JsonMappers.ONE_LINE.writeValueAsString(report(store.latest(), session.status())));
       }
     }
   }

@@ -44,20 +44,20 @@ final class CaptionClaims {
   private static final Predicate<ConsoleState> SHED =
       OVERLOADED.and(
           traffic(
-              now ->
-                  now.of(RequestPriority.BATCH).refused() > 0
-                      && now.of(RequestPriority.CRITICAL).refused() == 0
-                      && now.of(RequestPriority.CRITICAL).served() > 0));
+              traffic ->
+                  traffic.of(RequestPriority.BATCH).refused() > 0
+                      && traffic.of(RequestPriority.CRITICAL).refused() == 0
+                      && traffic.of(RequestPriority.CRITICAL).served() > 0));
   private static final Predicate<ConsoleState> FULL_SERVICE =
       OVERLOADED
           .negate()
           .and(
               traffic(
-                  now -> now.total().refused() == 0 && now.of(RequestPriority.BATCH).served() > 0));
+                  traffic -> traffic.total().refused() == 0 && traffic.of(RequestPriority.BATCH).served() > 0));
   private static final Predicate<ConsoleState> ALL_SERVED =
-      WHOLE.and(traffic(now -> now.total().served() > 0 && now.total().timedOut() == 0));
+      WHOLE.and(traffic(traffic -> traffic.total().served() > 0 && traffic.total().timedOut() == 0));
   private static final Predicate<ConsoleState> STORM =
-      WHOLE.and(traffic(now -> now.retryFactor() > 3 && now.total().served() == 0));
+      WHOLE.and(traffic(traffic -> traffic.retryFactor() > 3 && traffic.total().served() == 0));
   private static final Predicate<ConsoleState> ONE_LEADER =
       LED.and(state -> state.nodes().stream().noneMatch(ObservedNode::staleLeader));
   private static final Predicate<ConsoleState> HOLES =
@@ -81,7 +81,7 @@ final class CaptionClaims {
               TAKEN_OVER,
               WHOLE,
               FULL_SERVICE,
-              OVERLOADED.and(traffic(now -> now.isCongested() && !now.hasLimits())),
+              OVERLOADED.and(traffic(traffic -> traffic.isCongested() && !traffic.hasLimits())),
               SHED,
               FULL_SERVICE),
           "a-leader-dies",
@@ -110,14 +110,14 @@ final class CaptionClaims {
               WHOLE.and(NOTHING_LOST)),
           "doing-less-on-purpose",
           List.of(
-              traffic(now -> !now.hasLimits()),
-              OVERLOADED.and(traffic(now -> now.isCongested() && !now.hasLimits())),
+              traffic(traffic -> !traffic.hasLimits()),
+              OVERLOADED.and(traffic(traffic -> traffic.isCongested() && !traffic.hasLimits())),
               SHED,
-              OVERLOADED.and(traffic(now -> now.total().stale() > 0)),
+              OVERLOADED.and(traffic(traffic -> traffic.total().stale() > 0)),
               FULL_SERVICE,
               STOPPED,
               STOPPED.and(
-                  traffic(now -> now.sum(each -> each.kind() == RequestKind.WRITE).refused() > 0)),
+                  traffic(traffic -> traffic.sum(each -> each.kind() == RequestKind.WRITE).refused() > 0)),
               WHOLE.and(SERVED)),
           "retry-storm",
           List.of(

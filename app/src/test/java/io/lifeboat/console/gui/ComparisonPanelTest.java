@@ -36,7 +36,7 @@ class ComparisonPanelTest extends GuiTest {
   @Test
   void comparesSavesAndOpens() throws Exception {
     CountDownLatch second = new CountDownLatch(1);
-    runs =
+    runner =
         (scenario, config, variant) -> {
           if (!variant.name().equals("none")) {
             second.await();
@@ -83,7 +83,7 @@ class ComparisonPanelTest extends GuiTest {
 
   @Test
   void cancelAbortsRun() throws Exception {
-    runs =
+    runner =
         (scenario, config, variant) -> {
           new CountDownLatch(1).await();
           throw new AssertionError("never reached");
@@ -97,7 +97,7 @@ class ComparisonPanelTest extends GuiTest {
 
   @Test
   void showsBothAlgorithmsSideBySide() throws Exception {
-    runs =
+    runner =
         (scenario, config, variant) -> {
           ComparedRun run = ComparedRuns.run(scenario.name(), config.seed(), variant);
           long elected = variant.algorithm() == Algorithm.RAFT ? 700 : 600;

@@ -11,7 +11,7 @@ class ComparisonPictures extends GuiTest {
   private final CountDownLatch last = new CountDownLatch(1);
 
   private void compared(int width, int height) throws Exception {
-    runs =
+    runner =
         (scenario, config, variant) -> {
           if (variant.name().equals("high")) {
             last.await();

@@ -47,16 +47,16 @@ class DegradationTest extends GuiTest {
         });
   }
 
-  private void policyTurns(DegradeSwitch name, boolean on) {
+  private void policyTurns(DegradeSwitch degradeSwitch, boolean on) {
     cluster.tell(
         new Fact.DegradeSwitchChanged(
-            name, SwitchPosition.AUTO, on, on, false, null, null, null, null));
+            degradeSwitch, SwitchPosition.AUTO, on, on, false, null, null, null, null));
   }
 
-  private void awaitAsked(DegradeSwitch name, SwitchPosition position, boolean local) {
+  private void awaitAsked(DegradeSwitch degradeSwitch, SwitchPosition position, boolean local) {
     await(
         "asked",
-        () -> cluster.asked().contains(new ForceSwitch(name, position, ME, "", null, local)));
+        () -> cluster.asked().contains(new ForceSwitch(degradeSwitch, position, ME, "", null, local)));
   }
 
   @Test

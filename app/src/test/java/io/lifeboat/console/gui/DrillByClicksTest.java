@@ -127,10 +127,10 @@ class DrillByClicksTest extends GuiTest {
   }
 
   /** In the middle of what says so in an open list, on the screen; null while there is none. */
-  private static Point2D kind(String words) {
+  private static Point2D kind(String text) {
     for (Window window : Window.getWindows()) {
       for (Node cell : window.getScene().getRoot().lookupAll(".combo-box-popup .list-cell")) {
-        if (cell instanceof ListCell<?> line && words.equals(line.getText())) {
+        if (cell instanceof ListCell<?> line && text.equals(line.getText())) {
           Bounds at = line.localToScreen(line.getBoundsInLocal());
           return at == null ? null : new Point2D(at.getCenterX(), at.getCenterY());
         }

@@ -31,13 +31,13 @@ class DrillFormTest extends GuiTest {
 
   @BeforeEach
   void openNewDrill() throws Exception {
-    DrillController desk =
+    DrillController drills =
         DrillController.of(
             (drill, seed) -> started.add(drill),
             new DrillFiles(folder.resolve("own")),
             new DrillHistory(folder.resolve("drills.jsonl")),
             FxThread::later);
-    openAlone(() -> pane = new DrillPane(desk, i18n, new Appearance(Theme.LIGHT, 1)), 900, 700);
+    openAlone(() -> pane = new DrillPane(drills, i18n, new Appearance(Theme.LIGHT, 1)), 900, 700);
     click("drill-page-editor");
     click("drill-new");
   }

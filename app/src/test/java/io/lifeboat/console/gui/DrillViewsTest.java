@@ -46,17 +46,17 @@ class DrillViewsTest extends GuiTest {
   private final PlayedCluster cluster = new PlayedCluster(() -> nanos.get() / 1_000);
   private final List<String> opened = new ArrayList<>();
   private final I18n i18n = new I18n(Language.ENGLISH);
-  private DrillController desk;
+  private DrillController drills;
   private DrillPane pane;
   private DrillSession session;
 
   private void openPane(int width, int height) throws Exception {
-    desk =
+    drills =
         DrillController.of(
             (drill, seed) -> {
               opened.add(drill.id() + " " + seed);
               session = PlayedSession.withBriefing(cluster, drill, seed, nanos::get);
-              desk.attach(session);
+              drills.attach(session);
               cluster.start();
             },
             new DrillFiles(folder.resolve("own")),
@@ -64,7 +64,7 @@ class DrillViewsTest extends GuiTest {
             FxThread::later);
     openAlone(
         () -> {
-          pane = new DrillPane(desk, i18n, new Appearance(Theme.LIGHT, 1));
+          pane = new DrillPane(drills, i18n, new Appearance(Theme.LIGHT, 1));
           return pane;
         },
         width,
@@ -103,7 +103,7 @@ class DrillViewsTest extends GuiTest {
     chooseFirst();
     until("the briefing", () -> isThere("drill-begin"));
     click("drill-begin");
-    until("it prepares", () -> session.view().phase() == DrillStatus.Phase.PREPARING);
+    until("it prepares", () -> session.status().phase() == DrillStatus.Phase.PREPARING);
     pass(2_000);
     until("it runs", () -> isThere("drill-task-serve"));
   }
@@ -120,19 +120,19 @@ class DrillViewsTest extends GuiTest {
   @Test
   void typedNameCountsWhenDrillBegins() throws Exception {
     openPane(900, 800);
-    desk.useName(null, name -> {});
+    drills.useName(null, name -> {});
     chooseFirst();
     until("the briefing", () -> isThere("drill-begin") && find("drill-begin").isFocused());
     click("drill-ask-name");
     type("Ada");
     until("its button", () -> !find("drill-use-name").isDisabled());
     press(KeyCode.TAB);
-    assertThat(onFx(desk::needsName)).as("No name can still be chosen").isTrue();
+    assertThat(onFx(drills::needsName)).as("No name can still be chosen").isTrue();
 
     click("drill-begin");
 
-    until("it prepares", () -> session.view().phase() == DrillStatus.Phase.PREPARING);
-    assertThat(onFx(desk::recordedName)).isEqualTo("Ada");
+    until("it prepares", () -> session.status().phase() == DrillStatus.Phase.PREPARING);
+    assertThat(onFx(drills::recordedName)).isEqualTo("Ada");
   }
 
   @Test
@@ -283,14 +283,14 @@ class DrillViewsTest extends GuiTest {
     openPane(900, 800);
     begin();
     breakIt();
-    DrillFrame frame = onFx(() -> new DrillFrame(desk, i18n, () -> {}, () -> true, true));
+    DrillFrame frame = onFx(() -> new DrillFrame(drills, i18n, () -> {}, () -> true, true));
     cluster.submit(new StartNode(NodeId.of(1)));
     session.diagnose(MalfunctionKind.NODE_KILLED, List.of(NodeId.of(1)));
     until("the last task", () -> isThere("drill-task-restore"));
     pass(1_500);
     pass(1_500);
     until("it is met", () -> textOf("drill-stage-restore").startsWith("✓"));
-    assertThat(session.view().outstanding().awaitsChecklist()).isFalse();
+    assertThat(session.status().outstanding().awaitsChecklist()).isFalse();
 
     cluster.submit(new KillNode(NodeId.of(3), 0));
     pass(1_500);
@@ -396,7 +396,7 @@ class DrillViewsTest extends GuiTest {
     assertThat(find("drill-save").isDisabled()).isTrue();
     press(KeyCode.ESCAPE);
     click("drill-page-catalogue");
-    until("it is in the list", () -> desk.entries().getLast().drill().id().equals("mine"));
+    until("it is in the list", () -> drills.entries().getLast().drill().id().equals("mine"));
   }
 
   @Test

@@ -76,7 +76,7 @@ abstract class GuiTest {
   final ScriptedFiles files = new ScriptedFiles();
 
   /** What the panel of comparisons runs; a test that compares says what. */
-  ComparisonRunner runs =
+  ComparisonRunner runner =
       (scenario, config, variant) -> {
         throw new IllegalStateException("nothing to compare with");
       };
@@ -115,7 +115,7 @@ abstract class GuiTest {
                   preferences,
                   folder.resolve("policies.json"),
                   files,
-                  runs,
+                  runner,
                   recording);
           stage = new Stage();
           root.open(stage, preferences, () -> said.add("quit"));
@@ -327,7 +327,7 @@ abstract class GuiTest {
   void theme(io.lifeboat.console.ui.kit.theme.Theme theme) throws Exception {
     onFx(
         () -> {
-          console().look().themeProperty().set(theme);
+          console().appearance().themeProperty().set(theme);
           return null;
         });
   }

@@ -56,7 +56,7 @@ class JoinedWindowTest extends GuiTest {
       size(1000, 700);
       until(this::listsTeam);
       assertThat(textOf("team-state")).contains("one cluster and one score");
-      until(() -> session.view().phase() == DrillStatus.Phase.RUNNING);
+      until(() -> session.status().phase() == DrillStatus.Phase.RUNNING);
       shot("joined-team");
 
       exercise.setTraineePaused(true);
@@ -83,8 +83,8 @@ class JoinedWindowTest extends GuiTest {
         && textOf("team-members").equals("Taking part: Ada Lovelace and Trainee 1 (you)");
   }
 
-  private boolean isCovered(String words) {
-    return isThere("held") && textOf("held-words").contains(words);
+  private boolean isCovered(String text) {
+    return isThere("held") && textOf("held-words").contains(text);
   }
 
   private void until(BooleanSupplier condition) {

@@ -189,10 +189,10 @@ class LedExerciseTest extends GuiTest {
     onFx(
         () -> {
           Node cover = trainee().getScene().lookup("#held");
-          Label words = (Label) cover.lookup("#held-words");
+          Label label = (Label) cover.lookup("#held-words");
           return cover
               .visibleProperty()
-              .subscribe((was, is) -> covers.add(is ? words.getText() : "uncovered"));
+              .subscribe((was, is) -> covers.add(is ? label.getText() : "uncovered"));
         });
     press("instructor-take");
     until("it is saved", () -> textOf("instructor-note").contains("Saved “"));

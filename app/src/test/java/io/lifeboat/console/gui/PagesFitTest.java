@@ -134,7 +134,7 @@ class PagesFitTest extends WholeWindowTest {
     openWithAllPages(new ScriptedCluster(5, true), 1920, 1080);
     onFx(
         () -> {
-          console().look().textScaleProperty().set(1.5);
+          console().appearance().textScaleProperty().set(1.5);
           return null;
         });
     click("show-class");

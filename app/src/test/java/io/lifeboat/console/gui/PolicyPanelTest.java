@@ -35,7 +35,7 @@ class PolicyPanelTest extends GuiTest {
   private final List<HealthSnapshot> recorded = new ArrayList<>();
   private final I18n i18n = new I18n(Language.ENGLISH);
   private volatile Optional<PolicyVersion> active = Optional.empty();
-  private PolicyController desk;
+  private PolicyController policies;
   private AnimationTimer timer;
 
   @BeforeEach
@@ -59,19 +59,19 @@ class PolicyPanelTest extends GuiTest {
         };
     openAlone(
         () -> {
-          desk =
+          policies =
               PolicyController.of(
                   FxThread::later,
                   folder.resolve("policies.json"),
                   measurements,
                   () -> active,
                   activated::add);
-          PolicyPanel panel = new PolicyPanel(desk, i18n, files);
+          PolicyPanel panel = new PolicyPanel(policies, i18n, files);
           timer =
               new AnimationTimer() {
                 @Override
                 public void handle(long now) {
-                  desk.recordActivePolicy();
+                  policies.recordActivePolicy();
                   panel.show();
                 }
               };
@@ -88,10 +88,10 @@ class PolicyPanelTest extends GuiTest {
     onFx(
         () -> {
           timer.stop();
-          desk.saveDraft();
+          policies.saveDraft();
           return null;
         });
-    desk.close();
+    policies.close();
   }
 
   private void activateByFact(Draft draft, String by) {

@@ -50,7 +50,7 @@ class PresentationTest extends GuiTest {
     open(cluster, 1440, 900);
     awaitLeader(N1);
     press(KeyCode.SHORTCUT, KeyCode.EQUALS);
-    double scale = console().look().textScale();
+    double scale = console().appearance().textScale();
     await("the ring at rest", () -> isThere("node-n1"));
     double main = onFx(() -> console().window().layout().dockDivider());
 
@@ -66,17 +66,17 @@ class PresentationTest extends GuiTest {
         "no selection",
         () -> stage().getScene().getRoot().lookupAll(".node-card:selected").isEmpty());
     assertThat(onFx(() -> stage().isFullScreen())).isTrue();
-    assertThat(console().look().theme()).isEqualTo(Theme.LIGHT_CONTRAST);
-    assertThat(console().look().textScale()).isEqualTo(1.5);
-    assertThat(console().look().normalTextScale()).isEqualTo(scale);
+    assertThat(console().appearance().theme()).isEqualTo(Theme.LIGHT_CONTRAST);
+    assertThat(console().appearance().textScale()).isEqualTo(1.5);
+    assertThat(console().appearance().normalTextScale()).isEqualTo(scale);
 
     press(KeyCode.ESCAPE);
     await("the side again", () -> isThere("side") && isThere("deck-dock"));
     assertThat(isThere("caption")).isFalse();
     assertThat(isThere("heal-all")).isTrue();
     assertThat(onFx(() -> stage().isFullScreen())).isFalse();
-    assertThat(console().look().theme()).isEqualTo(Theme.LIGHT);
-    assertThat(console().look().textScale()).isEqualTo(scale);
+    assertThat(console().appearance().theme()).isEqualTo(Theme.LIGHT);
+    assertThat(console().appearance().textScale()).isEqualTo(scale);
     await(
         "the dividers where they were",
         () -> Math.abs(console().window().layout().dockDivider() - main) < 0.02);

@@ -135,7 +135,7 @@ class RandomWalkTest extends WholeWindowTest {
       };
 
   /** Only a walk that fails waits this long. */
-  private Duration patience = Duration.ofSeconds(20);
+  private Duration timeout = Duration.ofSeconds(20);
 
   private WatchedCluster cluster;
   private Random random;
@@ -177,7 +177,7 @@ class RandomWalkTest extends WholeWindowTest {
 
   private void start(Cluster real) throws Exception {
     cluster = new WatchedCluster(real);
-    runs = (scenario, config, variant) -> ComparedRuns.run(scenario.name(), config.seed(), variant);
+    runner = (scenario, config, variant) -> ComparedRuns.run(scenario.name(), config.seed(), variant);
     openWithAllPages(cluster, WIDTH, HEIGHT);
     Thread.setDefaultUncaughtExceptionHandler((thread, error) -> onException(error));
     run(() -> Thread.currentThread().setUncaughtExceptionHandler(null));
@@ -422,11 +422,11 @@ class RandomWalkTest extends WholeWindowTest {
 
   /** The smallest size is that for normal text, so larger text gets a larger window. */
   private void fitWindowToText() {
-    if (console().look().textScale() > LARGEST_TEXT) {
-      console().look().textScaleProperty().set(LARGEST_TEXT);
+    if (console().appearance().textScale() > LARGEST_TEXT) {
+      console().appearance().textScaleProperty().set(LARGEST_TEXT);
     }
     if (!stage().isFullScreen()) {
-      double scale = Math.max(1, console().look().textScale());
+      double scale = Math.max(1, console().appearance().textScale());
       stage().setWidth(Math.ceil(WIDTH * scale));
       stage().setHeight(Math.ceil(HEIGHT * scale));
     }
@@ -465,7 +465,7 @@ class RandomWalkTest extends WholeWindowTest {
         });
     run(() -> console().display().frozenProperty().set(false));
     click("heal-all");
-    patience = patience.multipliedBy(6);
+    timeout = timeout.multipliedBy(6);
     if (!becomesTrue(() -> remaining().isEmpty())) {
       report("not healed", remaining() + ": " + onFx(() -> textOf("headline")));
     }
@@ -516,7 +516,7 @@ class RandomWalkTest extends WholeWindowTest {
       Awaitility.await()
           .dontCatchUncaughtExceptions()
           .pollInSameThread()
-          .atMost(patience)
+          .atMost(timeout)
           .pollDelay(Duration.ZERO)
           .until(condition);
       return true;
@@ -542,7 +542,7 @@ class RandomWalkTest extends WholeWindowTest {
   private ScriptedCluster startScripted() throws Exception {
     ScriptedCluster scripted = new ScriptedCluster(5, true);
     start(scripted);
-    patience = Duration.ofMillis(300);
+    timeout = Duration.ofMillis(300);
     check();
     assertThat(findings).isEmpty();
     return scripted;
@@ -579,7 +579,7 @@ class RandomWalkTest extends WholeWindowTest {
   @Test
   void seesChangeThatOnlyCanvasShows() throws Exception {
     startScripted();
-    patience = Duration.ofSeconds(20);
+    timeout = Duration.ofSeconds(20);
     click("show-timeline");
     awaitFrames();
 

@@ -49,7 +49,7 @@ class SavePictureTest extends GuiTest {
     int colour =
         0xff000000
             | Integer.parseInt(
-                console().look().theme().palette().leader().toString().substring(2, 8), 16);
+                console().appearance().theme().palette().leader().toString().substring(2, 8), 16);
     long width =
         IntStream.range(0, 1400)
             .filter(

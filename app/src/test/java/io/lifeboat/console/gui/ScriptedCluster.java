@@ -227,10 +227,10 @@ public final class ScriptedCluster implements Cluster {
   }
 
   @Override
-  public synchronized Submission submit(Command command, Actor by) {
+  public synchronized Submission submit(Command command, Actor actor) {
     asked.add(command);
     CommandId id = new CommandId("c" + asked.size());
-    tell(new Fact.CommandRequested(id, command, by), id);
+    tell(new Fact.CommandRequested(id, command, actor), id);
     play(command, id);
     tell(new Fact.CommandCompleted(id, Outcome.Ok.PLAIN), id);
     return new Submission(id, CompletableFuture.completedStage(Outcome.Ok.PLAIN));

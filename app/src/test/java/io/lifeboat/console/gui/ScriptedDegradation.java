@@ -21,8 +21,8 @@ final class ScriptedDegradation {
   private final Set<DegradeSwitch> computed = EnumSet.noneOf(DegradeSwitch.class);
 
   /** From now on the policy wants this. */
-  void wants(DegradeSwitch name) {
-    computed.add(name);
+  void wants(DegradeSwitch degradeSwitch) {
+    computed.add(degradeSwitch);
   }
 
   List<Fact> play(SwitchCommand command, long nowMicros) {

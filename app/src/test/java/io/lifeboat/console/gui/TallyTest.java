@@ -77,9 +77,9 @@ class TallyTest extends GuiTest {
     assertThat(onFx(() -> find("overview").lookupAll(".vote-tally"))).hasSize(4);
     assertThat(onFx(this::covered)).isEmpty();
     Label label = (Label) find("tally-n3");
-    String words = "n3 requests votes, term 2: 2 granted, 3 needed\nvotes: has 2, needs 3";
-    assertThat(label.getTooltip().getText()).isEqualTo(words);
-    assertThat(label.getAccessibleText()).isEqualTo(words);
+    String text = "n3 requests votes, term 2: 2 granted, 3 needed\nvotes: has 2, needs 3";
+    assertThat(label.getTooltip().getText()).isEqualTo(text);
+    assertThat(label.getAccessibleText()).isEqualTo(text);
     shot("tally-en-light-1000x700");
     language(Language.CHINESE);
     theme(Theme.DARK);

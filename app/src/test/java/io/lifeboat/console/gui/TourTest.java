@@ -198,10 +198,10 @@ class TourTest extends GuiTest {
     return find(id).localToScene(find(id).getLayoutBounds());
   }
 
-  private void reach(int number, String words, List<String> explained) throws Exception {
+  private void reach(int number, String text, List<String> explained) throws Exception {
     await(
         "step " + number,
-        () -> step().startsWith(number + " of") && textOf("tour-words").contains(words));
+        () -> step().startsWith(number + " of") && textOf("tour-words").contains(text));
     assertThat(state().visibleAlarms().flood()).as("a flood in step " + number).isFalse();
     if (inspects) {
       inspect(number, 1440, 900, explained);

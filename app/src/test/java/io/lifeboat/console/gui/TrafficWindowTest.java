@@ -53,8 +53,8 @@ class TrafficWindowTest extends GuiTest {
   private double refusedScans() {
     return TrafficSummary.of(state())
         .map(
-            now ->
-                now.sum(new RequestClass(RequestKind.SCAN, RequestPriority.CRITICAL)::equals)
+            traffic ->
+                traffic.sum(new RequestClass(RequestKind.SCAN, RequestPriority.CRITICAL)::equals)
                     .refused())
         .orElse(0.0);
   }
@@ -137,7 +137,7 @@ class TrafficWindowTest extends GuiTest {
         "normal requests fail",
         () ->
             TrafficSummary.of(state())
-                .filter(now -> now.of(RequestPriority.NORMAL).served() == 0)
+                .filter(traffic -> traffic.of(RequestPriority.NORMAL).served() == 0)
                 .isPresent());
     await("the earlier figure", () -> textOf("critical-latency-before").startsWith("Before"));
     undo("shed-normal");

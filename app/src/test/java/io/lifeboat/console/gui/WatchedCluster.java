@@ -51,9 +51,9 @@ final class WatchedCluster implements Cluster {
   }
 
   @Override
-  public Submission submit(Command command, Actor by) {
+  public Submission submit(Command command, Actor actor) {
     commands.incrementAndGet();
-    return cluster.submit(command, by);
+    return cluster.submit(command, actor);
   }
 
   @Override

@@ -36,7 +36,7 @@ abstract class WholeWindowTest extends GuiTest {
   /** How often the user has asked for another cluster, such as that of a drill. */
   final AtomicInteger departures = new AtomicInteger();
 
-  private InstructorClassController teaching;
+  private InstructorClassController instructor;
 
   /** What a test does with a view that is on the screen. */
   interface Visitor {
@@ -47,23 +47,23 @@ abstract class WholeWindowTest extends GuiTest {
     recording = RunRecording.start(new Recordings(folder.resolve("recordings")), cluster);
     open(cluster, width, height);
     await("a leader", () -> state().service().leaderReady());
-    DrillController desk =
+    DrillController drills =
         DrillController.of(
             (drill, seed) -> depart(),
             new DrillFiles(folder.resolve("drills")),
             new DrillHistory(folder.resolve("history")),
             FxThread::later);
-    desk.setOnLead(this::depart);
+    drills.setOnLead(this::depart);
     onFx(
         () -> {
           ConsoleWindow window = console().window();
-          window.setDrills(desk, false);
+          window.setDrills(drills, false);
           window.setIncidents(drill -> depart(), demo -> depart());
           window.enableClusterSwitching(settings -> depart(), demo -> depart());
-          addClassPage(desk);
+          addClassPage(drills);
           return null;
         });
-    await("the drills", () -> !desk.entries().isEmpty());
+    await("the drills", () -> !drills.entries().isEmpty());
     awaitFrames();
   }
 
@@ -72,9 +72,9 @@ abstract class WholeWindowTest extends GuiTest {
   }
 
   private void addClassPage(DrillController drills) {
-    teaching =
+    instructor =
         new InstructorClassController(folder, (file, name) -> {}, Runnable::run, Runnable::run);
-    TraineeClassController attending =
+    TraineeClassController trainee =
         new TraineeClassController(
             folder,
             new TraineeClassController.WindowControl() {
@@ -92,8 +92,8 @@ abstract class WholeWindowTest extends GuiTest {
     console()
         .window()
         .setClassroom(
-            () -> onLoopback(new ClassPage(teaching, attending, drills, files, i18n)),
-            new ClassBanner(attending, i18n));
+            () -> onLoopback(new ClassPage(instructor, trainee, drills, files, i18n)),
+            new ClassBanner(trainee, i18n));
   }
 
   /** A class that a test opens must not be reachable from the network. */
@@ -114,8 +114,8 @@ abstract class WholeWindowTest extends GuiTest {
 
   @AfterEach
   void endClass() {
-    if (teaching != null) {
-      teaching.close();
+    if (instructor != null) {
+      instructor.close();
     }
   }
 

@@ -71,26 +71,26 @@ record LeaderAppendOnly(LeaderTerms leading, NodeMap<LeaderLog> own, SafetyFindi
             List.of(before.last.sequence, record.sequence())));
   }
 
-  private LeaderAppendOnly onLogShape(LogTerms shape, FactRecord record) {
-    Long term = leading.termOf(shape.node());
-    if (term == null || !shape.hasTerm(term)) {
+  private LeaderAppendOnly onLogShape(LogTerms terms, FactRecord record) {
+    Long term = leading.termOf(terms.node());
+    if (term == null || !terms.hasTerm(term)) {
       return this;
     }
-    LeaderLog known = leaderLog(shape.node(), term);
-    NodeMap<LeaderLog> next = own.with(shape.node(), new LeaderLog(term, known.last, shape));
+    LeaderLog known = leaderLog(terms.node(), term);
+    NodeMap<LeaderLog> next = own.with(terms.node(), new LeaderLog(term, known.last, terms));
     LogTerms before = known.shape;
     if (before == null) {
       return new LeaderAppendOnly(leading, next, finding);
     }
     List<Long> sequences = List.of(before.sequence(), record.sequence());
-    if (shape.lastIndex() < before.lastIndex()) {
+    if (terms.lastIndex() < before.lastIndex()) {
       return withViolation(
           next,
           record,
           new Contradiction.ShorterLog(
-              shape.node(), term, before.lastIndex(), shape.lastIndex(), sequences));
+              terms.node(), term, before.lastIndex(), terms.lastIndex(), sequences));
     }
-    Long rewritten = before.lastDifference(shape, before.lastIndex());
+    Long rewritten = before.lastDifference(terms, before.lastIndex());
     if (rewritten == null) {
       return new LeaderAppendOnly(leading, next, finding.withConfirmedRange(term, term));
     }
@@ -98,11 +98,11 @@ record LeaderAppendOnly(LeaderTerms leading, NodeMap<LeaderLog> own, SafetyFindi
         next,
         record,
         new Contradiction.RewrittenLog(
-            shape.node(),
+            terms.node(),
             term,
             rewritten,
             before.termAt(rewritten),
-            shape.termAt(rewritten),
+            terms.termAt(rewritten),
             sequences));
   }
 

@@ -125,16 +125,16 @@ record LeaderCompleteness(LeaderTerms leading, BoundedIndexMap<Term> terms, Safe
     return with(next).checkLaterTerms(next, record);
   }
 
-  private LeaderCompleteness onLogShape(LogTerms shape, FactRecord record) {
-    Long led = leading.termOf(shape.node());
-    if (led == null || !shape.hasTerm(led)) {
+  private LeaderCompleteness onLogShape(LogTerms terms, FactRecord record) {
+    Long led = leading.termOf(terms.node());
+    if (led == null || !terms.hasTerm(led)) {
       return this;
     }
-    Term known = term(led, shape.node());
+    Term known = term(led, terms.node());
     if (known == null) {
       return this;
     }
-    Term next = known.withShape(shape);
+    Term next = known.withShape(terms);
     return with(next).checkEarlierTerms(next, record);
   }
 
@@ -175,16 +175,16 @@ record LeaderCompleteness(LeaderTerms leading, BoundedIndexMap<Term> terms, Safe
     if (later.isReady() && earlier.committed >= later.readyIndex) {
       return withViolation(earlier, later, later.readySequence, null, record);
     }
-    LogTerms shape = later.shape;
-    if (shape == null || earlier.committed < shape.firstKnownIndex()) {
+    LogTerms logTerms = later.shape;
+    if (logTerms == null || earlier.committed < logTerms.firstKnownIndex()) {
       return this;
     }
-    if (earlier.committed > shape.lastIndex()) {
-      return withViolation(earlier, later, shape.sequence(), null, record);
+    if (earlier.committed > logTerms.lastIndex()) {
+      return withViolation(earlier, later, logTerms.sequence(), null, record);
     }
-    long found = shape.termAt(earlier.committed);
+    long found = logTerms.termAt(earlier.committed);
     if (found != earlier.term) {
-      return withViolation(earlier, later, shape.sequence(), found, record);
+      return withViolation(earlier, later, logTerms.sequence(), found, record);
     }
     Term current = terms.get(later.term);
     return current == null || current.confirmed

@@ -28,10 +28,10 @@ record LogMatching(NodeMap<LogTerms> shapes, BlockReports blocks, SafetyFinding 
     };
   }
 
-  private LogMatching onLogShape(LogTerms shape, FactRecord record) {
+  private LogMatching onLogShape(LogTerms terms, FactRecord record) {
     SafetyFinding found = finding;
     for (LogTerms other : shapes.values()) {
-      LogTerms.Comparison comparison = other.compare(shape);
+      LogTerms.Comparison comparison = other.compare(terms);
       if (comparison == null) {
         continue;
       }
@@ -41,19 +41,19 @@ record LogMatching(NodeMap<LogTerms> shapes, BlockReports blocks, SafetyFinding 
             found.withViolation(
                 new Contradiction.DifferentPrefixes(
                     other.node(),
-                    shape.node(),
+                    terms.node(),
                     comparison.agree(),
-                    shape.termAt(comparison.agree()),
+                    terms.termAt(comparison.agree()),
                     differ,
                     other.termAt(differ),
-                    shape.termAt(differ),
+                    terms.termAt(differ),
                     List.of(other.sequence(), record.sequence())),
                 record.atMicros());
-      } else if (!other.node().equals(shape.node())) {
+      } else if (!other.node().equals(terms.node())) {
         found = found.withConfirmedRange(comparison.agree(), comparison.agree());
       }
     }
-    return new LogMatching(shapes.with(shape.node(), shape), blocks, found);
+    return new LogMatching(shapes.with(terms.node(), terms), blocks, found);
   }
 
   private LogMatching onLogBlock(Fact.LogBlock block, FactRecord record) {

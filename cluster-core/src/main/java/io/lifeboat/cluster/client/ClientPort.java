@@ -13,9 +13,9 @@ public interface ClientPort {
   CompletionStage<ClientAnswer> send(ClientRequest request);
 
   /** A port that refuses every request for this reason. */
-  static ClientPort unavailable(Phrase why) {
+  static ClientPort unavailable(Phrase reason) {
     return _ ->
         CompletableFuture.completedStage(
-            new ClientAnswer.Refused(ClientAnswer.Cause.UNAVAILABLE, why));
+            new ClientAnswer.Refused(ClientAnswer.Cause.UNAVAILABLE, reason));
   }
 }

@@ -26,7 +26,7 @@ public final class Decisions {
     return level == null
         ? table
         : table.withTreatments(
-            TreatmentCause.LEVEL, (request, now) -> ServiceLevels.treatment(level, request));
+            TreatmentCause.LEVEL, (request, treatment) -> ServiceLevels.treatment(level, request));
   }
 
   /**

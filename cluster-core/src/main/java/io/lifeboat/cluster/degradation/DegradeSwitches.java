@@ -29,7 +29,7 @@ public final class DegradeSwitches {
       if (positions.get(each) == SwitchPosition.FORCED_OFF) {
         next =
             next.withTreatments(
-                TreatmentCause.SWITCH, (request, now) -> treatmentWhenOff(each, request, now));
+                TreatmentCause.SWITCH, (request, treatment) -> treatmentWhenOff(each, request, treatment));
       }
     }
     next = SafetyFloor.applyQuorum(next, hasQuorum);
@@ -38,51 +38,51 @@ public final class DegradeSwitches {
       next =
           next.withTreatments(
               TreatmentCause.SWITCH,
-              (request, now) ->
-                  causes(DegradeSwitch.STALE_READS, request, now) ? Treatment.SHED : now);
+              (request, treatment) ->
+                  causes(DegradeSwitch.STALE_READS, request, treatment) ? Treatment.SHED : treatment);
     }
     for (DegradeSwitch each : switches) {
       if (positions.get(each) == SwitchPosition.FORCED_ON) {
         next =
             next.withTreatments(
-                TreatmentCause.SWITCH, (request, now) -> treatmentWhenOn(each, request, now));
+                TreatmentCause.SWITCH, (request, treatment) -> treatmentWhenOn(each, request, treatment));
       }
     }
     return next;
   }
 
   private static Treatment treatmentWhenOn(
-      DegradeSwitch name, RequestClass request, Treatment now) {
-    if (!isApplicable(name, request)) {
-      return now;
+      DegradeSwitch degradeSwitch, RequestClass request, Treatment treatment) {
+    if (!isApplicable(degradeSwitch, request)) {
+      return treatment;
     }
-    return switch (name) {
+    return switch (degradeSwitch) {
       case STALE_READS ->
-          now == Treatment.FULL || now == Treatment.QUEUED ? Treatment.STALE_READ : now;
+          treatment == Treatment.FULL || treatment == Treatment.QUEUED ? Treatment.STALE_READ : treatment;
       case SHED_BATCH, SHED_NORMAL, PAUSE_SCANS -> Treatment.SHED;
-      case READ_ONLY -> now.atLeast(Treatment.READ_ONLY);
-      case QUEUE_WRITES -> now == Treatment.READ_ONLY ? Treatment.QUEUED : now;
+      case READ_ONLY -> treatment.atLeast(Treatment.READ_ONLY);
+      case QUEUE_WRITES -> treatment == Treatment.READ_ONLY ? Treatment.QUEUED : treatment;
     };
   }
 
   private static Treatment treatmentWhenOff(
-      DegradeSwitch name, RequestClass request, Treatment now) {
-    if (!isApplicable(name, request)) {
-      return now;
+      DegradeSwitch degradeSwitch, RequestClass request, Treatment treatment) {
+    if (!isApplicable(degradeSwitch, request)) {
+      return treatment;
     }
-    return switch (name) {
-      case STALE_READS -> now == Treatment.STALE_READ ? Treatment.FULL : now;
-      case SHED_BATCH, SHED_NORMAL, PAUSE_SCANS -> now == Treatment.SHED ? Treatment.FULL : now;
-      case READ_ONLY -> now == Treatment.READ_ONLY ? Treatment.FULL : now;
-      case QUEUE_WRITES -> now == Treatment.QUEUED ? Treatment.READ_ONLY : now;
+    return switch (degradeSwitch) {
+      case STALE_READS -> treatment == Treatment.STALE_READ ? Treatment.FULL : treatment;
+      case SHED_BATCH, SHED_NORMAL, PAUSE_SCANS -> treatment == Treatment.SHED ? Treatment.FULL : treatment;
+      case READ_ONLY -> treatment == Treatment.READ_ONLY ? Treatment.FULL : treatment;
+      case QUEUE_WRITES -> treatment == Treatment.QUEUED ? Treatment.READ_ONLY : treatment;
     };
   }
 
-  private static boolean isApplicable(DegradeSwitch name, RequestClass request) {
+  private static boolean isApplicable(DegradeSwitch degradeSwitch, RequestClass request) {
     if (request.kind() == RequestKind.ADMIN) {
       return false;
     }
-    return switch (name) {
+    return switch (degradeSwitch) {
       case STALE_READS ->
           request.kind() == RequestKind.LINEARIZABLE_READ || request.kind() == RequestKind.SCAN;
       case SHED_BATCH -> request.priority() == RequestPriority.BATCH;
@@ -121,14 +121,14 @@ public final class DegradeSwitches {
   }
 
   /** Whether this switch, when it is on, is a reason to handle this class in this way. */
-  public static boolean causes(DegradeSwitch name, RequestClass request, Treatment treatment) {
-    return isApplicable(name, request)
-        && isEffectOf(name, treatment)
-        && !(name == DegradeSwitch.READ_ONLY && treatment == Treatment.SHED);
+  public static boolean causes(DegradeSwitch degradeSwitch, RequestClass request, Treatment treatment) {
+    return isApplicable(degradeSwitch, request)
+        && isEffectOf(degradeSwitch, treatment)
+        && !(degradeSwitch == DegradeSwitch.READ_ONLY && treatment == Treatment.SHED);
   }
 
-  private static boolean isEffectOf(DegradeSwitch name, Treatment treatment) {
-    return switch (name) {
+  private static boolean isEffectOf(DegradeSwitch degradeSwitch, Treatment treatment) {
+    return switch (degradeSwitch) {
       case STALE_READS -> treatment == Treatment.STALE_READ;
       case SHED_BATCH, SHED_NORMAL, PAUSE_SCANS -> treatment == Treatment.SHED;
       case READ_ONLY -> treatment == Treatment.READ_ONLY || treatment == Treatment.SHED;

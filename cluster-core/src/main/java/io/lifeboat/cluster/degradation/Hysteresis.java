@@ -46,15 +46,15 @@ public final class Hysteresis {
   }
 
   private Treatment next(RequestClass request, Treatment want, long nowMicros) {
-    Treatment now = inForce.getOrDefault(request, want);
-    if (want.compareTo(now) >= 0) {
+    Treatment treatment = inForce.getOrDefault(request, want);
+    if (want.compareTo(treatment) >= 0) {
       reset(request);
       return want;
     }
     long since = betterSince.computeIfAbsent(request, r -> nowMicros);
     Treatment by = betterBy.merge(request, want, Treatment::atLeast);
     if (nowMicros - since < calmMicros) {
-      return now;
+      return treatment;
     }
     reset(request);
     return by;

@@ -18,7 +18,7 @@ public final class SafetyFloor {
     DecisionTable next =
         table.withTreatments(
             TreatmentCause.ADMIN,
-            (request, now) -> request.kind() == RequestKind.ADMIN ? Treatment.FULL : now);
+            (request, treatment) -> request.kind() == RequestKind.ADMIN ? Treatment.FULL : treatment);
     return applyQuorum(next, health.hasQuorum());
   }
 
@@ -27,7 +27,7 @@ public final class SafetyFloor {
     Decision stale = new Decision(Treatment.STALE_READ, TreatmentCause.NO_QUORUM);
     return table.withTreatments(
         TreatmentCause.NO_QUORUM,
-        (request, now) -> table.decision(request).equals(stale) ? Treatment.QUEUED : now);
+        (request, treatment) -> table.decision(request).equals(stale) ? Treatment.QUEUED : treatment);
   }
 
   static DecisionTable applyQuorum(DecisionTable table, boolean hasQuorum) {
@@ -42,20 +42,20 @@ public final class SafetyFloor {
    * Whether the missing quorum explains this handling. That cause takes precedence over other rules
    * with the same result, because removing those would change nothing.
    */
-  private static boolean isDueToQuorum(RequestClass request, Treatment now) {
-    return now != Treatment.FULL && now == treatmentWithoutQuorum(request, Treatment.FULL);
+  private static boolean isDueToQuorum(RequestClass request, Treatment treatment) {
+    return treatment != Treatment.FULL && treatment == treatmentWithoutQuorum(request, Treatment.FULL);
   }
 
-  private static Treatment treatmentWithoutQuorum(RequestClass request, Treatment now) {
-    boolean staleWrite = request.kind().isWrite() && now == Treatment.STALE_READ;
-    if (now != Treatment.FULL && !staleWrite) {
-      return now;
+  private static Treatment treatmentWithoutQuorum(RequestClass request, Treatment treatment) {
+    boolean staleWrite = request.kind().isWrite() && treatment == Treatment.STALE_READ;
+    if (treatment != Treatment.FULL && !staleWrite) {
+      return treatment;
     }
     return switch (request.kind()) {
       case WRITE -> Treatment.READ_ONLY;
       case LINEARIZABLE_READ, SCAN -> Treatment.STALE_READ;
       // A local read may be of any age, and an operator's own request is always tried.
-      case LOCAL_READ, ADMIN -> now;
+      case LOCAL_READ, ADMIN -> treatment;
     };
   }
 }

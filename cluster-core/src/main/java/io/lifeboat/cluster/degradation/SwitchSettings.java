@@ -15,24 +15,24 @@ public final class SwitchSettings {
       new EnumMap<>(DegradeSwitch.class);
 
   public SwitchSettings() {
-    for (DegradeSwitch name : DegradeSwitch.values()) {
-      settings.put(name, new Setting<>());
+    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
+      settings.put(degradeSwitch, new Setting<>());
     }
   }
 
   /** The setting of one switch. */
-  public Setting<SwitchOverride> setting(DegradeSwitch name) {
-    return Objects.requireNonNull(settings.get(name));
+  public Setting<SwitchOverride> setting(DegradeSwitch degradeSwitch) {
+    return Objects.requireNonNull(settings.get(degradeSwitch));
   }
 
   /** The positions that apply now. A missing switch is on {@code AUTO}. */
   public Map<DegradeSwitch, SwitchPosition> positions(long nowMillis) {
     Map<DegradeSwitch, SwitchPosition> positions = new EnumMap<>(DegradeSwitch.class);
     settings.forEach(
-        (name, setting) -> {
+        (degradeSwitch, setting) -> {
           SwitchOverride force = setting.effectiveValue(nowMillis);
           if (force != null && force.position() != SwitchPosition.AUTO) {
-            positions.put(name, force.position());
+            positions.put(degradeSwitch, force.position());
           }
         });
     return positions;

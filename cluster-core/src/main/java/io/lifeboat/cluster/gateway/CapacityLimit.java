@@ -26,7 +26,7 @@ final class CapacityLimit implements Gateway.Sessions {
 
   private final Gateway.Sessions sessions;
   private final ScheduledExecutorService timer;
-  private final LongSupplier nanos;
+  private final LongSupplier nanoTime;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private volatile int perSecond;
   private double permits;
@@ -39,10 +39,10 @@ final class CapacityLimit implements Gateway.Sessions {
       long timeoutMs,
       CompletableFuture<OperationResult> result) {}
 
-  CapacityLimit(Gateway.Sessions sessions, ScheduledExecutorService timer, LongSupplier nanos) {
+  CapacityLimit(Gateway.Sessions sessions, ScheduledExecutorService timer, LongSupplier nanoTime) {
     this.sessions = sessions;
     this.timer = timer;
-    this.nanos = nanos;
+    this.nanoTime = nanoTime;
   }
 
   /** Sets the requests per second; 0 lifts the limit and sends those that wait. */
@@ -51,7 +51,7 @@ final class CapacityLimit implements Gateway.Sessions {
       perSecond = requestsPerSecond;
       if (ticking == null && perSecond > 0) {
         permits = 0;
-        refilledNanos = nanos.getAsLong();
+        refilledNanos = nanoTime.getAsLong();
         ticking = timer.scheduleWithFixedDelay(this::release, 0, TICK_MS, TimeUnit.MILLISECONDS);
       } else if (ticking != null && perSecond == 0) {
         ticking.cancel(false);
@@ -75,7 +75,7 @@ final class CapacityLimit implements Gateway.Sessions {
       return sessions.submit(operation, timeoutMs);
     }
     Waiting request =
-        new Waiting(operation, nanos.getAsLong(), timeoutMs, new CompletableFuture<>());
+        new Waiting(operation, nanoTime.getAsLong(), timeoutMs, new CompletableFuture<>());
     boolean isFirst;
     synchronized (this) {
       if (waiting.size() >= Gateway.MAX_BACKLOG) {
@@ -94,7 +94,7 @@ final class CapacityLimit implements Gateway.Sessions {
   void release() {
     List<Runnable> due = new ArrayList<>();
     synchronized (this) {
-      long now = nanos.getAsLong();
+      long now = nanoTime.getAsLong();
       permits =
           Math.min(
               permits + (now - refilledNanos) / 1e9 * perSecond, MAX_SAVED_SECONDS * perSecond);

@@ -50,7 +50,7 @@ public final class Gateway {
 
   private final Sessions direct;
   private final RequestDispatcher dispatcher;
-  private final StaleReads replicas;
+  private final StaleReads staleReads;
   private final CapacityLimit capacity;
   private final ImpatientClients impatient;
   private final Breaker breaker;
@@ -94,7 +94,7 @@ public final class Gateway {
   }
 
   /**
-   * @param replicas for reads that may be stale
+   * @param staleReads for reads that may be stale
    * @param timer runs retries
    * @param timeoutMs the time after which an unanswered operation ends as not known
    * @param unavailableAfterMs how long requests may stay without any acknowledgement before the
@@ -102,17 +102,17 @@ public final class Gateway {
    */
   public Gateway(
       Sessions sessions,
-      StaleReads replicas,
+      StaleReads staleReads,
       FactSink facts,
       ScheduledExecutorService timer,
       long timeoutMs,
       long unavailableAfterMs) {
-    this(sessions, replicas, facts, timer, timeoutMs, unavailableAfterMs, Clocks.SYSTEM);
+    this(sessions, staleReads, facts, timer, timeoutMs, unavailableAfterMs, Clocks.SYSTEM);
   }
 
   Gateway(
       Sessions sessions,
-      StaleReads replicas,
+      StaleReads staleReads,
       FactSink facts,
       ScheduledExecutorService timer,
       long timeoutMs,
@@ -124,11 +124,11 @@ public final class Gateway {
     this.capacity = new CapacityLimit(sessions, timer, clocks.nanos());
     this.impatient = new ImpatientClients(timer);
     this.direct = withLatencyMeasurement(capacity);
-    this.replicas = read -> SafeCalls.call(() -> replicas.read(read));
+    this.staleReads = read -> SafeCalls.call(() -> staleReads.read(read));
     this.dispatcher =
         new RequestDispatcher(
             direct,
-            this.replicas,
+            this.staleReads,
             this::shouldServeStale,
             timer,
             timeoutMs,
@@ -341,7 +341,7 @@ public final class Gateway {
       return serveIfSpareCapacity(request, operation, now.table().decision(request));
     }
     if (isForReplica(request, operation)) {
-      return replicas.read(operation);
+      return staleReads.read(operation);
     }
     if (limited) {
       return dispatcher.submit(request, operation);
@@ -362,7 +362,7 @@ public final class Gateway {
       RequestClass request, Operation operation, Decision decision) {
     if (isForReplica(request, operation)) {
       return dispatcher.hasSpareCapacity()
-          ? replicas.read(operation)
+          ? staleReads.read(operation)
           : degrade(operation, decision);
     }
     return dispatcher
@@ -376,7 +376,7 @@ public final class Gateway {
 
   private CompletableFuture<OperationResult> degrade(Operation operation, Decision decision) {
     OperationResult.Fail refusal = refusal(decision, operation);
-    return refusal == null ? replicas.read(operation) : CompletableFuture.completedFuture(refusal);
+    return refusal == null ? staleReads.read(operation) : CompletableFuture.completedFuture(refusal);
   }
 
   /**

@@ -55,12 +55,12 @@ final class RequestDispatcher {
   private static final int MAX_ATTEMPTS = 4;
 
   private final Gateway.Sessions sessions;
-  private final Gateway.StaleReads replicas;
+  private final Gateway.StaleReads staleReads;
   private final Predicate<RequestClass> isStaleNow;
   private final ScheduledExecutorService timer;
   private final long timeoutMs;
   private final Breaker breaker;
-  private final LongSupplier nanos;
+  private final LongSupplier nanoTime;
   private final RetryBudget budget;
   private final RequestQueue<Job> queue = new RequestQueue<>(QUEUE, Gateway.CRITICAL_RESERVE);
   private final Bulkhead bulkhead =
@@ -78,24 +78,24 @@ final class RequestDispatcher {
    *     queued reads too
    * @param timer runs retries
    * @param timeoutMs the time limit of a request, including queueing and retries
-   * @param nanos as {@link System#nanoTime}
+   * @param nanoTime as {@link System#nanoTime}
    */
   RequestDispatcher(
       Gateway.Sessions sessions,
-      Gateway.StaleReads replicas,
+      Gateway.StaleReads staleReads,
       Predicate<RequestClass> isStaleNow,
       ScheduledExecutorService timer,
       long timeoutMs,
       Breaker breaker,
-      LongSupplier nanos) {
+      LongSupplier nanoTime) {
     this.sessions = sessions;
-    this.replicas = replicas;
+    this.staleReads = staleReads;
     this.isStaleNow = isStaleNow;
     this.timer = timer;
     this.timeoutMs = timeoutMs;
     this.breaker = breaker;
-    this.nanos = nanos;
-    this.budget = new RetryBudget(nanos);
+    this.nanoTime = nanoTime;
+    this.budget = new RetryBudget(nanoTime);
   }
 
   private volatile boolean limits;
@@ -180,7 +180,7 @@ final class RequestDispatcher {
     }
     budget.onNewRequest();
     CompletableFuture<OperationResult> result = new CompletableFuture<>();
-    long now = nanos.getAsLong();
+    long now = nanoTime.getAsLong();
     long sendBy = now + TimeUnit.MILLISECONDS.toNanos(longestWaitMs);
     long deadline = now + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     route(new Job(request, operation, result, sendBy, deadline, 1));
@@ -188,7 +188,7 @@ final class RequestDispatcher {
   }
 
   private long remainingMs(Job job) {
-    return TimeUnit.NANOSECONDS.toMillis(job.deadlineNanos - nanos.getAsLong());
+    return TimeUnit.NANOSECONDS.toMillis(job.deadlineNanos - nanoTime.getAsLong());
   }
 
   private boolean isStaleRead(Job job) {
@@ -196,7 +196,7 @@ final class RequestDispatcher {
   }
 
   private void readFromReplicas(Job job) {
-    replicas.read(job.operation).whenComplete((result, error) -> job.result.complete(result));
+    staleReads.read(job.operation).whenComplete((result, error) -> job.result.complete(result));
   }
 
   private void route(Job job) {
@@ -226,7 +226,7 @@ final class RequestDispatcher {
     if (job.operation.isWrite() || !retries) {
       return answer;
     }
-    openReads.put(job, nanos.getAsLong());
+    openReads.put(job, nanoTime.getAsLong());
     return answer.whenComplete((result, error) -> openReads.remove(job));
   }
 
@@ -237,13 +237,13 @@ final class RequestDispatcher {
       queued = queue.removeMatching(this::isStaleRead);
     }
     queued.forEach(this::readFromReplicas);
-    long now = nanos.getAsLong();
+    long now = nanoTime.getAsLong();
     openReads.forEach(
         (job, sentNanos) -> {
           if (now - sentNanos >= LEADER_ONLY_NANOS
               && isStaleRead(job)
               && openReads.remove(job, sentNanos)) {
-            replicas
+            staleReads
                 .read(job.operation)
                 .whenComplete(
                     (result, error) -> {
@@ -277,7 +277,7 @@ final class RequestDispatcher {
       }
       if (job == null) {
         bulkhead.releasePermission();
-      } else if (job.sendByNanos - nanos.getAsLong() <= 0) {
+      } else if (job.sendByNanos - nanoTime.getAsLong() <= 0) {
         bulkhead.releasePermission();
         job.fail(Reason.OVERLOADED);
       } else if (isStaleRead(job)) {
@@ -363,7 +363,7 @@ final class RequestDispatcher {
     redirectWaitingReads();
     List<Job> over;
     synchronized (queue) {
-      over = queue.removeExpired(nanos.getAsLong());
+      over = queue.removeExpired(nanoTime.getAsLong());
     }
     over.forEach(job -> job.fail(Reason.OVERLOADED));
   }

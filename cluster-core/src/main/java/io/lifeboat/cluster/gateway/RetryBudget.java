@@ -20,21 +20,21 @@ final class RetryBudget {
 
   private static final long NANOS_PER_TENTH = TimeUnit.SECONDS.toNanos(1) / SPARE;
 
-  private final LongSupplier nanos;
+  private final LongSupplier nanoTime;
   private int tenths = SPARE;
   private long filledNanos;
   private long taken;
 
   /**
-   * @param nanos as {@link System#nanoTime}
+   * @param nanoTime as {@link System#nanoTime}
    */
-  RetryBudget(LongSupplier nanos) {
-    this.nanos = nanos;
-    this.filledNanos = nanos.getAsLong();
+  RetryBudget(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.filledNanos = nanoTime.getAsLong();
   }
 
   private void refill() {
-    long earned = (nanos.getAsLong() - filledNanos) / NANOS_PER_TENTH;
+    long earned = (nanoTime.getAsLong() - filledNanos) / NANOS_PER_TENTH;
     if (earned > 0) {
       filledNanos += earned * NANOS_PER_TENTH;
       tenths = (int) Math.max(tenths, Math.min(SPARE, tenths + earned));

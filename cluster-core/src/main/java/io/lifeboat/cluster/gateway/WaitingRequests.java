@@ -22,16 +22,16 @@ final class WaitingRequests {
   private final RequestQueue<HeldRequest> queue =
       new RequestQueue<>(CAPACITY, Gateway.CRITICAL_RESERVE);
   private final long patienceNanos;
-  private final LongSupplier nanos;
+  private final LongSupplier nanoTime;
   private volatile boolean closed;
 
   /**
    * @param patienceMs the longest waiting time
-   * @param nanos as {@link System#nanoTime}
+   * @param nanoTime as {@link System#nanoTime}
    */
-  WaitingRequests(long patienceMs, LongSupplier nanos) {
+  WaitingRequests(long patienceMs, LongSupplier nanoTime) {
     this.patienceNanos = TimeUnit.MILLISECONDS.toNanos(patienceMs);
-    this.nanos = nanos;
+    this.nanoTime = nanoTime;
   }
 
   private record HeldRequest(
@@ -44,7 +44,7 @@ final class WaitingRequests {
   CompletableFuture<OperationResult> hold(RequestClass request, Operation operation) {
     CompletableFuture<OperationResult> result = new CompletableFuture<>();
     HeldRequest held = new HeldRequest(request, operation, result);
-    long deadline = nanos.getAsLong() + patienceNanos;
+    long deadline = nanoTime.getAsLong() + patienceNanos;
     HeldRequest without;
     synchronized (queue) {
       without = closed ? held : queue.offer(request.priority(), held, deadline);
@@ -66,7 +66,7 @@ final class WaitingRequests {
     List<HeldRequest> over;
     List<HeldRequest> next;
     synchronized (queue) {
-      over = queue.removeExpired(nanos.getAsLong());
+      over = queue.removeExpired(nanoTime.getAsLong());
       next =
           queue.removeMatching(
               held -> rules.admissionDecision(held.request).treatment() != Treatment.QUEUED);

@@ -37,7 +37,7 @@ public final class ParsedAhead {
      *
      * @param number of the line in the file, counted from 1
      */
-    void take(HistoryLine read, long number) throws IOException;
+    void take(HistoryLine line, long number) throws IOException;
   }
 
   private record Line(HistoryLine read, long number) {}

@@ -27,13 +27,13 @@ record BorrowedCluster(AuditedCluster cluster) implements AuditedCluster {
   }
 
   @Override
-  public Submission submit(Command command, Actor by) {
-    return cluster.submit(command, by);
+  public Submission submit(Command command, Actor actor) {
+    return cluster.submit(command, actor);
   }
 
   @Override
-  public Submission submit(Command command, Actor by, @Nullable String name) {
-    return cluster.submit(command, by, name);
+  public Submission submit(Command command, Actor actor, @Nullable String name) {
+    return cluster.submit(command, actor, name);
   }
 
   @Override

@@ -119,7 +119,7 @@ final class LossOracle {
       }
     }
     long knownUntil = reportedAt - REPORT_MICROS;
-    long known = loss.certain().stream().filter(op -> ObservedLoss.end(op) < knownUntil).count();
+    long known = loss.certain().stream().filter(operation -> ObservedLoss.end(operation) < knownUntil).count();
     long announced = known == 0 ? 0 : preview.lostEntries(before, survivor);
     return announced >= known
         ? Optional.empty()
@@ -151,10 +151,10 @@ final class LossOracle {
     return new ObservedLoss.Period(from, at, until, restored);
   }
 
-  private boolean maybeRetried(ClientOperation op) {
-    long end = ObservedLoss.end(op);
-    return end - op.calledMicros() > ONE_ATTEMPT_MICROS
-        || !leaderChanges.subSet(op.calledMicros(), end).isEmpty();
+  private boolean maybeRetried(ClientOperation operation) {
+    long end = ObservedLoss.end(operation);
+    return end - operation.calledMicros() > ONE_ATTEMPT_MICROS
+        || !leaderChanges.subSet(operation.calledMicros(), end).isEmpty();
   }
 
   /** Whether the recoveries explain why this check is broken. */
@@ -172,8 +172,8 @@ final class LossOracle {
     return recoveries.stream()
         .anyMatch(
             at ->
-                involved.stream().anyMatch(op -> op.calledMicros() < at)
+                involved.stream().anyMatch(operation -> operation.calledMicros() < at)
                     && involved.stream()
-                        .anyMatch(op -> op.endedMicros() != null && ObservedLoss.end(op) > at));
+                        .anyMatch(operation -> operation.endedMicros() != null && ObservedLoss.end(operation) > at));
   }
 }

@@ -19,79 +19,79 @@ final class MajorityLoss {
    *
    * @param meanwhile draws what happens before the loss
    */
-  static void draw(PlanDraft d, Runnable meanwhile) {
-    int size = Math.min(3, d.size());
-    String leader = d.knownLeader();
-    String survivor = d.dice.chance(45) ? leader : d.pickFollower();
-    d.setAbsentNode(survivor);
-    if (d.dice.chance(80)) {
-      leaveBehind(d, survivor, meanwhile);
+  static void draw(PlanDraft draft, Runnable meanwhile) {
+    int size = Math.min(3, draft.size());
+    String leader = draft.knownLeader();
+    String survivor = draft.dice.chance(45) ? leader : draft.pickFollower();
+    draft.setAbsentNode(survivor);
+    if (draft.dice.chance(80)) {
+      leaveBehind(draft, survivor, meanwhile);
     } else {
       meanwhile.run();
-      d.advanceTime(0, 200);
+      draft.advanceTime(0, 200);
     }
-    d.setAbsentNode(null);
-    d.addStep("kill", TARGET, d.dice.chance(25) || size == 1 ? "all" : d.membersExcept(survivor));
-    d.advanceTime(20, 100);
-    d.awaitCommands();
-    d.addStep("recover-quorum", TARGET, d.dice.chance(85) ? survivor : "survivor");
-    if (d.dice.chance(30)) {
-      if (d.dice.chance(70)) {
-        d.await(d.dice.oneOf(List.of(EventKind.NODE_STARTED, EventKind.LEADER_ELECTED)));
+    draft.setAbsentNode(null);
+    draft.addStep("kill", TARGET, draft.dice.chance(25) || size == 1 ? "all" : draft.membersExcept(survivor));
+    draft.advanceTime(20, 100);
+    draft.awaitCommands();
+    draft.addStep("recover-quorum", TARGET, draft.dice.chance(85) ? survivor : "survivor");
+    if (draft.dice.chance(30)) {
+      if (draft.dice.chance(70)) {
+        draft.await(draft.dice.oneOf(List.of(EventKind.NODE_STARTED, EventKind.LEADER_ELECTED)));
       }
-      d.addStep(
-          d.dice.oneOf(List.of("kill", "freeze")), TARGET, survivor, DURATION, d.randomMs(10, 200));
+      draft.addStep(
+          draft.dice.oneOf(List.of("kill", "freeze")), TARGET, survivor, DURATION, draft.randomMs(10, 200));
     }
-    d.retireAllExcept(survivor);
+    draft.retireAllExcept(survivor);
     // If the recovery was refused, this brings the old cluster back.
-    d.await(EventKind.STEPS_ENDED);
-    Moves.healAndRearm(d);
-    d.addStep("await-recovery");
+    draft.await(EventKind.STEPS_ENDED);
+    Moves.healAndRearm(draft);
+    draft.addStep("await-recovery");
     for (int members = 1; members < size; members++) {
-      d.await(EventKind.STEPS_ENDED);
-      d.addStep("add-node", "node", d.canAdd() && d.dice.chance(60) ? d.addMember() : d.readmit());
+      draft.await(EventKind.STEPS_ENDED);
+      draft.addStep("add-node", "node", draft.canAdd() && draft.dice.chance(60) ? draft.addMember() : draft.readmit());
     }
     // A new member must be able to lead with what it got from the survivor.
-    d.await(EventKind.STEPS_ENDED);
-    d.addStep("transfer-leadership", TARGET, "follower");
+    draft.await(EventKind.STEPS_ENDED);
+    draft.addStep("transfer-leadership", TARGET, "follower");
   }
 
-  private static void leaveBehind(PlanDraft d, String survivor, Runnable meanwhile) {
-    boolean led = survivor.equals(d.leader());
+  private static void leaveBehind(PlanDraft draft, String survivor, Runnable meanwhile) {
+    boolean led = survivor.equals(draft.leader());
     // Clients still reach it, so a leader appends entries that it cannot commit.
-    int partition = d.addStep("partition", "groups", List.of(List.of(survivor), List.of("rest")));
+    int partition = draft.addStep("partition", "groups", List.of(List.of(survivor), List.of("rest")));
     if (led) {
-      d.forgetLeader();
+      draft.forgetLeader();
     }
-    if (led && d.dice.chance(50)) {
+    if (led && draft.dice.chance(50)) {
       // Its successor dies with entries that no other node has.
-      int cut = d.addStep("cut-links", "from", "all", "kinds", List.of(MessageKind.APPEND));
-      d.await(EventKind.LEADER_ELECTED);
-      d.addStep("kill", TARGET, "event-node");
-      d.addStep("revert", DrawnStep.REVERTED, cut);
-      d.addStep("revert", DrawnStep.REVERTED, partition);
-      d.addStep("await-recovery");
+      int cut = draft.addStep("cut-links", "from", "all", "kinds", List.of(MessageKind.APPEND));
+      draft.await(EventKind.LEADER_ELECTED);
+      draft.addStep("kill", TARGET, "event-node");
+      draft.addStep("revert", DrawnStep.REVERTED, cut);
+      draft.addStep("revert", DrawnStep.REVERTED, partition);
+      draft.addStep("await-recovery");
       meanwhile.run();
-      d.advanceTime(100, 300);
+      draft.advanceTime(100, 300);
       return;
     }
-    if (d.dice.chance(50)) {
-      d.addStep("load-burst", "operationsPerSecond", 150, DURATION, d.randomMs(200, 300));
+    if (draft.dice.chance(50)) {
+      draft.addStep("load-burst", "operationsPerSecond", 150, DURATION, draft.randomMs(200, 300));
     }
     meanwhile.run();
-    d.advanceTime(300, 600);
-    if (d.compacts() && d.dice.chance(70)) {
-      d.addStep("compact", TARGET, d.membersExcept(survivor));
-      d.advanceTime(30, 60);
+    draft.advanceTime(300, 600);
+    if (draft.compacts() && draft.dice.chance(70)) {
+      draft.addStep("compact", TARGET, draft.membersExcept(survivor));
+      draft.advanceTime(30, 60);
       // Slow links leave time between the steps of catching up.
-      d.addStep("disturb-links", "from", survivor, "delayMs", d.randomMs(20, 40));
-      d.addStep("revert", DrawnStep.REVERTED, partition);
-      d.await(EventKind.SNAPSHOT_SENT);
-      Moves.starve(d, survivor, List.of(MessageKind.APPEND, MessageKind.HEARTBEAT));
-      d.advanceTime(50, 250);
-    } else if (d.dice.chance(30)) {
-      d.addStep("revert", DrawnStep.REVERTED, partition);
-      d.advanceTime(0, 100);
+      draft.addStep("disturb-links", "from", survivor, "delayMs", draft.randomMs(20, 40));
+      draft.addStep("revert", DrawnStep.REVERTED, partition);
+      draft.await(EventKind.SNAPSHOT_SENT);
+      Moves.starve(draft, survivor, List.of(MessageKind.APPEND, MessageKind.HEARTBEAT));
+      draft.advanceTime(50, 250);
+    } else if (draft.dice.chance(30)) {
+      draft.addStep("revert", DrawnStep.REVERTED, partition);
+      draft.advanceTime(0, 100);
     }
   }
 }

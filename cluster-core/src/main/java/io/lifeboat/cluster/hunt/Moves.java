@@ -90,17 +90,17 @@ final class Moves {
         new Move("remove-node", MEMBERS, 5, CHANGE, Moves::remove),
         new Move("replace-node", MEMBERS, 5, JOIN, Moves::replace),
         new Move("kill-new-member", MEMBERS, 2, JOIN, Moves::killNewMember),
-        new Move("recover-quorum", RECOVERIES, 1, NOTHING, d -> MajorityLoss.draw(d, () -> {})),
+        new Move("recover-quorum", RECOVERIES, 1, NOTHING, draft -> MajorityLoss.draw(draft, () -> {})),
         new Move("start-with-flags", CRASHES, 2, start, Moves::startWithFlags),
         move(CommandKind.KILL, CRASHES, 4, List.of(EventKind.NODE_STARTED, EventKind.VOTE_GRANTED)),
         move(CommandKind.FREEZE, CRASHES, 2, ELECTION),
-        move(CommandKind.RESTART, CRASHES, 2, start, d -> d.randomMs(0, 200)),
+        move(CommandKind.RESTART, CRASHES, 2, start, draft -> draft.randomMs(0, 200)),
         move(CommandKind.ROLLING_RESTART, CRASHES, 1, ELECTION),
         electionMove("step-down", 2, PlanDraft::leader),
         electionMove("force-election", 3, PlanDraft::pickFollower),
         electionMove("transfer-leadership", 3, PlanDraft::pickFollower),
         move(CommandKind.SPLIT_VOTE, ELECTIONS, 1, ELECTION),
-        move(CommandKind.FLAP_LEADER, ELECTIONS, 1, ELECTION, d -> 200 + d.randomMs(0, 200)));
+        move(CommandKind.FLAP_LEADER, ELECTIONS, 1, ELECTION, draft -> 200 + draft.randomMs(0, 200)));
   }
 
   private static List<Move> environmentMoves() {
@@ -115,7 +115,7 @@ final class Moves {
         new Move("refuse-connections", SURROUNDINGS, 1, ELECTION, Moves::refuseConnections),
         move(CommandKind.SMALL_QUOTA, SURROUNDINGS, 1, ELECTION),
         new Move("corrupt-store", SURROUNDINGS, 1, REPAIR, Moves::corruptStore),
-        move(CommandKind.SLOW_DISK, SURROUNDINGS, 2, ELECTION, d -> d.randomMs(10, 200)),
+        move(CommandKind.SLOW_DISK, SURROUNDINGS, 2, ELECTION, draft -> draft.randomMs(10, 200)),
         move(CommandKind.RENEW_CERTIFICATES, SURROUNDINGS, 1, NOTHING));
   }
 
@@ -126,9 +126,9 @@ final class Moves {
         move(CommandKind.MAJORITIES_RING, PARTITIONS, 1, ELECTION),
         new Move("partition", PARTITIONS, 3, ELECTION, Moves::partition),
         new Move("heal-all", PARTITIONS, 1, NOTHING, Moves::healAndRearm),
-        new Move("cut-links", MESSAGES, 8, ELECTION, d -> addMessageKindFault(d, "cut-links")),
+        new Move("cut-links", MESSAGES, 8, ELECTION, draft -> addMessageKindFault(draft, "cut-links")),
         new Move(
-            "hold-messages", MESSAGES, 3, ELECTION, d -> addMessageKindFault(d, "hold-messages")),
+            "hold-messages", MESSAGES, 3, ELECTION, draft -> addMessageKindFault(draft, "hold-messages")),
         new Move("disturb-links", MESSAGES, 2, NOTHING, Moves::disturb),
         new Move("catch-message", MESSAGES, 1, NOTHING, Moves::catchMessage));
   }
@@ -140,19 +140,19 @@ final class Moves {
             DAMAGE,
             4,
             List.of(EventKind.DAMAGE_FOUND, EventKind.REPAIR_STARTED),
-            d -> damage(d, d.dice.chance(55) ? d.leader() : d.pickFollower())),
+            draft -> damage(draft, draft.dice.chance(55) ? draft.leader() : draft.pickFollower())),
         new Move(
             "wipe-disk",
             DAMAGE,
             1,
             List.of(EventKind.DAMAGE_FOUND, EventKind.NODE_STARTED),
-            d -> wipe(d, d.dice.chance(30) ? d.knownLeader() : d.pickFollower())),
+            draft -> wipe(draft, draft.dice.chance(30) ? draft.knownLeader() : draft.pickFollower())),
         new Move(
             "compact",
             COMPACTION,
             1,
             List.of(EventKind.LOG_COMPACTED, EventKind.SNAPSHOT_SENT),
-            d -> d.addStep("compact", TARGET, d.dice.chance(50) ? "all" : d.pickTarget())),
+            draft -> draft.addStep("compact", TARGET, draft.dice.chance(50) ? "all" : draft.pickTarget())),
         new Move("rebuild", REPAIRS, 4, REPAIR, Moves::rebuild),
         move(CommandKind.SCRUB, REPAIRS, 1, NOTHING),
         move(CommandKind.COMPARE, REPAIRS, 1, NOTHING),
@@ -167,14 +167,14 @@ final class Moves {
   private static List<Move> serviceMoves() {
     return List.of(
         loadMove("load-burst", Moves::burst),
-        loadMove("overload", d -> d.addStep("overload", DURATION, d.randomMs(50, 200))),
-        move(CommandKind.HOT_KEY, LOAD, 1, NOTHING, d -> d.dice.between(50, 100)),
-        move(CommandKind.SLOW_CLIENT, LOAD, 1, NOTHING, d -> d.randomMs(10, 100)),
+        loadMove("overload", draft -> draft.addStep("overload", DURATION, draft.randomMs(50, 200))),
+        move(CommandKind.HOT_KEY, LOAD, 1, NOTHING, draft -> draft.dice.between(50, 100)),
+        move(CommandKind.SLOW_CLIENT, LOAD, 1, NOTHING, draft -> draft.randomMs(10, 100)),
         loadMove("workload", Moves::changeWorkload),
         loadMove("client-write", Moves::write),
-        loadMove("client-read", d -> d.addStep("client-read", "key", key(d))),
+        loadMove("client-read", draft -> draft.addStep("client-read", "key", key(draft))),
         loadMove(
-            "local-read", d -> d.addStep("local-read", "node", d.pickFollower(), "key", key(d))),
+            "local-read", draft -> draft.addStep("local-read", "node", draft.pickFollower(), "key", key(draft))),
         settingMove("switch", Moves::setSwitch),
         settingMove("set-tolerance", Moves::setTolerance),
         settingMove("force-switch", Moves::forceSwitch),
@@ -186,7 +186,7 @@ final class Moves {
   /** The step as it is described: with a target and a duration if it takes them. */
   private static Move move(
       CommandKind kind, Move.Family family, int weight, List<EventKind> causes) {
-    return new Move(kind.word(), family, weight, causes, d -> addStep(d, kind, List.of(), _ -> 0));
+    return new Move(kind.word(), family, weight, causes, draft -> addStep(draft, kind, List.of(), _ -> 0));
   }
 
   /** The same, and draws the value of its first parameter. */
@@ -202,7 +202,7 @@ final class Moves {
         family,
         weight,
         causes,
-        d -> addStep(d, kind, first, _ -> value.applyAsInt(d)));
+        draft -> addStep(draft, kind, first, _ -> value.applyAsInt(draft)));
   }
 
   /** The move of a fault that is not listed above. Its numbers are at most the usual ones. */
@@ -213,34 +213,34 @@ final class Moves {
         description.requires(Precondition.INTACT_MAJORITY) ? DAMAGE : SURROUNDINGS,
         1,
         ELECTION,
-        d -> addStep(d, kind, description.parameters(), each -> drawUpToUsual(d, each)));
+        draft -> addStep(draft, kind, description.parameters(), each -> drawUpToUsual(draft, each)));
   }
 
-  private static Number drawUpToUsual(PlanDraft d, Parameter parameter) {
+  private static Number drawUpToUsual(PlanDraft draft, Parameter parameter) {
     if (parameter.isWhole()) {
-      return d.dice.between((int) parameter.min(), (int) parameter.usual());
+      return draft.dice.between((int) parameter.min(), (int) parameter.usual());
     }
-    return d.dice.oneOf(List.of(parameter.min(), parameter.usual()));
+    return draft.dice.oneOf(List.of(parameter.min(), parameter.usual()));
   }
 
   private static void addStep(
-      PlanDraft d,
+      PlanDraft draft,
       CommandKind kind,
       List<Parameter> parameters,
       Function<Parameter, Number> value) {
     List<Object> fields = new ArrayList<>();
     if (kind.description().targets().isNode()) {
-      fields.addAll(List.of(TARGET, d.pickTarget()));
+      fields.addAll(List.of(TARGET, draft.pickTarget()));
     }
     parameters.forEach(each -> fields.addAll(List.of(each.name(), value.apply(each))));
     if (kind.description().hasDuration()) {
-      fields.addAll(List.of(DURATION, d.randomDuration()));
+      fields.addAll(List.of(DURATION, draft.randomDuration()));
     }
-    d.addStep(kind.word(), fields.toArray());
+    draft.addStep(kind.word(), fields.toArray());
   }
 
   private static Move electionMove(String word, int weight, Function<PlanDraft, String> node) {
-    return new Move(word, ELECTIONS, weight, ELECTION, d -> d.addStep(word, TARGET, node.apply(d)));
+    return new Move(word, ELECTIONS, weight, ELECTION, draft -> draft.addStep(word, TARGET, node.apply(draft)));
   }
 
   private static Move loadMove(String word, Consumer<PlanDraft> draw) {
@@ -257,252 +257,252 @@ final class Moves {
         BACKUPS,
         weight,
         causes,
-        d -> {
-          d.addStep("back-up");
-          d.advanceTime(100, 300);
-          d.await(EventKind.STEPS_ENDED);
-          d.addStep(word, "backup", "latest");
+        draft -> {
+          draft.addStep("back-up");
+          draft.advanceTime(100, 300);
+          draft.await(EventKind.STEPS_ENDED);
+          draft.addStep(word, "backup", "latest");
         });
   }
 
   // Members
 
-  static void add(PlanDraft d) {
-    if (d.canAdd()) {
-      d.awaitCommands();
-      d.addStep("add-node", "node", d.addMember());
+  static void add(PlanDraft draft) {
+    if (draft.canAdd()) {
+      draft.awaitCommands();
+      draft.addStep("add-node", "node", draft.addMember());
     }
   }
 
-  private static void remove(PlanDraft d) {
-    if (d.canRemove()) {
-      d.awaitCommands();
-      d.addStep("remove-node", TARGET, d.removeMember());
+  private static void remove(PlanDraft draft) {
+    if (draft.canRemove()) {
+      draft.awaitCommands();
+      draft.addStep("remove-node", TARGET, draft.removeMember());
     } else {
-      replace(d);
+      replace(draft);
     }
   }
 
-  private static void replace(PlanDraft d) {
-    if (d.canAdd()) {
-      d.awaitCommands();
-      d.addStep("replace-node", "node", d.removeMemberToReplace(), "with", d.addMember());
+  private static void replace(PlanDraft draft) {
+    if (draft.canAdd()) {
+      draft.awaitCommands();
+      draft.addStep("replace-node", "node", draft.removeMemberToReplace(), "with", draft.addMember());
     }
   }
 
-  private static void killNewMember(PlanDraft d) {
-    d.addStep("kill-new-member", DURATION, d.randomDuration());
-    d.dice
+  private static void killNewMember(PlanDraft draft) {
+    draft.addStep("kill-new-member", DURATION, draft.randomDuration());
+    draft.dice
         .<Consumer<PlanDraft>>oneOf(List.of(Moves::add, Moves::replace, Moves::rebuild))
-        .accept(d);
+        .accept(draft);
   }
 
-  private static void startWithFlags(PlanDraft d) {
-    String node = d.pickFollower();
-    d.addStep("stop", TARGET, node);
-    d.await(EventKind.STEPS_ENDED);
-    String flags = d.dice.oneOf(List.of("--snapshot-count=20", "--pre-vote=false"));
-    d.addStep("start-with-flags", TARGET, node, "flags", flags);
+  private static void startWithFlags(PlanDraft draft) {
+    String node = draft.pickFollower();
+    draft.addStep("stop", TARGET, node);
+    draft.await(EventKind.STEPS_ENDED);
+    String flags = draft.dice.oneOf(List.of("--snapshot-count=20", "--pre-vote=false"));
+    draft.addStep("start-with-flags", TARGET, node, "flags", flags);
   }
 
   // Links
 
-  static void healAndRearm(PlanDraft d) {
-    d.addStep("heal-all");
-    d.addStep("rearm");
+  static void healAndRearm(PlanDraft draft) {
+    draft.addStep("heal-all");
+    draft.addStep("rearm");
   }
 
   /** Keeps a node from catching up, which otherwise takes only milliseconds. */
-  static void starve(PlanDraft d, String node, List<MessageKind> kinds) {
-    d.addStep(
-        "cut-links", "from", "all", "to", node, "kinds", kinds, DURATION, d.randomMs(250, 450));
+  static void starve(PlanDraft draft, String node, List<MessageKind> kinds) {
+    draft.addStep(
+        "cut-links", "from", "all", "to", node, "kinds", kinds, DURATION, draft.randomMs(250, 450));
   }
 
   /** The fault has no effect until a node restarts. */
-  private static void refuseConnections(PlanDraft d) {
-    d.addStep("refuse-connections", TARGET, d.pickTarget(), DURATION, d.randomMs(300, 600));
-    d.addStep("kill", TARGET, d.pickTarget(), DURATION, d.randomMs(30, 100));
+  private static void refuseConnections(PlanDraft draft) {
+    draft.addStep("refuse-connections", TARGET, draft.pickTarget(), DURATION, draft.randomMs(300, 600));
+    draft.addStep("kill", TARGET, draft.pickTarget(), DURATION, draft.randomMs(30, 100));
   }
 
-  private static void partition(PlanDraft d) {
-    Object one = d.dice.chance(50) ? List.of("minority") : List.of(d.pickTarget(), "follower");
-    List<String> other = d.dice.chance(50) ? List.of("rest") : List.of("rest", "client");
-    d.addStep("partition", "groups", List.of(one, other), DURATION, d.randomDuration());
+  private static void partition(PlanDraft draft) {
+    Object one = draft.dice.chance(50) ? List.of("minority") : List.of(draft.pickTarget(), "follower");
+    List<String> other = draft.dice.chance(50) ? List.of("rest") : List.of("rest", "client");
+    draft.addStep("partition", "groups", List.of(one, other), DURATION, draft.randomDuration());
   }
 
-  private static void addMessageKindFault(PlanDraft d, String word) {
+  private static void addMessageKindFault(PlanDraft draft, String word) {
     List<MessageKind> kinds =
-        d.dice.chance(85)
-            ? d.dice.pickWeighted(PARTS, part -> part.contains(MessageKind.HEARTBEAT) ? 10 : 1)
-            : d.dice.pickDistinct(List.of(MessageKind.values()), d.dice.between(1, 5), _ -> 1);
+        draft.dice.chance(85)
+            ? draft.dice.pickWeighted(PARTS, part -> part.contains(MessageKind.HEARTBEAT) ? 10 : 1)
+            : draft.dice.pickDistinct(List.of(MessageKind.values()), draft.dice.between(1, 5), _ -> 1);
     if (kinds.equals(List.of(MessageKind.CLIENT))) {
-      d.addStep(word, "from", d.pickTarget(), "to", "client", DURATION, d.randomDuration());
-    } else if (d.dice.chance(75)) {
-      d.addStep(word, "from", "all", "kinds", kinds, DURATION, d.randomDuration());
+      draft.addStep(word, "from", draft.pickTarget(), "to", "client", DURATION, draft.randomDuration());
+    } else if (draft.dice.chance(75)) {
+      draft.addStep(word, "from", "all", "kinds", kinds, DURATION, draft.randomDuration());
     } else {
-      d.addStep(
+      draft.addStep(
           word,
           "from",
-          d.pickTarget(),
+          draft.pickTarget(),
           "both",
-          d.dice.chance(50),
+          draft.dice.chance(50),
           "kinds",
           kinds,
           DURATION,
-          d.randomDuration());
+          draft.randomDuration());
     }
   }
 
-  private static void disturb(PlanDraft d) {
+  private static void disturb(PlanDraft draft) {
     String effect =
-        d.dice.oneOf(List.of("lossPercent", "duplicatePercent", "reorderPercent", "delayMs"));
-    int amount = effect.equals("delayMs") ? d.randomMs(10, 100) : d.dice.between(10, 60);
-    d.addStep(
+        draft.dice.oneOf(List.of("lossPercent", "duplicatePercent", "reorderPercent", "delayMs"));
+    int amount = effect.equals("delayMs") ? draft.randomMs(10, 100) : draft.dice.between(10, 60);
+    draft.addStep(
         "disturb-links",
         "from",
-        d.dice.chance(50) ? "all" : d.pickTarget(),
+        draft.dice.chance(50) ? "all" : draft.pickTarget(),
         effect,
         amount,
         DURATION,
-        d.randomDuration());
+        draft.randomDuration());
   }
 
-  private static void catchMessage(PlanDraft d) {
-    List<String> ends = d.pickPair();
-    d.addStep(
+  private static void catchMessage(PlanDraft draft) {
+    List<String> ends = draft.pickPair();
+    draft.addStep(
         "catch-message",
         "from",
         ends.getFirst(),
         "to",
         ends.size() > 1 ? ends.getLast() : "client",
         "kind",
-        d.dice.oneOf(List.of(MessageKind.APPEND, MessageKind.VOTE, MessageKind.CONFIGURE)),
+        draft.dice.oneOf(List.of(MessageKind.APPEND, MessageKind.VOTE, MessageKind.CONFIGURE)),
         "action",
-        d.dice.oneOf(List.of("drop", "hold", "duplicate")),
+        draft.dice.oneOf(List.of("drop", "hold", "duplicate")),
         DURATION,
-        d.randomDuration());
+        draft.randomDuration());
   }
 
   // Data
 
   /** Damage matters only when the files are read again: by their node, or for another one. */
-  static void damage(PlanDraft d, String node) {
+  static void damage(PlanDraft draft, String node) {
     FileDamage damage =
-        d.dice.pickWeighted(
+        draft.dice.pickWeighted(
             List.of(FileDamage.values()),
             kind -> kind == FileDamage.FLIP_BITS || kind == FileDamage.MISDIRECT_RECORD ? 5 : 1);
-    d.addStep("damage-files", TARGET, node, "damage", damage);
-    d.advanceTime(10, 60);
-    if (d.dice.chance(25)) {
-      d.addStep("kill", TARGET, node, DURATION, d.randomMs(30, 150));
-    } else if (node.equals(d.leader()) && d.dice.chance(70)) {
-      d.addStep("rebuild", TARGET, d.pickFollower());
-    } else if (d.dice.chance(70)) {
-      d.addStep("scrub", TARGET, node);
+    draft.addStep("damage-files", TARGET, node, "damage", damage);
+    draft.advanceTime(10, 60);
+    if (draft.dice.chance(25)) {
+      draft.addStep("kill", TARGET, node, DURATION, draft.randomMs(30, 150));
+    } else if (node.equals(draft.leader()) && draft.dice.chance(70)) {
+      draft.addStep("rebuild", TARGET, draft.pickFollower());
+    } else if (draft.dice.chance(70)) {
+      draft.addStep("scrub", TARGET, node);
     }
   }
 
-  private static void rebuild(PlanDraft d) {
-    String node = d.dice.chance(60) ? d.pickFollower() : d.pickTarget();
-    if (d.dice.chance(35)) {
-      starve(d, node, List.of(MessageKind.APPEND, MessageKind.INSTALL));
+  private static void rebuild(PlanDraft draft) {
+    String node = draft.dice.chance(60) ? draft.pickFollower() : draft.pickTarget();
+    if (draft.dice.chance(35)) {
+      starve(draft, node, List.of(MessageKind.APPEND, MessageKind.INSTALL));
     }
-    d.addStep("rebuild", TARGET, node);
+    draft.addStep("rebuild", TARGET, node);
   }
 
-  private static void changeState(PlanDraft d) {
-    String node = d.pickTarget();
-    d.addStep("change-state", TARGET, node);
-    spreadState(d, node);
+  private static void changeState(PlanDraft draft) {
+    String node = draft.pickTarget();
+    draft.addStep("change-state", TARGET, node);
+    spreadState(draft, node);
   }
 
   /** Nothing but a rebuild ends it. */
-  private static void corruptStore(PlanDraft d) {
-    String node = d.pickFollower();
-    d.addStep("corrupt-store", TARGET, node);
-    d.await(EventKind.STEPS_ENDED);
-    d.addStep("rebuild", TARGET, node);
+  private static void corruptStore(PlanDraft draft) {
+    String node = draft.pickFollower();
+    draft.addStep("corrupt-store", TARGET, node);
+    draft.await(EventKind.STEPS_ENDED);
+    draft.addStep("rebuild", TARGET, node);
   }
 
   /** The load would soon replace a wrong value, so it mostly goes to a separate key. */
-  private static void applyWrongly(PlanDraft d) {
-    String node = d.dice.chance(70) ? d.leader() : d.pickFollower();
-    if (d.dice.chance(80)) {
-      String key = "key-" + d.steps().size();
-      d.addStep("apply-wrongly", TARGET, node, "key", key);
-      d.addStep("client-write", "key", key, "value", "right");
+  private static void applyWrongly(PlanDraft draft) {
+    String node = draft.dice.chance(70) ? draft.leader() : draft.pickFollower();
+    if (draft.dice.chance(80)) {
+      String key = "key-" + draft.steps().size();
+      draft.addStep("apply-wrongly", TARGET, node, "key", key);
+      draft.addStep("client-write", "key", key, "value", "right");
     } else {
-      d.addStep("apply-wrongly", TARGET, node);
+      draft.addStep("apply-wrongly", TARGET, node);
     }
-    spreadState(d, node);
+    spreadState(draft, node);
   }
 
   /** A wrong state spreads in a snapshot, to a node that is rebuilt or that returns. */
-  private static void spreadState(PlanDraft d, String node) {
-    d.advanceTime(30, 150);
-    if (d.dice.chance(35)) {
-      d.addStep("compare");
-      d.advanceTime(10, 50);
+  private static void spreadState(PlanDraft draft, String node) {
+    draft.advanceTime(30, 150);
+    if (draft.dice.chance(35)) {
+      draft.addStep("compare");
+      draft.advanceTime(10, 50);
     }
-    if (d.dice.chance(70)) {
-      d.addStep("compact", TARGET, node);
-      d.advanceTime(20, 60);
+    if (draft.dice.chance(70)) {
+      draft.addStep("compact", TARGET, node);
+      draft.advanceTime(20, 60);
     }
-    if (d.dice.chance(50)) {
-      d.addStep("rebuild", TARGET, d.pickFollower());
+    if (draft.dice.chance(50)) {
+      draft.addStep("rebuild", TARGET, draft.pickFollower());
     }
   }
 
-  static void wipe(PlanDraft d, String node) {
-    d.addStep("wipe-disk", TARGET, node);
-    d.advanceTime(30, 150);
-    d.addStep("start", TARGET, node.equals("leader") ? "killed" : node);
+  static void wipe(PlanDraft draft, String node) {
+    draft.addStep("wipe-disk", TARGET, node);
+    draft.advanceTime(30, 150);
+    draft.addStep("start", TARGET, node.equals("leader") ? "killed" : node);
   }
 
-  private static void repairRecords(PlanDraft d) {
-    String node = d.pickFollower();
-    d.addStep("kill", TARGET, node, DURATION, d.randomMs(200, 300));
-    d.advanceTime(50, 100);
-    d.addStep("repair-records", TARGET, node);
+  private static void repairRecords(PlanDraft draft) {
+    String node = draft.pickFollower();
+    draft.addStep("kill", TARGET, node, DURATION, draft.randomMs(200, 300));
+    draft.advanceTime(50, 100);
+    draft.addStep("repair-records", TARGET, node);
   }
 
   // Load and switches
 
-  private static void burst(PlanDraft d) {
-    int rate = d.dice.between(100, 400);
-    d.addStep("load-burst", "operationsPerSecond", rate, DURATION, d.randomMs(50, 200));
+  private static void burst(PlanDraft draft) {
+    int rate = draft.dice.between(100, 400);
+    draft.addStep("load-burst", "operationsPerSecond", rate, DURATION, draft.randomMs(50, 200));
   }
 
-  private static void changeWorkload(PlanDraft d) {
-    d.addStep("workload", "enabled", d.dice.chance(60), "writePercent", d.dice.between(10, 100));
+  private static void changeWorkload(PlanDraft draft) {
+    draft.addStep("workload", "enabled", draft.dice.chance(60), "writePercent", draft.dice.between(10, 100));
   }
 
-  private static void setSwitch(PlanDraft d) {
+  private static void setSwitch(PlanDraft draft) {
     List<SwitchName> free =
         Stream.of(SwitchName.values()).filter(name -> !Guards.includes(name)).toList();
-    d.addStep("switch", "name", d.dice.oneOf(free), "on", d.dice.chance(70));
+    draft.addStep("switch", "name", draft.dice.oneOf(free), "on", draft.dice.chance(70));
   }
 
-  private static void setTolerance(PlanDraft d) {
-    d.addStep("set-tolerance", "level", d.dice.oneOf(List.of("low", "medium", "high")));
+  private static void setTolerance(PlanDraft draft) {
+    draft.addStep("set-tolerance", "level", draft.dice.oneOf(List.of("low", "medium", "high")));
   }
 
-  private static void forceSwitch(PlanDraft d) {
-    DegradeSwitch name = d.dice.oneOf(List.of(DegradeSwitch.values()));
-    String position = d.dice.chance(75) ? "forced-on" : "forced-off";
-    d.addStep("force-switch", "name", name, "position", position, DURATION, d.randomDuration());
+  private static void forceSwitch(PlanDraft draft) {
+    DegradeSwitch degradeSwitch = draft.dice.oneOf(List.of(DegradeSwitch.values()));
+    String position = draft.dice.chance(75) ? "forced-on" : "forced-off";
+    draft.addStep("force-switch", "name", degradeSwitch, "position", position, DURATION, draft.randomDuration());
   }
 
-  private static void chooseLevel(PlanDraft d) {
-    ServiceLevel level = d.dice.oneOf(List.of(ServiceLevel.values()));
-    d.addStep("choose-level", "level", level, DURATION, d.randomDuration());
+  private static void chooseLevel(PlanDraft draft) {
+    ServiceLevel level = draft.dice.oneOf(List.of(ServiceLevel.values()));
+    draft.addStep("choose-level", "level", level, DURATION, draft.randomDuration());
   }
 
-  static void write(PlanDraft d) {
-    d.addStep("client-write", "key", key(d), "value", "step " + (d.steps().size() + 1));
+  static void write(PlanDraft draft) {
+    draft.addStep("client-write", "key", key(draft), "value", "step " + (draft.steps().size() + 1));
   }
 
-  private static String key(PlanDraft d) {
-    return d.dice.oneOf(List.of("a", "b"));
+  private static String key(PlanDraft draft) {
+    return draft.dice.oneOf(List.of("a", "b"));
   }
 }

@@ -37,9 +37,9 @@ record ObservedLoss(List<ClientOperation> certain, long most) {
    */
   static ObservedLoss of(
       List<ClientOperation> operations, Period period, Predicate<ClientOperation> maybeRetried) {
-    Predicate<ClientOperation> isAfter = op -> isAnswered(op, period.recovery, period.until);
+    Predicate<ClientOperation> isAfter = operation -> isAnswered(operation, period.recovery, period.until);
     Predicate<ClientOperation> isWitness =
-        op -> isAnswered(op, period.from, period.recovery) && !maybeRetried.test(op);
+        operation -> isAnswered(operation, period.from, period.recovery) && !maybeRetried.test(operation);
     long keptBefore = -1;
     long lostAfter = Long.MAX_VALUE;
     Set<ClientOperation> kept = new HashSet<>();
@@ -61,7 +61,7 @@ record ObservedLoss(List<ClientOperation> certain, long most) {
       long doubtful =
           writes.stream()
               .filter(isAfter.or(isWitness).negate())
-              .filter(op -> op.calledMicros() < end(first))
+              .filter(operation -> operation.calledMicros() < end(first))
               .count();
       for (ClientOperation write : writes.stream().filter(isWitness).toList()) {
         long later = revisionSeen(first) - revisionSeen(write) - 1;
@@ -79,34 +79,34 @@ record ObservedLoss(List<ClientOperation> certain, long most) {
     }
     List<ClientOperation> certain = new ArrayList<>();
     long most = 0;
-    for (ClientOperation op : operations) {
-      if (isWrite(op) && op.ending() == OperationEnding.OK && op.calledMicros() < period.recovery) {
-        most += kept.contains(op) || end(op) < keptBefore ? 0 : 1;
-        if (lost.contains(op) || (isWitness.test(op) && op.calledMicros() > lostAfter)) {
-          certain.add(op);
+    for (ClientOperation operation : operations) {
+      if (isWrite(operation) && operation.ending() == OperationEnding.OK && operation.calledMicros() < period.recovery) {
+        most += kept.contains(operation) || end(operation) < keptBefore ? 0 : 1;
+        if (lost.contains(operation) || (isWitness.test(operation) && operation.calledMicros() > lostAfter)) {
+          certain.add(operation);
         }
       }
     }
     return new ObservedLoss(certain, most);
   }
 
-  private static boolean isAnswered(ClientOperation op, long from, long until) {
-    return op.ending() == OperationEnding.OK
-        && (op.revision() != null || !isWrite(op))
-        && op.calledMicros() > from
-        && end(op) < until;
+  private static boolean isAnswered(ClientOperation operation, long from, long until) {
+    return operation.ending() == OperationEnding.OK
+        && (operation.revision() != null || !isWrite(operation))
+        && operation.calledMicros() > from
+        && end(operation) < until;
   }
 
-  private static boolean isWrite(ClientOperation op) {
-    return op.action() != ClientAction.READ;
+  private static boolean isWrite(ClientOperation operation) {
+    return operation.action() != ClientAction.READ;
   }
 
   /** The revision of the key just before the operation. */
-  private static long revisionSeen(ClientOperation op) {
-    return Objects.requireNonNullElse(op.revision(), 0L) - (isWrite(op) ? 1 : 0);
+  private static long revisionSeen(ClientOperation operation) {
+    return Objects.requireNonNullElse(operation.revision(), 0L) - (isWrite(operation) ? 1 : 0);
   }
 
-  static long end(ClientOperation op) {
-    return Objects.requireNonNullElse(op.endedMicros(), Long.MAX_VALUE);
+  static long end(ClientOperation operation) {
+    return Objects.requireNonNullElse(operation.endedMicros(), Long.MAX_VALUE);
   }
 }

@@ -93,10 +93,10 @@ final class SwitchOracle {
     }
   }
 
-  private void promise(DegradeSwitch name, SwitchPosition position, long untilMicros) {
-    Promise before = promises.get(name);
+  private void promise(DegradeSwitch degradeSwitch, SwitchPosition position, long untilMicros) {
+    Promise before = promises.get(degradeSwitch);
     if (before == null || before.position != position) {
-      promises.put(name, new Promise(position, untilMicros));
+      promises.put(degradeSwitch, new Promise(position, untilMicros));
     }
   }
 
@@ -106,16 +106,16 @@ final class SwitchOracle {
       open.merge(classOf(each), arrived - each.ended(), Long::sum);
     }
     promises.values().removeIf(promise -> promise.untilMicros <= atMicros);
-    promises.forEach((name, promise) -> check(name, promise, classes, atMicros));
+    promises.forEach((degradeSwitch, promise) -> check(degradeSwitch, promise, classes, atMicros));
   }
 
   private void check(
-      DegradeSwitch name, Promise promise, List<ClassFigures> classes, long atMicros) {
+      DegradeSwitch degradeSwitch, Promise promise, List<ClassFigures> classes, long atMicros) {
     if (promise.contradiction != null) {
       found.putIfAbsent(
-          name,
+          degradeSwitch,
           Symptom.of(
-              Symptom.Kind.SWITCH_CONTRADICTED, Json.externalName(name), promise.contradiction));
+              Symptom.Kind.SWITCH_CONTRADICTED, Json.externalName(degradeSwitch), promise.contradiction));
     }
     Map<RequestClass, Long> excused = promise.excused;
     if (excused == null) {
@@ -123,12 +123,12 @@ final class SwitchOracle {
       return;
     }
     for (ClassFigures each : classes) {
-      long count = ruledOut(name, promise.position, each);
+      long count = ruledOut(degradeSwitch, promise.position, each);
       if (count > 0 && excused.merge(classOf(each), -count, Long::sum) < 0) {
         promise.contradiction =
             "%s was %s, but did not act on a %s %s at %s ms."
                 .formatted(
-                    Json.externalName(name),
+                    Json.externalName(degradeSwitch),
                     Json.externalName(promise.position),
                     Json.externalName(each.priority()),
                     Json.externalName(each.kind()),
@@ -138,7 +138,7 @@ final class SwitchOracle {
   }
 
   /** A refusal has many possible causes, so it contradicts no switch. */
-  private static long ruledOut(DegradeSwitch name, SwitchPosition position, ClassFigures figures) {
+  private static long ruledOut(DegradeSwitch degradeSwitch, SwitchPosition position, ClassFigures figures) {
     RequestKind kind = figures.kind();
     if (position == SwitchPosition.AUTO || kind == RequestKind.ADMIN) {
       return 0;
@@ -146,7 +146,7 @@ final class SwitchOracle {
     boolean on = position == SwitchPosition.FORCED_ON;
     long answered = figures.full() + figures.stale();
     long byWrongNode = on ? figures.full() : figures.stale();
-    return switch (name) {
+    return switch (degradeSwitch) {
       case STALE_READS ->
           kind == RequestKind.LINEARIZABLE_READ || kind == RequestKind.SCAN ? byWrongNode : 0;
       case SHED_BATCH -> on && figures.priority() == RequestPriority.BATCH ? answered : 0;

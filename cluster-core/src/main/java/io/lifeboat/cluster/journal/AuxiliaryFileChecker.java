@@ -17,18 +17,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class AuxiliaryFileChecker {
   private final NodeFiles files;
-  private final @Nullable StoredChecksums seals;
+  private final @Nullable StoredChecksums checksums;
   private final FindingCollector findings;
   private final boolean running;
   private long snapshotIndex;
 
   AuxiliaryFileChecker(
       NodeFiles files,
-      @Nullable StoredChecksums seals,
+      @Nullable StoredChecksums checksums,
       FindingCollector findings,
       boolean running) {
     this.files = files;
-    this.seals = seals;
+    this.checksums = checksums;
     this.findings = findings;
     this.running = running;
   }
@@ -43,8 +43,8 @@ final class AuxiliaryFileChecker {
     }
     checkVote(lastTerm, hasEntries);
     checkConfiguration();
-    if (seals != null && seals.stopped()) {
-      reportMissingFiles(seals);
+    if (checksums != null && checksums.stopped()) {
+      reportMissingFiles(checksums);
     }
   }
 
@@ -53,25 +53,25 @@ final class AuxiliaryFileChecker {
     return snapshotIndex;
   }
 
-  private void checkSnapshot(NodeFiles.NumberedFile named) throws IOException {
-    CheckedFile file = new CheckedFile(FilePart.SNAPSHOT, named.file());
-    SnapshotHeader header = SnapshotHeader.read(named.file());
+  private void checkSnapshot(NodeFiles.NumberedFile numberedFile) throws IOException {
+    CheckedFile file = new CheckedFile(FilePart.SNAPSHOT, numberedFile.file());
+    SnapshotHeader header = SnapshotHeader.read(numberedFile.file());
     if (file.reportIfChanged(FindingKind.BAD_SNAPSHOT)) {
       return;
     }
-    if (header == null && SnapshotHeader.wasNeverWritten(named.file())) {
+    if (header == null && SnapshotHeader.wasNeverWritten(numberedFile.file())) {
       // A full disk leaves such files. The engine deletes them when it starts.
       if (!running) {
         file.report(FindingKind.INCOMPLETE_SNAPSHOT, "too short", "complete");
       }
-    } else if (header == null || header.isInvalidFor(named.number())) {
+    } else if (header == null || header.isInvalidFor(numberedFile.number())) {
       String found = header == null ? "too short" : header.describe();
-      file.report(FindingKind.BAD_SNAPSHOT, found, "version 1, index " + named.number());
+      file.report(FindingKind.BAD_SNAPSHOT, found, "version 1, index " + numberedFile.number());
     } else if (!header.complete()) {
       if (!running) {
         file.report(FindingKind.INCOMPLETE_SNAPSHOT, header.describe(), "complete");
       }
-    } else if (!SnapshotImage.read(named.file()).isIntact()) {
+    } else if (!SnapshotImage.read(numberedFile.file()).isIntact()) {
       file.report(FindingKind.BAD_SNAPSHOT, "not as it was written", "a valid checksum");
     } else {
       snapshotIndex = Math.max(snapshotIndex, header.index());
@@ -139,7 +139,7 @@ final class AuxiliaryFileChecker {
     /** Whether the file differs from its stored checksum, which is then reported. */
     boolean reportIfChanged(FindingKind kind) throws IOException {
       StoredChecksums.FileChecksum stored =
-          seals == null ? null : seals.file(path.getFileName().toString());
+          checksums == null ? null : checksums.file(path.getFileName().toString());
       if (stored == null || !Files.exists(path)) {
         return false;
       }

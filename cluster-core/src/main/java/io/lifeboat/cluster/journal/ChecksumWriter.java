@@ -91,15 +91,15 @@ public final class ChecksumWriter {
     if (read.isEmpty()) {
       return;
     }
-    StoredChecksums seals = read.get();
+    StoredChecksums checksums = read.get();
     // A kill while a snapshot replaces the log may leave none. The engine then starts one at 1.
     LogPrefix prefix = LogPrefix.read(directory);
-    boolean isReplaced = prefix.firstIndex() == 0 && prefix.snapshotIndex() >= seals.committed();
-    long committed = isReplaced ? 0 : seals.committed();
+    boolean isReplaced = prefix.firstIndex() == 0 && prefix.snapshotIndex() >= checksums.committed();
+    long committed = isReplaced ? 0 : checksums.committed();
     List<StoredChecksums.Segment> segments =
-        seals.segments().stream().filter(s -> s.upTo() <= committed).toList();
+        checksums.segments().stream().filter(s -> s.upTo() <= committed).toList();
     List<StoredChecksums.FileChecksum> snapshots =
-        seals.files().stream().filter(file -> file.file().endsWith(".snapshot")).toList();
+        checksums.files().stream().filter(file -> file.file().endsWith(".snapshot")).toList();
     new StoredChecksums(false, committed, segments, snapshots).write(directory);
   }
 
@@ -107,12 +107,12 @@ public final class ChecksumWriter {
   static void removeSegmentChecksums(Path directory, Path segment) throws IOException {
     Optional<StoredChecksums> read = StoredChecksums.read(directory);
     if (read.isPresent()) {
-      StoredChecksums seals = read.get();
+      StoredChecksums checksums = read.get();
       List<StoredChecksums.Segment> others =
-          seals.segments().stream()
+          checksums.segments().stream()
               .filter(each -> !each.file().equals(FileDigits.asciiName(segment)))
               .toList();
-      new StoredChecksums(false, seals.committed(), others, seals.files()).write(directory);
+      new StoredChecksums(false, checksums.committed(), others, checksums.files()).write(directory);
     }
   }
 
@@ -150,10 +150,10 @@ public final class ChecksumWriter {
         }
       }
     }
-    StoredChecksums seals =
+    StoredChecksums checksums =
         new StoredChecksums(
             stopped, Math.min(committed, scan.lastIndex()), scanner.checksumsToStore(), whole);
-    permit.run(() -> seals.write(directory));
+    permit.run(() -> checksums.write(directory));
     return new Outcome(true, scan);
   }
 }

@@ -25,7 +25,7 @@ public final class JournalScanner {
   private final NodeFiles files;
   private final ScanOptions options;
   private final FindingCollector findings;
-  private final @Nullable StoredChecksums seals;
+  private final @Nullable StoredChecksums checksums;
   private final List<SegmentSummary> summaries = new ArrayList<>();
   private final List<StoredChecksums.Segment> sealable = new ArrayList<>();
   private final long began = System.nanoTime();
@@ -55,7 +55,7 @@ public final class JournalScanner {
           "");
       read = Optional.empty();
     }
-    this.seals = read.orElse(null);
+    this.checksums = read.orElse(null);
   }
 
   /** Scans the files of one node. A missing folder has no journal. */
@@ -68,11 +68,11 @@ public final class JournalScanner {
     boolean hasJournal = !files.segments().isEmpty();
     if (hasJournal) {
       scanJournal();
-    } else if (seals != null && !seals.segments().isEmpty()) {
-      reportMissingSegments(seals);
+    } else if (checksums != null && !checksums.segments().isEmpty()) {
+      reportMissingSegments(checksums);
     }
     if (hasJournal || findings.total() > 0 || !files.snapshots().isEmpty()) {
-      this.side = new AuxiliaryFileChecker(files, seals, findings, options.running());
+      this.side = new AuxiliaryFileChecker(files, checksums, findings, options.running());
       side.check(lastTerm, intactRecords > 0);
       long covered = side.snapshotIndex();
       if (firstIndex > 1 && covered < firstIndex - 1) {
@@ -97,7 +97,7 @@ public final class JournalScanner {
         Math.max(0, readable < 0 ? last : readable),
         side == null ? 0 : side.snapshotIndex(),
         (System.nanoTime() - began) / 1e6,
-        seals != null,
+        checksums != null,
         summaries,
         findings.list(intactRecords),
         findings.total());
@@ -109,17 +109,17 @@ public final class JournalScanner {
       ofBytes += Files.size(file.file());
     }
     for (NodeFiles.NumberedFile file : files.segments()) {
-      pieces.add(SegmentInfo.read(file, seals));
+      pieces.add(SegmentInfo.read(file, checksums));
     }
     for (int i = 0; i < pieces.size() && nextIndex <= options.upTo(); i++) {
       scanSegment(pieces.get(i), i + 1 < pieces.size() ? pieces.get(i + 1) : null, i == 0);
     }
-    if (seals != null) {
-      reportMissingSegments(seals);
+    if (checksums != null) {
+      reportMissingSegments(checksums);
       String lastFile = pieces.getLast().name();
       // A node that has just started does not know its full commit index yet, and is scanned only
       // up to the index that it knows.
-      long must = Math.min(seals.lastCoveredIndex(), options.upTo());
+      long must = Math.min(checksums.lastCoveredIndex(), options.upTo());
       if (nextIndex - 1 < must && summaries.getLast().damaged() == 0) {
         markDamagedFrom(nextIndex);
         findings.addInLog(
@@ -129,55 +129,55 @@ public final class JournalScanner {
             summaries.getLast().bytes(),
             0,
             "last index " + (nextIndex - 1),
-            "last index " + seals.lastCoveredIndex(),
+            "last index " + checksums.lastCoveredIndex(),
             intactRecords);
-      } else if (seals.stopped()
-          && nextIndex - 1 > seals.lastCoveredIndex()
-          && seals.lastCoveredIndex() > 0) {
+      } else if (checksums.stopped()
+          && nextIndex - 1 > checksums.lastCoveredIndex()
+          && checksums.lastCoveredIndex() > 0) {
         findings.addInLog(
             FindingKind.CHANGED_SINCE_SEALED,
             lastFile,
-            seals.lastCoveredIndex() + 1,
+            checksums.lastCoveredIndex() + 1,
             0,
             0,
             "last index " + (nextIndex - 1),
-            "last index " + seals.lastCoveredIndex(),
+            "last index " + checksums.lastCoveredIndex(),
             intactRecords);
       }
     }
   }
 
-  private void scanSegment(SegmentInfo piece, @Nullable SegmentInfo next, boolean isFirst)
+  private void scanSegment(SegmentInfo segment, @Nullable SegmentInfo next, boolean isFirst)
       throws IOException {
-    long first = piece.firstIndexOr(isFirst ? 0 : nextIndex);
+    long first = segment.firstIndexOr(isFirst ? 0 : nextIndex);
     long following = next == null ? 0 : next.plausibleFirstIndex();
-    long known = seals == null ? 0 : seals.lastCoveredIndex();
+    long known = checksums == null ? 0 : checksums.lastCoveredIndex();
     if (options.running() && options.upTo() < Long.MAX_VALUE) {
       known = Math.max(known, options.upTo());
     }
-    long exactEnd = seals == null ? 0 : seals.lastIndex();
-    StoredChecksums.Segment seal = piece.matchingChecksums();
-    try (SegmentReader bytes = new SegmentReader(piece.file(), options.longestEntry())) {
-      if (bytes.size() < piece.bytes()) {
-        throw new FileShrankException(piece.file());
+    long exactEnd = checksums == null ? 0 : checksums.lastIndex();
+    StoredChecksums.Segment seal = segment.matchingChecksums();
+    try (SegmentReader reader = new SegmentReader(segment.file(), options.longestEntry())) {
+      if (reader.size() < segment.bytes()) {
+        throw new FileShrankException(segment.file());
       }
       SegmentScanner walk =
           new SegmentScanner(
-              bytes,
-              new SegmentScanner.Bounds(first, following, known, exactEnd, piece.isTruncated()),
+              reader,
+              new SegmentScanner.Bounds(first, following, known, exactEnd, segment.isTruncated()),
               seal == null ? 0 : seal.upTo(),
               options);
       walk.scan();
       if (isFirst) {
         firstIndex = first;
       }
-      checkHeader(piece, first);
-      reportDamagedRegions(piece, walk);
-      verifyStoredChecksums(piece, seal, walk);
-      checkSegmentEnd(piece, walk, next);
+      checkHeader(segment, first);
+      reportDamagedRegions(segment, walk);
+      verifyStoredChecksums(segment, seal, walk);
+      checkSegmentEnd(segment, walk, next);
       summaries.add(
           new SegmentSummary(
-              piece.name(),
+              segment.name(),
               first,
               walk.nextIndex() - 1,
               walk.intactRecordCount(),
@@ -185,13 +185,13 @@ public final class JournalScanner {
               walk.damagedRegions().size()));
       sealable.add(
           new StoredChecksums.Segment(
-              piece.name(), first, walk.nextIndex() - 1, piece.checksum(), walk.chainedChecksum()));
+              segment.name(), first, walk.nextIndex() - 1, segment.checksum(), walk.chainedChecksum()));
       checked += walk.checkedBytes();
       intactRecords += walk.intactRecordCount();
       nextIndex = walk.nextIndex();
       Long term = walk.lastTerm();
       lastTerm = term == null ? lastTerm : term;
-      bytesBefore += bytes.size();
+      bytesBefore += reader.size();
     }
     // The listener may pause, which would delay a compaction while the file is open.
     options.progress().onProgress(bytesBefore, ofBytes, intactRecords);
@@ -203,29 +203,29 @@ public final class JournalScanner {
     }
   }
 
-  private void checkHeader(SegmentInfo piece, long first) {
-    if (piece.hasBadHeader()) {
+  private void checkHeader(SegmentInfo segment, long first) {
+    if (segment.hasBadHeader()) {
       markDamagedFrom(first);
       findings.addInLog(
           FindingKind.BAD_SEGMENT_HEADER,
-          piece.name(),
+          segment.name(),
           null,
           0,
           SegmentHeader.BYTES,
-          piece.describeHeader(),
-          piece.describeExpectedHeader(),
+          segment.describeHeader(),
+          segment.describeExpectedHeader(),
           intactRecords);
     }
   }
 
-  private void reportDamagedRegions(SegmentInfo piece, SegmentScanner walk) {
+  private void reportDamagedRegions(SegmentInfo segment, SegmentScanner walk) {
     for (SegmentScanner.DamagedRegion spot : walk.damagedRegions()) {
       if (spot.index() != null) {
         markDamagedFrom(spot.index());
       }
       findings.addInLog(
           spot.torn() ? FindingKind.TORN_TAIL : FindingKind.CORRUPT_RECORD,
-          piece.name(),
+          segment.name(),
           spot.index(),
           spot.offset(),
           spot.length(),
@@ -240,7 +240,7 @@ public final class JournalScanner {
    * have changed.
    */
   private void verifyStoredChecksums(
-      SegmentInfo piece, StoredChecksums.@Nullable Segment seal, SegmentScanner walk) {
+      SegmentInfo segment, StoredChecksums.@Nullable Segment seal, SegmentScanner walk) {
     if (seal == null || seal.upTo() < seal.first() || !walk.damagedRegions().isEmpty()) {
       return;
     }
@@ -249,7 +249,7 @@ public final class JournalScanner {
       markDamagedFrom(seal.first());
       findings.addInLog(
           FindingKind.CHANGED_SINCE_SEALED,
-          piece.name(),
+          segment.name(),
           null,
           SegmentHeader.BYTES,
           walk.end() - SegmentHeader.BYTES,
@@ -260,39 +260,39 @@ public final class JournalScanner {
   }
 
   /** Checks that the segment has all records up to the start of the next one. */
-  private void checkSegmentEnd(SegmentInfo piece, SegmentScanner walk, @Nullable SegmentInfo next) {
+  private void checkSegmentEnd(SegmentInfo segment, SegmentScanner walk, @Nullable SegmentInfo next) {
     if (walk.nextIndex() > options.upTo()) {
       return;
     }
     if (next == null) {
-      if (piece.isTruncated() && walk.damagedRegions().isEmpty() && !options.running()) {
+      if (segment.isTruncated() && walk.damagedRegions().isEmpty() && !options.running()) {
         findings.addInLog(
             FindingKind.TORN_TAIL,
-            piece.name(),
+            segment.name(),
             walk.nextIndex(),
-            piece.bytes(),
+            segment.bytes(),
             0,
-            piece.bytes() + " bytes",
-            piece.describeHeader(),
+            segment.bytes() + " bytes",
+            segment.describeHeader(),
             intactRecords + walk.intactRecordCount());
       }
       return;
     }
     long following = next.plausibleFirstIndex();
     long missing = following - walk.nextIndex();
-    if (piece.isTruncated() && missing == 0) {
+    if (segment.isTruncated() && missing == 0) {
       findings.addInLog(
           FindingKind.BAD_SEGMENT_HEADER,
-          piece.name(),
+          segment.name(),
           null,
-          piece.bytes(),
+          segment.bytes(),
           0,
-          piece.bytes() + " bytes",
-          piece.describeHeader(),
+          segment.bytes() + " bytes",
+          segment.describeHeader(),
           intactRecords + walk.intactRecordCount());
     }
     boolean explained =
-        piece.hasBadHeader() || next.hasBadHeader() || (!walk.isIndexCertain() && missing > 0);
+        segment.hasBadHeader() || next.hasBadHeader() || (!walk.isIndexCertain() && missing > 0);
     if (missing != 0 && !explained) {
       markDamagedFrom(Math.min(walk.nextIndex(), following));
       findings.addInLog(
@@ -332,6 +332,6 @@ public final class JournalScanner {
   }
 
   @Nullable StoredChecksums storedChecksums() {
-    return seals;
+    return checksums;
   }
 }

@@ -32,13 +32,13 @@ public final class RawRecordReader {
 
   private static void read(SegmentFile.Name name, long from, long to, List<JournalRecord> records)
       throws IOException {
-    try (SegmentReader bytes = new SegmentReader(name.file(), Integer.MAX_VALUE / 2)) {
+    try (SegmentReader reader = new SegmentReader(name.file(), Integer.MAX_VALUE / 2)) {
       long at = SegmentHeader.BYTES;
-      for (long index = name.firstIndex(); index < to && bytes.isPlausibleAt(at); index++) {
-        int length = bytes.lengthAt(at);
+      for (long index = name.firstIndex(); index < to && reader.isPlausibleAt(at); index++) {
+        int length = reader.lengthAt(at);
         if (index >= from) {
-          boolean intact = bytes.isIntactAt(at) || bytes.isIntactOnReread(at);
-          int stored = bytes.checksumAt(at);
+          boolean intact = reader.isIntactAt(at) || reader.isIntactOnReread(at);
+          int stored = reader.checksumAt(at);
           records.add(
               new JournalRecord(
                   index,
@@ -46,7 +46,7 @@ public final class RawRecordReader {
                   at,
                   length,
                   SegmentScanner.hex(stored),
-                  SegmentScanner.hex(intact ? stored : bytes.computeChecksumAt(at, length)),
+                  SegmentScanner.hex(intact ? stored : reader.computeChecksumAt(at, length)),
                   readContentAsHex(name.file(), at, Math.min(SHOWN, length))));
         }
         at += SegmentReader.RECORD_HEADER + (long) length;

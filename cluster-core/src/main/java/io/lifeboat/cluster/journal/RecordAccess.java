@@ -50,9 +50,9 @@ public final class RecordAccess {
 
   /** The content of the record at this position; null when it is missing or damaged. */
   public static @Nullable ByteBuffer readContentAt(Path file, long offset) throws IOException {
-    try (SegmentReader bytes = new SegmentReader(file, Integer.MAX_VALUE / 2)) {
-      return bytes.isIntactAt(offset)
-          ? readBytes(file, offset + SegmentReader.RECORD_HEADER, bytes.lengthAt(offset))
+    try (SegmentReader reader = new SegmentReader(file, Integer.MAX_VALUE / 2)) {
+      return reader.isIntactAt(offset)
+          ? readBytes(file, offset + SegmentReader.RECORD_HEADER, reader.lengthAt(offset))
           : null;
     }
   }

@@ -36,16 +36,16 @@ public final class RecordLocations {
   public static List<Location> of(Path directory) throws IOException {
     List<Location> places = new ArrayList<>();
     for (NodeFiles.NumberedFile segment : NodeFiles.list(directory).segments()) {
-      try (SegmentReader bytes = new SegmentReader(segment.file(), Integer.MAX_VALUE / 2)) {
-        SegmentHeader header = SegmentHeader.of(bytes.header());
+      try (SegmentReader reader = new SegmentReader(segment.file(), Integer.MAX_VALUE / 2)) {
+        SegmentHeader header = SegmentHeader.of(reader.header());
         if (header == null) {
           continue;
         }
         long index = header.index();
         long at = SegmentHeader.BYTES;
-        while (bytes.isPlausibleAt(at)) {
-          long length = SegmentReader.RECORD_HEADER + (long) bytes.lengthAt(at);
-          if (!bytes.isIntactAt(at) && !bytes.canEndAt(at + length)) {
+        while (reader.isPlausibleAt(at)) {
+          long length = SegmentReader.RECORD_HEADER + (long) reader.lengthAt(at);
+          if (!reader.isIntactAt(at) && !reader.canEndAt(at + length)) {
             break;
           }
           places.add(new Location(segment.file(), index, at, length));

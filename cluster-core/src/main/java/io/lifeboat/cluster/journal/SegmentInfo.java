@@ -24,12 +24,12 @@ record SegmentInfo(
     String checksum,
     StoredChecksums.@Nullable Segment seal) {
 
-  static SegmentInfo read(NodeFiles.NumberedFile named, @Nullable StoredChecksums seals)
+  static SegmentInfo read(NodeFiles.NumberedFile numberedFile, @Nullable StoredChecksums checksums)
       throws IOException {
     ByteBuffer header = ByteBuffer.allocate(SegmentHeader.BYTES);
     long size;
-    try (var _ = FileLease.acquireForOpen(named.file());
-        FileChannel channel = FileChannel.open(named.file(), StandardOpenOption.READ)) {
+    try (var _ = FileLease.acquireForOpen(numberedFile.file());
+        FileChannel channel = FileChannel.open(numberedFile.file(), StandardOpenOption.READ)) {
       size = channel.size();
       while (header.hasRemaining() && channel.read(header) >= 0) {
         // Reads until the header is complete or the file ends.
@@ -40,11 +40,11 @@ record SegmentInfo(
     checksum.update(header.duplicate());
     SegmentHeader parsed = SegmentHeader.of(header);
     return new SegmentInfo(
-        named,
+        numberedFile,
         size,
         parsed,
         SegmentScanner.hex((int) checksum.getValue()),
-        seals == null ? null : seal(named, parsed, seals));
+        checksums == null ? null : seal(numberedFile, parsed, checksums));
   }
 
   /**
@@ -53,13 +53,13 @@ record SegmentInfo(
    * Committed entries are not affected.
    */
   private static StoredChecksums.@Nullable Segment seal(
-      NodeFiles.NumberedFile named, @Nullable SegmentHeader header, StoredChecksums seals) {
-    StoredChecksums.Segment seal = seals.segment(named.name());
-    if (seal == null || seals.stopped()) {
+      NodeFiles.NumberedFile numberedFile, @Nullable SegmentHeader header, StoredChecksums checksums) {
+    StoredChecksums.Segment seal = checksums.segment(numberedFile.name());
+    if (seal == null || checksums.stopped()) {
       return seal;
     }
     boolean holdsCommitted = seal.upTo() >= seal.first();
-    boolean replaced = header != null && header.index() > seals.committed();
+    boolean replaced = header != null && header.index() > checksums.committed();
     return holdsCommitted && !replaced ? seal : null;
   }
 

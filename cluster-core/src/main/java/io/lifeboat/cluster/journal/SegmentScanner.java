@@ -41,7 +41,7 @@ final class SegmentScanner {
    */
   record Bounds(long first, long next, long known, long exactEnd, boolean cut) {}
 
-  private final SegmentReader bytes;
+  private final SegmentReader reader;
   private final Bounds bounds;
   private final ScanOptions options;
   private final CRC32C chain = new CRC32C();
@@ -62,8 +62,8 @@ final class SegmentScanner {
   /**
    * @param sealedUpTo the index at which the chained checksum is needed
    */
-  SegmentScanner(SegmentReader bytes, Bounds bounds, long sealedUpTo, ScanOptions options) {
-    this.bytes = bytes;
+  SegmentScanner(SegmentReader reader, Bounds bounds, long sealedUpTo, ScanOptions options) {
+    this.reader = reader;
     this.bounds = bounds;
     this.sealedUpTo = sealedUpTo;
     this.options = options;
@@ -73,24 +73,24 @@ final class SegmentScanner {
   void scan() throws IOException {
     boolean goesOn = true;
     while (goesOn && index <= options.upTo()) {
-      if (bytes.isIntactAt(at)) {
+      if (reader.isIntactAt(at)) {
         acceptRecord();
       } else {
         goesOn =
             !isComplete()
-                && bytes.hasRoomAt(at)
-                && (bytes.isIntactOnReread(at) || skipDamagedRegion());
+                && reader.hasRoomAt(at)
+                && (reader.isIntactOnReread(at) || skipDamagedRegion());
       }
     }
     validateIndices();
   }
 
   private void acceptRecord() throws IOException {
-    int length = bytes.lengthAt(at);
+    int length = reader.lengthAt(at);
     if (!heads.hasRemaining()) {
       flushChecksumBuffer();
     }
-    heads.putInt(length).putInt(bytes.checksumAt(at));
+    heads.putInt(length).putInt(reader.checksumAt(at));
     if (index == sealedUpTo) {
       chainAtSeal = chainedChecksum();
     }
@@ -116,33 +116,33 @@ final class SegmentScanner {
   /** Skips a region without an intact record; false when the log ends here. */
   private boolean skipDamagedRegion() throws IOException {
     boolean counted = true;
-    boolean zero = bytes.isZeroAt(at);
-    int trueLength = zero ? 0 : bytes.inferLengthFromChecksum(at);
+    boolean zero = reader.isZeroAt(at);
+    int trueLength = zero ? 0 : reader.inferLengthFromChecksum(at);
     long behind;
     if (trueLength > 0) {
       behind = at + SegmentReader.RECORD_HEADER + trueLength;
-    } else if (bytes.isPlausibleAt(at)
-        && bytes.canEndAt(at + SegmentReader.RECORD_HEADER + bytes.lengthAt(at))) {
-      behind = at + SegmentReader.RECORD_HEADER + bytes.lengthAt(at);
+    } else if (reader.isPlausibleAt(at)
+        && reader.canEndAt(at + SegmentReader.RECORD_HEADER + reader.lengthAt(at))) {
+      behind = at + SegmentReader.RECORD_HEADER + reader.lengthAt(at);
     } else {
-      behind = bytes.nextIntactOffset(at + 1);
+      behind = reader.nextIntactOffset(at + 1);
       counted = false;
     }
-    long next = bytes.nextIntactOffset(behind);
+    long next = reader.nextIntactOffset(behind);
     boolean isLast = bounds.next() == 0;
-    if (next >= bytes.size() && counted && trueLength == 0) {
+    if (next >= reader.size() && counted && trueLength == 0) {
       // A damaged length may end past the last record, and so hide intact ones.
-      behind = bytes.nextIntactOffset(at + 1);
+      behind = reader.nextIntactOffset(at + 1);
       next = behind;
       counted = false;
     }
-    if (next >= bytes.size()) {
+    if (next >= reader.size()) {
       return isLast ? end(zero, trueLength) : finishInnerSegment(zero);
     }
     if (isLast && index > bounds.known() && isStaleRecord(next)) {
       return false;
     }
-    if (bytes.isIntactOnReread(at)) {
+    if (reader.isIntactOnReread(at)) {
       return true; // the engine has appended both records during the search
     }
     addDamagedRegion(behind, false);
@@ -161,16 +161,16 @@ final class SegmentScanner {
         index > bounds.known()
             && trueLength == 0
             && (isTruncatedByEndOfFile()
-                || (bytes.isPlausibleAt(at)
-                    && !bytes.hasSingleBitErrorAt(at)
-                    && bytes.isLikelyTornAt(at)));
+                || (reader.isPlausibleAt(at)
+                    && !reader.hasSingleBitErrorAt(at)
+                    && reader.isLikelyTornAt(at)));
     addDamagedRegion(damagedRecordEnd(trueLength), torn);
     return false;
   }
 
   private boolean finishInnerSegment(boolean zero) throws IOException {
     if (!zero) {
-      addDamagedRegion(damagedRecordEnd(bytes.inferLengthFromChecksum(at)), false);
+      addDamagedRegion(damagedRecordEnd(reader.inferLengthFromChecksum(at)), false);
       index++;
     }
     return false;
@@ -181,17 +181,17 @@ final class SegmentScanner {
     if (trueLength > 0) {
       return at + SegmentReader.RECORD_HEADER + trueLength;
     }
-    return bytes.isPlausibleAt(at)
-        ? at + SegmentReader.RECORD_HEADER + bytes.lengthAt(at)
-        : bytes.size();
+    return reader.isPlausibleAt(at)
+        ? at + SegmentReader.RECORD_HEADER + reader.lengthAt(at)
+        : reader.size();
   }
 
   private boolean isTruncatedByEndOfFile() throws IOException {
-    int length = bytes.lengthAt(at);
+    int length = reader.lengthAt(at);
     return bounds.cut()
         && length > 0
         && length <= options.longestEntry()
-        && at + SegmentReader.RECORD_HEADER + length > bytes.size();
+        && at + SegmentReader.RECORD_HEADER + length > reader.size();
   }
 
   /**
@@ -202,18 +202,18 @@ final class SegmentScanner {
     if (intactRecords == 0) {
       return false;
     }
-    Long last = bytes.termAt(lastIntactAt);
-    Long following = bytes.termAt(next);
+    Long last = reader.termAt(lastIntactAt);
+    Long following = reader.termAt(next);
     return last != null && following != null && following < last;
   }
 
   private void addDamagedRegion(long behind, boolean torn) throws IOException {
-    boolean plausible = bytes.isPlausibleAt(at);
+    boolean plausible = reader.isPlausibleAt(at);
     String stored =
         plausible
-            ? hex(bytes.checksumAt(at))
-            : "length " + Integer.toUnsignedString(bytes.lengthAt(at));
-    String computed = plausible ? hex(bytes.computeChecksumAt(at, bytes.lengthAt(at))) : null;
+            ? hex(reader.checksumAt(at))
+            : "length " + Integer.toUnsignedString(reader.lengthAt(at));
+    String computed = plausible ? hex(reader.computeChecksumAt(at, reader.lengthAt(at))) : null;
     sure.add(indexSure);
     spots.add(new DamagedRegion(index, at, behind - at, stored, computed, torn, intactRecords));
   }
@@ -276,7 +276,7 @@ final class SegmentScanner {
 
   /** The term of the last intact record, null when there is none or it cannot be decoded. */
   @Nullable Long lastTerm() throws IOException {
-    return intactRecords == 0 ? null : bytes.termAt(lastIntactAt);
+    return intactRecords == 0 ? null : reader.termAt(lastIntactAt);
   }
 
   /** The chained checksum of all lengths and checksums so far. */

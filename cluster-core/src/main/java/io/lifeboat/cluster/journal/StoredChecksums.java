@@ -65,11 +65,11 @@ public record StoredChecksums(
     } catch (NoSuchFileException neverSealed) {
       return Optional.empty();
     }
-    StoredChecksums seals = parse(text);
-    if (seals == null || !seals.toText().equals(text)) {
+    StoredChecksums checksums = parse(text);
+    if (checksums == null || !checksums.toText().equals(text)) {
       throw new ChecksumFileDamagedException(file);
     }
-    return Optional.of(seals);
+    return Optional.of(checksums);
   }
 
   private static @Nullable StoredChecksums parse(String text) {

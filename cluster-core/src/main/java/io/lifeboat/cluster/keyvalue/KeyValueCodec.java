@@ -158,24 +158,24 @@ public final class KeyValueCodec {
     DataInputStream in = reader(bytes);
     try {
       String subject = readRequiredString(in);
-      String words = operation + " " + subject;
+      String text = operation + " " + subject;
       if (operation.equals(KeyValueOperations.PUT.id())) {
-        return words + ", " + formatSize(readRequiredString(in));
+        return text + ", " + formatSize(readRequiredString(in));
       }
       if (operation.equals(KeyValueOperations.COMPARE_AND_SET.id())) {
         String expected = string(in);
         String from = expected == null ? "nothing" : formatSize(expected);
-        return words + ", from " + from + " to " + formatSize(readRequiredString(in));
+        return text + ", from " + from + " to " + formatSize(readRequiredString(in));
       }
       if (operation.equals(KeyValueOperations.RESTORE_CHUNK.id())) {
         String which = in.readBoolean() ? ", the first " : ", ";
-        return words + which + formatEntryCount(in.readInt());
+        return text + which + formatEntryCount(in.readInt());
       }
       if (operation.equals(KeyValueOperations.RESTORE.id())
           && decodeRestoreStep(subject, in) instanceof RestoreStep.Stage stage) {
-        return words + ", " + formatEntryCount(stage.entries().size());
+        return text + ", " + formatEntryCount(stage.entries().size());
       }
-      return words;
+      return text;
     } catch (IOException e) {
       return operation + ", which cannot be read";
     }

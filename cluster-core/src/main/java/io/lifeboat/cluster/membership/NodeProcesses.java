@@ -357,18 +357,18 @@ public final class NodeProcesses implements ProcessControl {
     if (process.lastReport().role() != Role.LEADER) {
       return CompletableFuture.completedFuture(null);
     }
-    Topology now = context.topology();
-    Topology left = now.withoutRunning(handle.node());
+    Topology topology = context.topology();
+    Topology left = topology.withoutRunning(handle.node());
     Optional<NodeProcess> heir =
         context.runningNodes().stream()
             .filter(
                 other ->
                     other != handle
                         && other.report().role() == Role.FOLLOWER
-                        && now.isLinked(handle.node(), other.node()))
+                        && topology.isLinked(handle.node(), other.node()))
             .max(
                 Comparator.comparing((NodeHandle other) -> left.canReachQuorum(other.node()))
-                    .thenComparing(other -> now.intactCopies().contains(other.node()))
+                    .thenComparing(other -> topology.intactCopies().contains(other.node()))
                     .thenComparingLong(other -> other.report().lastLogIndex()))
             .map(NodeHandle::process);
     if (heir.isEmpty()) {
@@ -388,17 +388,17 @@ public final class NodeProcesses implements ProcessControl {
 
   /** Ends a node that is no longer a member, and its faults. */
   public void retire(NodeHandle handle, CommandId cause) {
-    Phrase why = Explanation.NODE_WAS_REMOVED.of();
+    Phrase reason = Explanation.NODE_WAS_REMOVED.of();
     terminate(handle, NodeStatus.REMOVED);
-    endProcessFaults(handle.node(), why, cause);
-    faults.completeAll(handle.node(), why, cause, FaultKind.WIPED_DISK);
+    endProcessFaults(handle.node(), reason, cause);
+    faults.completeAll(handle.node(), reason, cause, FaultKind.WIPED_DISK);
     context.publish(new Fact.NodeRemoved(handle.node()), cause);
   }
 
   /** Ends the faults that keep a node's process away, so that none of them starts it later. */
-  public void endProcessFaults(NodeId node, Phrase why, CommandId cause) {
+  public void endProcessFaults(NodeId node, Phrase reason, CommandId cause) {
     faults.completeAll(
-        node, why, cause, FaultKind.KILL, FaultKind.FREEZE, FaultKind.MEMORY, FaultKind.DISK);
+        node, reason, cause, FaultKind.KILL, FaultKind.FREEZE, FaultKind.MEMORY, FaultKind.DISK);
   }
 
   /** Takes the files away from a node that has ended. */

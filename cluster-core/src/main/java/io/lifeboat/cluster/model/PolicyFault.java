@@ -50,8 +50,8 @@ public record PolicyFault(String policy, int line, Kind kind, String message, St
     return line > 0 ? policy + ":" + line : policy;
   }
 
-  private static String toSingleLine(String words, int most) {
-    String line = words.replaceAll("\\p{Cntrl}+", " ").strip();
+  private static String toSingleLine(String text, int most) {
+    String line = text.replaceAll("\\p{Cntrl}+", " ").strip();
     return line.length() <= most ? line : line.substring(0, most) + "…";
   }
 }

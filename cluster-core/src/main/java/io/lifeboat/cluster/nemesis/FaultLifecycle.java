@@ -136,9 +136,9 @@ public final class FaultLifecycle {
   }
 
   /** Marks the faults of these kinds on a node as completed. */
-  public void completeAll(NodeId node, Phrase why, @Nullable CommandId cause, FaultKind... kinds) {
+  public void completeAll(NodeId node, Phrase reason, @Nullable CommandId cause, FaultKind... kinds) {
     for (FaultKind kind : kinds) {
-      faultsOn(node, kind).forEach(fault -> markCompleted(fault.id(), why, cause));
+      faultsOn(node, kind).forEach(fault -> markCompleted(fault.id(), reason, cause));
     }
   }
 

@@ -68,9 +68,9 @@ public final class FileFaults {
   private Outcome report(
       CommandId id, ActiveFault fault, @Nullable Damage damage, @Nullable Throwable error) {
     if (error != null || damage == null) {
-      Phrase why = error == null ? Explanation.NOTHING_CHANGED.of() : Outcomes.reasonOf(error);
-      faults.markFailed(fault.id(), why, id);
-      return new Outcome.Fail(FailReason.ENGINE, why);
+      Phrase reason = error == null ? Explanation.NOTHING_CHANGED.of() : Outcomes.reasonOf(error);
+      faults.markFailed(fault.id(), reason, id);
+      return new Outcome.Fail(FailReason.ENGINE, reason);
     }
     Phrase evidence = evidence(damage);
     return faults.markDone(fault, evidence);

@@ -135,9 +135,9 @@ public final class StateFaults {
       return Outcomes.ofError(error);
     }
     if (change == null) {
-      Phrase why = Explanation.NO_SUCH_KEY.of(handle.node());
-      faults.markFailed(fault.id(), why, id);
-      return new Outcome.Fail(FailReason.BAD_ARGUMENT, why);
+      Phrase reason = Explanation.NO_SUCH_KEY.of(handle.node());
+      faults.markFailed(fault.id(), reason, id);
+      return new Outcome.Fail(FailReason.BAD_ARGUMENT, reason);
     }
     Phrase evidence =
         Explanation.VALUE_CHANGED.of(

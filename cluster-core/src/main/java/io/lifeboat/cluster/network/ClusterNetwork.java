@@ -188,9 +188,9 @@ public final class ClusterNetwork {
             new Link(from, to),
             link -> new LinkQueue(seed * 1_000_003 + from.number() * 31L + to.number(), timer));
     long id = messageNumber.incrementAndGet();
-    DelayedMessage parcel =
+    DelayedMessage delayed =
         new DelayedMessage(id, message, System.nanoTime(), clockMicros.getAsLong(), deliver);
-    return lane.send(parcel, () -> rules(from, to), this::interceptorFor);
+    return lane.send(delayed, () -> rules(from, to), this::interceptorFor);
   }
 
   /**
@@ -231,9 +231,9 @@ public final class ClusterNetwork {
     return state == null ? List.of() : state.rules();
   }
 
-  private @Nullable MessageInterceptor interceptorFor(DelayedMessage parcel) {
+  private @Nullable MessageInterceptor interceptorFor(DelayedMessage delayed) {
     for (MessageInterceptor trap : traps) {
-      if (trap.matches(parcel)) {
+      if (trap.matches(delayed)) {
         return trap;
       }
     }
@@ -263,7 +263,7 @@ public final class ClusterNetwork {
 
   /** One of these messages, if it is still in flight. */
   public Optional<InFlightMessage> find(long message) {
-    return findInQueues(lane -> lane.updateMessage(message, parcel -> {}));
+    return findInQueues(lane -> lane.updateMessage(message, delayed -> {}));
   }
 
   /** Drops a message; empty when it is no longer in flight. */
@@ -276,7 +276,7 @@ public final class ClusterNetwork {
   /** Holds a message until it is released. */
   public Optional<InFlightMessage> hold(long message) {
     return findInQueues(
-        lane -> lane.updateMessage(message, parcel -> parcel.hold(DelayedMessage.BY_HAND)));
+        lane -> lane.updateMessage(message, delayed -> delayed.hold(DelayedMessage.BY_HAND)));
   }
 
   /** Delivers a message now, whatever delays or holds it. */
@@ -287,7 +287,7 @@ public final class ClusterNetwork {
   /** Releases a message that was held by hand. Other faults still apply. */
   public Optional<InFlightMessage> releaseManualHold(long message) {
     return findInQueues(
-        lane -> lane.updateMessage(message, parcel -> parcel.removeHold(DelayedMessage.BY_HAND)));
+        lane -> lane.updateMessage(message, delayed -> delayed.removeHold(DelayedMessage.BY_HAND)));
   }
 
   /** Delivers a message twice. */

@@ -55,82 +55,82 @@ final class LinkQueue {
    * @return false when it was lost
    */
   boolean send(
-      DelayedMessage parcel,
+      DelayedMessage delayed,
       Supplier<List<LinkFaultRule>> currentRules,
       Function<DelayedMessage, @Nullable MessageInterceptor> traps) {
     synchronized (this) {
       List<LinkFaultRule> rules = currentRules.get();
-      MessageInterceptor trap = traps.apply(parcel);
+      MessageInterceptor trap = traps.apply(delayed);
       if (trap != null && trap.action() == MessageAction.DROP) {
-        trap.reportIntercepted(parcel.toInFlightMessage());
+        trap.reportIntercepted(delayed.toInFlightMessage());
         return false;
       }
       for (LinkFaultRule rule : rules) {
-        if (rule.appliesTo(parcel.kind) && !applyFault(parcel, rule)) {
+        if (rule.appliesTo(delayed.kind) && !applyFault(delayed, rule)) {
           return false;
         }
       }
       if (trap != null) {
-        trap.applyTo(parcel);
+        trap.applyTo(delayed);
       }
-      boolean stays = parcel.isHeldOrDelayed() || !idle;
-      if (stays && !enqueue(parcel, rules)) {
+      boolean stays = delayed.isHeldOrDelayed() || !idle;
+      if (stays && !enqueue(delayed, rules)) {
         return false;
       }
       if (trap != null) {
-        trap.reportIntercepted(parcel.toInFlightMessage());
+        trap.reportIntercepted(delayed.toInFlightMessage());
       }
       if (stays) {
         return true;
       }
     }
-    parcel.deliver();
+    delayed.deliver();
     return true;
   }
 
-  private boolean enqueue(DelayedMessage parcel, List<LinkFaultRule> rules) {
-    if (waiting.size() >= MESSAGES || bytesWaiting + parcel.bytes > BYTES) {
+  private boolean enqueue(DelayedMessage delayed, List<LinkFaultRule> rules) {
+    if (waiting.size() >= MESSAGES || bytesWaiting + delayed.bytes > BYTES) {
       for (LinkFaultRule rule : rules) {
-        if (rule.appliesTo(parcel.kind) && rule.isDelaying()) {
+        if (rule.appliesTo(delayed.kind) && rule.isDelaying()) {
           rule.countLost();
         }
       }
       return false;
     }
-    waiting.add(parcel);
-    bytesWaiting += parcel.bytes;
+    waiting.add(delayed);
+    bytesWaiting += delayed.bytes;
     idle = false;
     schedule();
     return true;
   }
 
   /** Applies a fault to the message; false when the message is lost. */
-  private boolean applyFault(DelayedMessage parcel, LinkFaultRule rule) {
+  private boolean applyFault(DelayedMessage delayed, LinkFaultRule rule) {
     LinkEffect effect = rule.effect();
     if (effect.cut() || rollChance(effect.lossPercent())) {
       rule.countLost();
       return false;
     }
     if (rule.disturbance().hold()) {
-      parcel.hold(rule.fault());
+      delayed.hold(rule.fault());
       rule.countHeld();
     }
-    if (!parcel.answer && rollChance(effect.duplicatePercent())) {
-      parcel.duplicate();
+    if (!delayed.answer && rollChance(effect.duplicatePercent())) {
+      delayed.duplicate();
       rule.countDuplicated();
     }
     long added = delayNanos(effect);
     if (effect.bytesPerSecond() > 0) {
-      added += throttleNanos(parcel, rule.fault(), effect.bytesPerSecond());
+      added += throttleNanos(delayed, rule.fault(), effect.bytesPerSecond());
     }
     if (rollChance(effect.reorderPercent())) {
-      parcel.allowReordering();
+      delayed.allowReordering();
       added += TimeUnit.MICROSECONDS.toNanos(1 + random.nextInt(effect.reorderMs() * 1_000));
       rule.countReordered();
     } else if (added > 0) {
       rule.countDelayed();
     }
-    parcel.delay(rule.fault(), added);
+    delayed.delay(rule.fault(), added);
     return true;
   }
 
@@ -155,11 +155,11 @@ final class LinkQueue {
   }
 
   /** How long the message takes at this bandwidth, after the messages before it. */
-  private long throttleNanos(DelayedMessage parcel, String fault, int bytesPerSecond) {
-    long start = Math.max(parcel.sinceNanos, busyUntilNanos.getOrDefault(fault, parcel.sinceNanos));
-    long end = start + (long) (parcel.bytes * 1e9 / bytesPerSecond);
+  private long throttleNanos(DelayedMessage delayed, String fault, int bytesPerSecond) {
+    long start = Math.max(delayed.sinceNanos, busyUntilNanos.getOrDefault(fault, delayed.sinceNanos));
+    long end = start + (long) (delayed.bytes * 1e9 / bytesPerSecond);
     busyUntilNanos.put(fault, end);
-    return end - parcel.sinceNanos;
+    return end - delayed.sinceNanos;
   }
 
   /**
@@ -174,7 +174,7 @@ final class LinkQueue {
   void retainFaults(Set<String> faults) {
     synchronized (this) {
       busyUntilNanos.keySet().retainAll(faults);
-      waiting.forEach(parcel -> parcel.retainFaults(faults));
+      waiting.forEach(delayed -> delayed.retainFaults(faults));
     }
     deliverDue();
   }
@@ -183,10 +183,10 @@ final class LinkQueue {
   Optional<InFlightMessage> updateMessage(long id, Consumer<DelayedMessage> doing) {
     InFlightMessage seen = null;
     synchronized (this) {
-      for (DelayedMessage parcel : waiting) {
-        if (parcel.id == id) {
-          seen = parcel.toInFlightMessage();
-          doing.accept(parcel);
+      for (DelayedMessage delayed : waiting) {
+        if (delayed.id == id) {
+          seen = delayed.toInFlightMessage();
+          doing.accept(delayed);
         }
       }
     }
@@ -197,19 +197,19 @@ final class LinkQueue {
   /** Drops one waiting message. */
   synchronized Optional<InFlightMessage> drop(long id) {
     for (Iterator<DelayedMessage> each = waiting.iterator(); each.hasNext(); ) {
-      DelayedMessage parcel = each.next();
-      if (parcel.id == id) {
+      DelayedMessage delayed = each.next();
+      if (delayed.id == id) {
         each.remove();
-        bytesWaiting -= parcel.bytes;
+        bytesWaiting -= delayed.bytes;
         timer.execute(this::deliverDue); // later messages no longer wait for it
-        return Optional.of(parcel.toInFlightMessage());
+        return Optional.of(delayed.toInFlightMessage());
       }
     }
     return Optional.empty();
   }
 
   synchronized void collectInFlight(List<InFlightMessage> seen) {
-    waiting.forEach(parcel -> seen.add(parcel.toInFlightMessage()));
+    waiting.forEach(delayed -> seen.add(delayed.toInFlightMessage()));
   }
 
   private void onTimer() {
@@ -250,13 +250,13 @@ final class LinkQueue {
     long now = System.nanoTime();
     boolean blocked = false;
     for (Iterator<DelayedMessage> each = waiting.iterator(); each.hasNext(); ) {
-      DelayedMessage parcel = each.next();
-      boolean ripe = !parcel.isHeld() && parcel.dueNanos() - now <= 0;
-      if (ripe && (!blocked || !parcel.isOrdered())) {
+      DelayedMessage delayed = each.next();
+      boolean ripe = !delayed.isHeld() && delayed.dueNanos() - now <= 0;
+      if (ripe && (!blocked || !delayed.isOrdered())) {
         each.remove();
-        bytesWaiting -= parcel.bytes;
-        due.add(parcel);
-      } else if (parcel.isOrdered()) {
+        bytesWaiting -= delayed.bytes;
+        due.add(delayed);
+      } else if (delayed.isOrdered()) {
         blocked = true;
       }
     }
@@ -271,16 +271,16 @@ final class LinkQueue {
     long next = Long.MAX_VALUE;
     boolean any = false;
     boolean blocked = false;
-    for (DelayedMessage parcel : waiting) {
-      if (parcel.isHeld() || (blocked && parcel.isOrdered())) {
+    for (DelayedMessage delayed : waiting) {
+      if (delayed.isHeld() || (blocked && delayed.isOrdered())) {
         continue;
       }
-      long due = parcel.dueNanos();
+      long due = delayed.dueNanos();
       if (!any || due - next < 0) {
         next = due;
         any = true;
       }
-      blocked = blocked || parcel.isOrdered();
+      blocked = blocked || delayed.isOrdered();
     }
     if (alarm != null && any && alarmNanos == next) {
       return;

@@ -52,19 +52,19 @@ public final class MessageInterceptor {
    * Whether this is the message to intercept. The link's queue calls this and {@link
    * #reportIntercepted} atomically.
    */
-  boolean matches(DelayedMessage parcel) {
-    return !parcel.answer
-        && parcel.kind == kind
-        && isOnLink(parcel.from, parcel.to)
+  boolean matches(DelayedMessage delayed) {
+    return !delayed.answer
+        && delayed.kind == kind
+        && isOnLink(delayed.from, delayed.to)
         && !sprung.get();
   }
 
   /** Applies the action to a message that {@link #matches} has matched. */
-  void applyTo(DelayedMessage parcel) {
+  void applyTo(DelayedMessage delayed) {
     switch (action) {
-      case HOLD -> parcel.hold(fault);
-      case DUPLICATE -> parcel.duplicate();
-      case RELEASE -> parcel.release();
+      case HOLD -> delayed.hold(fault);
+      case DUPLICATE -> delayed.duplicate();
+      case RELEASE -> delayed.release();
       case DROP -> {
         // The link's queue drops the message itself.
       }

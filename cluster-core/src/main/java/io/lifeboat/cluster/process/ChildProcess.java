@@ -108,10 +108,10 @@ public final class ChildProcess {
   }
 
   /** Closes its input, and kills it if it does not exit within this time. */
-  public void close(Duration patience) {
+  public void close(Duration timeout) {
     input.close();
     try {
-      if (!process.waitFor(patience)) {
+      if (!process.waitFor(timeout)) {
         handle().destroyForcibly();
       }
     } catch (InterruptedException e) {

@@ -125,12 +125,12 @@ public final class ProcessNodeFactory implements NodeFactory {
       throw new StartCheck.DamagedFilesException(Explanation.HOST_KEPT_NOTHING.of());
     }
     filesAt.put(handle.node(), machine);
-    NodeChannel line = new NodeChannel(handle.node(), machine, context, leaders, refusals);
-    RemoteNodeProcess process = RemoteNodeProcess.of(context.engine, line, machine);
+    NodeChannel channel = new NodeChannel(handle.node(), machine, context, leaders, refusals);
+    RemoteNodeProcess process = RemoteNodeProcess.of(context.engine, channel, machine);
     // Without its own scan, such a node would drop damage that happens while its process starts.
     boolean scansItself =
         machine instanceof RemoteMachine || context.engine.files().isDamageDiscarded();
-    line.send(
+    channel.send(
         new ToNode.Open(
             handle.node(),
             NodeSettings.of(context.config),
@@ -147,17 +147,17 @@ public final class ProcessNodeFactory implements NodeFactory {
       context.network.updateAddress(
           handle.node(),
           binding.host(),
-          line.opened.orTimeout(OPEN_SECONDS, TimeUnit.SECONDS).join());
+          channel.opened.orTimeout(OPEN_SECONDS, TimeUnit.SECONDS).join());
     } catch (CompletionException e) {
       process.discard();
       throw e.getCause() instanceof IOException refusal
           ? refusal
           : new ExplainedIOException(Explanation.NO_ANSWER_IN_SECONDS.of(OPEN_SECONDS), e);
     }
-    lines.put(line, machine);
-    line.exit.thenAccept(
+    lines.put(channel, machine);
+    channel.exit.thenAccept(
         reason -> {
-          lines.remove(line);
+          lines.remove(channel);
           whenDead.accept(reason);
         });
     return process;
@@ -198,7 +198,7 @@ public final class ProcessNodeFactory implements NodeFactory {
     List<ToNode> now = List.of(new ToNode.Switches(on), new ToNode.Network(networkMap()));
     if (!now.equals(sent)) {
       sent = now;
-      lines.keySet().forEach(line -> now.forEach(line::send));
+      lines.keySet().forEach(channel -> now.forEach(channel::send));
     }
   }
 
@@ -209,9 +209,9 @@ public final class ProcessNodeFactory implements NodeFactory {
         .values()
         .forEach(host -> host.measureClock().ifPresent(clock -> context.publish(clock, null)));
     lines.forEach(
-        (line, machine) -> {
+        (channel, machine) -> {
           if (machine instanceof RemoteMachine && machine.isResponding()) {
-            line.send(new ToNode.Clock(originNanos + machine.clockOffsetNanos()));
+            channel.send(new ToNode.Clock(originNanos + machine.clockOffsetNanos()));
           }
         });
   }

@@ -34,26 +34,26 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
   /** A generous timeout. Callers that need a shorter one apply it. */
   private static final long LONG_SECONDS = 600;
 
-  final NodeChannel line;
+  final NodeChannel channel;
   private final Machine machine;
 
-  private RemoteNodeProcess(NodeChannel line, Machine machine) {
-    this.line = line;
+  private RemoteNodeProcess(NodeChannel channel, Machine machine) {
+    this.channel = channel;
     this.machine = machine;
   }
 
-  static RemoteNodeProcess of(Engine engine, NodeChannel line, Machine machine) {
+  static RemoteNodeProcess of(Engine engine, NodeChannel channel, Machine machine) {
     if (engine.has(Engine.Capability.JOURNAL)) {
-      return new WithJournal(line, machine);
+      return new WithJournal(channel, machine);
     }
     return engine.has(Engine.Capability.STATE_COPY)
-        ? new WithStateCopy(line, machine)
-        : new RemoteNodeProcess(line, machine);
+        ? new WithStateCopy(channel, machine)
+        : new RemoteNodeProcess(channel, machine);
   }
 
   @Override
   public void join(Collection<NodeId> members, @Nullable CommandId cause) {
-    line.send(new ToNode.Join(List.copyOf(members), cause));
+    channel.send(new ToNode.Join(List.copyOf(members), cause));
   }
 
   @Override
@@ -63,17 +63,17 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
 
   @Override
   public NodeReport lastReport() {
-    return line.report();
+    return channel.report();
   }
 
   @Override
   public ReplicaView probe() {
-    return line.replica;
+    return channel.replica;
   }
 
   @Override
   public List<LinkSuspicion> suspicions(Collection<NodeId> members) {
-    return line.status().filter(last -> machine.isResponding()).stream()
+    return channel.status().filter(last -> machine.isResponding()).stream()
         .flatMap(last -> last.suspicions().stream())
         .filter(link -> members.contains(link.of()))
         .toList();
@@ -81,29 +81,29 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
 
   @Override
   public void reconnectMember(NodeId member) {
-    line.send(new ToNode.MemberIsBack(member));
+    channel.send(new ToNode.MemberIsBack(member));
   }
 
   @Override
   public CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(String key, long seed) {
-    return line.request(new NodeRequest.ChangeSilently(key, seed), StateCorruptor.Change.class)
+    return channel.request(new NodeRequest.ChangeSilently(key, seed), StateCorruptor.Change.class)
         .thenApply(Optional::ofNullable);
   }
 
   @Override
   public void corruptNextPut(@Nullable String key, Consumer<StateCorruptor.Change> then) {
-    line.onWriteCorrupted(then);
-    line.send(new ToNode.ApplyWrongly(key));
+    channel.onWriteCorrupted(then);
+    channel.send(new ToNode.ApplyWrongly(key));
   }
 
   @Override
   public CompletableFuture<Boolean> cancelPutCorruption() {
-    return line.request(new NodeRequest.ApplyRightly(), Boolean.class);
+    return channel.request(new NodeRequest.ApplyRightly(), Boolean.class);
   }
 
   @Override
   public CompletableFuture<Long> delayDiskWrites(int delayMs) {
-    return line.request(new NodeRequest.DelayDiskWrites(delayMs), Long.class, LONG_SECONDS);
+    return channel.request(new NodeRequest.DelayDiskWrites(delayMs), Long.class, LONG_SECONDS);
   }
 
   @Override
@@ -115,72 +115,72 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
 
   @Override
   public boolean hasKnownLeader() {
-    return line.status().filter(FromNode.Status::knowsLeader).isPresent();
+    return channel.status().filter(FromNode.Status::knowsLeader).isPresent();
   }
 
   @Override
   public CompletableFuture<?> acquireLeadership() {
-    return line.request(new NodeRequest.TakeOver(), Void.class);
+    return channel.request(new NodeRequest.TakeOver(), Void.class);
   }
 
   @Override
   public CompletableFuture<Void> stepDown() {
-    return line.request(new NodeRequest.StepDown(), Void.class);
+    return channel.request(new NodeRequest.StepDown(), Void.class);
   }
 
   @Override
   public CompletableFuture<Void> startElection() {
-    return line.request(new NodeRequest.StartElection(), Void.class);
+    return channel.request(new NodeRequest.StartElection(), Void.class);
   }
 
   @Override
   public void setCredentials(@Nullable Credentials credentials) {
-    line.send(new ToNode.Protect(credentials));
+    channel.send(new ToNode.Protect(credentials));
   }
 
   @Override
   public OptionalLong sentMessageCount() {
-    return machine.isResponding() ? OptionalLong.of(line.received.get()) : OptionalLong.empty();
+    return machine.isResponding() ? OptionalLong.of(channel.received.get()) : OptionalLong.empty();
   }
 
   @Override
   public void leakMemory() {
-    line.send(new ToNode.LeakMemory());
+    channel.send(new ToNode.LeakMemory());
   }
 
   @Override
   public CompletableFuture<Void> failFileWrites() {
-    return line.request(new NodeRequest.LimitFiles(), Void.class);
+    return channel.request(new NodeRequest.LimitFiles(), Void.class);
   }
 
   @Override
   public CompletableFuture<Phrase> onExit() {
-    return line.exit;
+    return channel.exit;
   }
 
   @Override
   public void freeze() {
-    line.process.signals().accept(Machine.Signal.STOP);
+    channel.process.signals().accept(Machine.Signal.STOP);
   }
 
   @Override
   public void unfreeze() {
-    line.process.signals().accept(Machine.Signal.CONT);
+    channel.process.signals().accept(Machine.Signal.CONT);
   }
 
   @Override
   public CompletableFuture<Void> discard() {
-    line.process.signals().accept(Machine.Signal.KILL);
-    line.ignoreFurtherFacts();
-    return line.exit.thenRun(() -> {});
+    channel.process.signals().accept(Machine.Signal.KILL);
+    channel.ignoreFurtherFacts();
+    return channel.exit.thenRun(() -> {});
   }
 
   /** Lets the process close its files. It is killed if that takes too long. */
   CompletableFuture<Void> stop() {
-    line.ignoreFurtherFacts();
+    channel.ignoreFurtherFacts();
     unfreeze();
-    line.send(new ToNode.Stop());
-    return line.exit
+    channel.send(new ToNode.Stop());
+    return channel.exit
         .thenRun(() -> {})
         .orTimeout(STOP_SECONDS, TimeUnit.SECONDS)
         .exceptionallyCompose(late -> discard());
@@ -188,68 +188,68 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
 
   private static final class WithJournal extends RemoteNodeProcess
       implements JournaledNodeProcess, ReconfigurableNodeProcess {
-    WithJournal(NodeChannel line, Machine machine) {
-      super(line, machine);
+    WithJournal(NodeChannel channel, Machine machine) {
+      super(channel, machine);
     }
 
     @Override
     public CompletableFuture<Void> joinAsLearner(
         Collection<NodeId> contacts, @Nullable CommandId cause) {
-      return line.request(
+      return channel.request(
           new NodeRequest.JoinAsLearner(List.copyOf(contacts), cause), Void.class, LONG_SECONDS);
     }
 
     @Override
     public CompletableFuture<Void> removeMember(NodeId member) {
-      return line.request(new NodeRequest.RemoveMember(member), Void.class, STOP_SECONDS);
+      return channel.request(new NodeRequest.RemoveMember(member), Void.class, STOP_SECONDS);
     }
 
     @Override
     public CompletableFuture<Boolean> hasMember(NodeId node) {
-      return line.request(new NodeRequest.HasMember(node), Boolean.class);
+      return channel.request(new NodeRequest.HasMember(node), Boolean.class);
     }
 
     @Override
     public CompletableFuture<List<LogEntry>> readLog(long from, int count) {
-      return line.request(new NodeRequest.ReadLog(from, count), LogEntry[].class)
+      return channel.request(new NodeRequest.ReadLog(from, count), LogEntry[].class)
           .thenApply(List::of);
     }
 
     @Override
     public CompletableFuture<Compaction.Need> compactionNeed() {
-      return line.request(new NodeRequest.CompactionNeed(), Compaction.Need.class);
+      return channel.request(new NodeRequest.CompactionNeed(), Compaction.Need.class);
     }
 
     @Override
     public CompletableFuture<Long> prepareCompaction(Compaction.Extent extent) {
-      return line.request(new NodeRequest.PrepareCompaction(extent), Long.class, LONG_SECONDS);
+      return channel.request(new NodeRequest.PrepareCompaction(extent), Long.class, LONG_SECONDS);
     }
 
     @Override
     public CompletableFuture<Compaction> compact() {
-      return line.request(new NodeRequest.Compact(), Compaction.class, LONG_SECONDS);
+      return channel.request(new NodeRequest.Compact(), Compaction.class, LONG_SECONDS);
     }
 
     @Override
     public CompletableFuture<AcknowledgedState.State> acknowledgedVote() {
-      return line.request(new NodeRequest.Says(), AcknowledgedState.State.class);
+      return channel.request(new NodeRequest.Says(), AcknowledgedState.State.class);
     }
   }
 
   private static final class WithStateCopy extends RemoteNodeProcess
       implements StateCopyingNodeProcess {
-    WithStateCopy(NodeChannel line, Machine machine) {
-      super(line, machine);
+    WithStateCopy(NodeChannel channel, Machine machine) {
+      super(channel, machine);
     }
 
     @Override
     public CompletableFuture<Void> copyStateOf(NodeId donor) {
-      return line.request(new NodeRequest.CopyState(donor), Void.class);
+      return channel.request(new NodeRequest.CopyState(donor), Void.class);
     }
 
     @Override
     public CompletableFuture<Void> withholdState(boolean withheld) {
-      return line.request(new NodeRequest.WithholdState(withheld), Void.class);
+      return channel.request(new NodeRequest.WithholdState(withheld), Void.class);
     }
   }
 }

@@ -137,8 +137,8 @@ public final class AutoRepair {
         || leader.node().equals(repairs.underWay())) {
       return false;
     }
-    Topology now = preconditions.replicating();
-    return now.sourcesFor(leader.node()).stream().anyMatch(now::canReachQuorum);
+    Topology topology = preconditions.replicating();
+    return topology.sourcesFor(leader.node()).stream().anyMatch(topology::canReachQuorum);
   }
 
   /** Starts the next repair, if there is one and it is allowed. */

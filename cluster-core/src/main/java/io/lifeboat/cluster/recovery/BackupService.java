@@ -177,17 +177,17 @@ public final class BackupService {
   private Outcome write(@Nullable CommandId cause)
       throws IOException, InterruptedException, ExecutionException, TimeoutException {
     long began = context.facts.nowMicros();
-    DigestBarrier.MarkResult marked = mark();
-    if (marked.replicas().isEmpty()) {
-      return Outcomes.of(marked.answer()) instanceof Outcome.Fail fail
+    DigestBarrier.MarkResult result = mark();
+    if (result.replicas().isEmpty()) {
+      return Outcomes.of(result.answer()) instanceof Outcome.Fail fail
           ? fail
           : new Outcome.Info(Explanation.NO_REPLICA_AT_MARK.of());
     }
-    NodeId from = trustedReplica(marked);
+    NodeId from = trustedReplica(result);
     if (from == null) {
       return new Outcome.Fail(FailReason.UNSAFE, Explanation.NO_MAJORITY_TO_BACK_UP.of());
     }
-    ReplicaTree replica = marked.replica(from);
+    ReplicaTree replica = result.replica(from);
     if (replica.state().size() == 0) {
       return new Outcome.Fail(FailReason.NOTHING_TO_DO, Explanation.NOTHING_TO_BACK_UP.of());
     }
@@ -205,8 +205,8 @@ public final class BackupService {
     return new Outcome.Ok(written.of(info.name(), info.keys(), info.index(), from));
   }
 
-  private @Nullable NodeId trustedReplica(DigestBarrier.MarkResult marked) {
-    return arbiter.trustedReplica(marked.replicas(), context.members().size());
+  private @Nullable NodeId trustedReplica(DigestBarrier.MarkResult result) {
+    return arbiter.trustedReplica(result.replicas(), context.members().size());
   }
 
   /** Writes and verifies a backup. One that fails is deleted, or it would be the newest. */
@@ -255,16 +255,16 @@ public final class BackupService {
     public OptionalLong write() throws InterruptedException {
       long began = context.facts.nowMicros();
       try {
-        DigestBarrier.MarkResult marked = mark();
-        if (marked.replicas().isEmpty()) {
+        DigestBarrier.MarkResult result = mark();
+        if (result.replicas().isEmpty()) {
           return OptionalLong.empty();
         }
-        NodeId from = trustedReplica(marked);
+        NodeId from = trustedReplica(result);
         if (from == null) {
-          damaged = KeptStates.write(context.data.root(), marked.replicas());
-          return OptionalLong.of(marked.index());
+          damaged = KeptStates.write(context.data.root(), result.replicas());
+          return OptionalLong.of(result.index());
         }
-        ReplicaTree replica = marked.replica(from);
+        ReplicaTree replica = result.replica(from);
         if (replica.state().size() > 0) {
           BackupInfo info = writeAndVerify(replica, cause);
           written = new Fact.BackupWritten(info, context.facts.nowMicros() - began);

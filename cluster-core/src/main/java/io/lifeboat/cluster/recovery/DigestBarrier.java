@@ -32,7 +32,7 @@ public final class DigestBarrier {
 
   private final ClusterContext context;
   private final Gateway.Sessions sessions;
-  private final Executor computing;
+  private final Executor digestExecutor;
 
   /**
    * The ids differ in every run on the same files, so that no old mark in the log is mistaken for a
@@ -40,10 +40,10 @@ public final class DigestBarrier {
    */
   private final AtomicLong lastId = new AtomicLong(System.currentTimeMillis() << 16);
 
-  public DigestBarrier(ClusterContext context, Gateway.Sessions sessions, Executor computing) {
+  public DigestBarrier(ClusterContext context, Gateway.Sessions sessions, Executor digestExecutor) {
     this.context = context;
     this.sessions = sessions;
-    this.computing = computing;
+    this.digestExecutor = digestExecutor;
   }
 
   /**
@@ -87,7 +87,7 @@ public final class DigestBarrier {
               probes.values().forEach(probe -> probe.forgetMark(id));
               return computeResult(answer, probes, copies);
             },
-            computing);
+            digestExecutor);
   }
 
   /** A correction shows with the next entry, which an idle cluster would never apply. */

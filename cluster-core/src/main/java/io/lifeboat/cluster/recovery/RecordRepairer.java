@@ -98,8 +98,8 @@ final class RecordRepairer {
               entry.getKey(), place, known, findLaterRecordInSameTerm(finding));
       switch (RecordRepairPolicy.decide(
           record, PeerLog.committedCopies(peers, entry.getKey()), members)) {
-        case RecordRepairPolicy.Decision.Refused(Phrase why) -> {
-          return refusal(why);
+        case RecordRepairPolicy.Decision.Refused(Phrase reason) -> {
+          return refusal(reason);
         }
         case RecordRepairPolicy.Decision.Write write -> {
           patches.add(new Patch(file, finding.offset(), write.bytes()));
@@ -114,8 +114,8 @@ final class RecordRepairer {
     return new Result(patches.size(), null, proof);
   }
 
-  private static Result refusal(Phrase why) {
-    return new Result(0, why, Phrase.EMPTY);
+  private static Result refusal(Phrase reason) {
+    return new Result(0, reason, Phrase.EMPTY);
   }
 
   /** The next intact record after a damaged one, if its term is the committed one. */

@@ -192,12 +192,12 @@ public final class RepairService {
     }
     Long found = foundMicros(handle.node());
     underWay = handle.node();
-    Phrase why =
+    Phrase reason =
         findings
             .damage(handle.node())
             .map(damage -> ScanFindings.refusalReason(damage.scan()))
             .orElse(Phrase.EMPTY);
-    publishPhase(handle, RepairKind.REBUILD, RepairPhase.STARTED, why, id, found);
+    publishPhase(handle, RepairKind.REBUILD, RepairPhase.STARTED, reason, id, found);
     if (context.engine.has(Engine.Capability.STATE_COPY)) {
       return rebuildInPlace(id, handle, found);
     }

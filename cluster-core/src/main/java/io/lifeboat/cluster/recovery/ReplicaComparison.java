@@ -60,7 +60,7 @@ public final class ReplicaComparison {
   private long lastIndex;
   private long lastMicros;
   private long lastCost;
-  private final Executor computing;
+  private final Executor digestExecutor;
   private CompletableFuture<?> scrubbed = CompletableFuture.completedFuture(null);
 
   /** The replicas that the last comparison saw, and those that were suspicious at its start. */
@@ -76,14 +76,14 @@ public final class ReplicaComparison {
       DigestBarrier barrier,
       DamagedReplicas damaged,
       ReplicaArbiter arbiter,
-      Executor computing,
+      Executor digestExecutor,
       Predicate<SwitchName> isOn) {
     this.context = context;
     this.barrier = barrier;
     this.damaged = damaged;
     this.arbiter = arbiter;
     this.isOn = isOn;
-    this.computing = computing;
+    this.digestExecutor = digestExecutor;
   }
 
   /**
@@ -117,7 +117,7 @@ public final class ReplicaComparison {
     if (isOn.test(SwitchName.SCRUBBING) && scrubbed.isDone()) {
       scrubbed =
           CompletableFuture.runAsync(
-              () -> replicas.forEach(each -> each.probe().scrub()), computing);
+              () -> replicas.forEach(each -> each.probe().scrub()), digestExecutor);
     }
     boolean possible = replicas.size() > 1 && context.leader().isPresent();
     if (!isOn.test(SwitchName.SCRUBBING) || !underWay.isDone() || !possible) {
@@ -228,36 +228,36 @@ public final class ReplicaComparison {
             context.replicas().stream().filter(processes::contains).map(Replica::node).toList());
     compared = processes.stream().filter(each -> states.containsKey(each.node())).toList();
     lastCost = states.values().stream().mapToLong(each -> each.state().cost()).max().orElse(0);
-    var marked = new DigestBarrier.MarkResult(all.answer(), states, all.absent());
+    var result = new DigestBarrier.MarkResult(all.answer(), states, all.absent());
     NodeSet witnesses =
         NodeSet.copyOf(context.topology().voters()).or(NodeSet.copyOf(states.keySet()));
     DigestVerdict verdict = arbiter.judge(states, witnesses.size());
-    return new ComparisonResult(marked, verdict, comparePairs(marked, verdict));
+    return new ComparisonResult(result, verdict, comparePairs(result, verdict));
   }
 
   private static List<PairDifference> comparePairs(
-      DigestBarrier.MarkResult marked, DigestVerdict verdict) {
+      DigestBarrier.MarkResult result, DigestVerdict verdict) {
     List<PairDifference> pairs = new ArrayList<>();
     DigestGroup majority = verdict.majority();
     if (majority != null) {
       NodeId reference = majority.nodes().getFirst();
-      verdict.suspects().forEach(suspect -> pairs.add(comparePair(marked, suspect, reference)));
+      verdict.suspects().forEach(suspect -> pairs.add(comparePair(result, suspect, reference)));
       return pairs;
     }
     List<NodeId> one = verdict.groups().stream().map(group -> group.nodes().getFirst()).toList();
     for (int i = 0; i < one.size(); i++) {
       for (int j = i + 1; j < one.size() && pairs.size() < MAX_PAIRS_REPORTED; j++) {
-        pairs.add(comparePair(marked, one.get(j), one.get(i)));
+        pairs.add(comparePair(result, one.get(j), one.get(i)));
       }
     }
     return pairs;
   }
 
   private static PairDifference comparePair(
-      DigestBarrier.MarkResult marked, NodeId node, NodeId reference) {
-    ReplicaTree there = marked.replica(reference);
+      DigestBarrier.MarkResult result, NodeId node, NodeId reference) {
+    ReplicaTree there = result.replica(reference);
     return new PairDifference(
-        node, reference, KeyDifferences.between(marked.replica(node), there), there.state().size());
+        node, reference, KeyDifferences.between(result.replica(node), there), there.state().size());
   }
 
   // Reporting
@@ -267,16 +267,16 @@ public final class ReplicaComparison {
   }
 
   private Outcome publishResult(ComparisonResult judged, @Nullable CommandId cause) {
-    DigestBarrier.MarkResult marked = judged.marked;
+    DigestBarrier.MarkResult result = judged.marked;
     DigestVerdict verdict = judged.verdict;
-    long index = marked.index();
+    long index = result.index();
     lastIndex = Math.max(lastIndex, index);
     DigestGroup majority = verdict.majority();
     if (majority != null) {
       majority.nodes().forEach(damaged::markStateIntact);
     }
     return switch (verdict.kind()) {
-      case NOT_KNOWN -> inconclusiveOutcome(marked);
+      case NOT_KNOWN -> inconclusiveOutcome(result);
       case AGREE -> {
         DigestGroup all = verdict.groups().getFirst();
         clearIfResolved(all.nodes());
@@ -285,7 +285,7 @@ public final class ReplicaComparison {
             all.nodes().size() < context.members().size()
                 ? Explanation.SAME_STATE_OTHERS_UNKNOWN
                 : Explanation.SAME_STATE;
-        yield new Outcome.Ok(appendDamageNote(same.of(index, sorted(all.nodes())), marked));
+        yield new Outcome.Ok(appendDamageNote(same.of(index, sorted(all.nodes())), result));
       }
       case DIFFER -> {
         publishDifference(judged, cause);
@@ -295,7 +295,7 @@ public final class ReplicaComparison {
                 suspects.isEmpty()
                     ? Explanation.REPLICAS_DIFFER.of(index)
                     : Explanation.DIFFERS_FROM_MAJORITY.of(index, sorted(suspects)),
-                marked));
+                result));
       }
     };
   }
@@ -336,25 +336,25 @@ public final class ReplicaComparison {
     }
   }
 
-  private static Outcome inconclusiveOutcome(DigestBarrier.MarkResult marked) {
-    if (marked.answer() instanceof OperationResult.Fail) {
-      return Outcomes.of(marked.answer());
+  private static Outcome inconclusiveOutcome(DigestBarrier.MarkResult result) {
+    if (result.answer() instanceof OperationResult.Fail) {
+      return Outcomes.of(result.answer());
     }
-    if (marked.replicas().isEmpty()) {
+    if (result.replicas().isEmpty()) {
       return new Outcome.Info(Explanation.NO_REPLICA_AT_MARK.of());
     }
-    return marked.absent().isEmpty()
+    return result.absent().isEmpty()
         ? new Outcome.Fail(FailReason.NOTHING_TO_DO, Explanation.ONE_REPLICA_RUNNING.of())
-        : new Outcome.Info(Explanation.ONLY_SOME_AT_MARK.of(sorted(marked.replicas().keySet())));
+        : new Outcome.Info(Explanation.ONLY_SOME_AT_MARK.of(sorted(result.replicas().keySet())));
   }
 
   /**
    * If a replica's own digest was wrong, its memory was changed by something other than log
    * entries.
    */
-  private static Phrase appendDamageNote(Phrase compared, DigestBarrier.MarkResult marked) {
+  private static Phrase appendDamageNote(Phrase compared, DigestBarrier.MarkResult result) {
     List<NodeId> nodes =
-        marked.replicas().entrySet().stream()
+        result.replicas().entrySet().stream()
             .filter(each -> each.getValue().digestError() != 0)
             .map(Map.Entry::getKey)
             .sorted()

@@ -98,8 +98,8 @@ final class RestoreCoordinator {
     private static final long serialVersionUID = 1L;
     private final FailReason reason;
 
-    RefusedException(FailReason reason, Phrase why) {
-      super(why);
+    RefusedException(FailReason reason, Phrase explanation) {
+      super(explanation);
       this.reason = reason;
     }
   }

@@ -112,9 +112,9 @@ record MemberRules(ClusterState state, NodeRules nodes) {
   }
 
   private Optional<Outcome.Fail> requireQuorum(FailReason reason, Explanation otherwise) {
-    Topology now = state.topology();
+    Topology topology = state.topology();
     return refuseIf(
-        !now.hasQuorum(), reason, otherwise, now.availableCount(null), now.voters().size());
+        !topology.hasQuorum(), reason, otherwise, topology.availableCount(null), topology.voters().size());
   }
 
   private Optional<Outcome.Fail> requireViableWithout(NodeId node) {
@@ -142,7 +142,7 @@ record MemberRules(ClusterState state, NodeRules nodes) {
 
   /** A running voter keeps its promises and copies a state. Any other acceptor is wiped. */
   private Optional<Outcome.Fail> rebuildAcceptor(NodeId node) {
-    Topology now = state.topology();
+    Topology topology = state.topology();
     NodeStatus status = state.effectiveStatus(node);
     return nodes
         .requireIdle(node)
@@ -155,29 +155,29 @@ record MemberRules(ClusterState state, NodeRules nodes) {
                     node))
         .or(
             () ->
-                now.running().contains(node)
+                topology.running().contains(node)
                     ? refuseIf(
-                        now.sourcesFor(node).isEmpty(),
+                        topology.sourcesFor(node).isEmpty(),
                         UNSAFE,
                         Explanation.REPAIR_NEEDS_SOURCE,
                         node)
-                    : wipeAcceptor(node, now));
+                    : wipeAcceptor(node, topology));
   }
 
   /** The files are deleted only if the node can rejoin as things stand. */
-  private Optional<Outcome.Fail> wipeAcceptor(NodeId node, Topology now) {
-    int needed = Quorum.blockingSize(now.voters().size());
+  private Optional<Outcome.Fail> wipeAcceptor(NodeId node, Topology topology) {
+    int needed = Quorum.blockingSize(topology.voters().size());
     NodeSet silent =
         state.select(
             other ->
                 state.effectiveStatus(other) == NodeStatus.FROZEN
-                    || (state.node(other).isAlive() && !now.isLinked(node, other)));
+                    || (state.node(other).isAlive() && !topology.isLinked(node, other)));
     return refuseIf(
-            now.running().size() < needed,
+            topology.running().size() < needed,
             UNSAFE,
             Explanation.PAXOS_TOO_FEW_VOTERS,
             needed,
-            now.running().size())
+            topology.running().size())
         .or(
             () ->
                 refuseIf(

@@ -45,8 +45,8 @@ record NodeRules(ClusterState state) {
   }
 
   Optional<Outcome.Fail> requireAvailable(NodeId node, boolean isAvailable) {
-    Explanation why = state.node(node).with(state.effectiveStatus(node)).unavailableReason();
-    return requireKnown(node).or(() -> refuseIf(!isAvailable, WRONG_STATE, why, node));
+    Explanation reason = state.node(node).with(state.effectiveStatus(node)).unavailableReason();
+    return requireKnown(node).or(() -> refuseIf(!isAvailable, WRONG_STATE, reason, node));
   }
 
   Optional<Outcome.Fail> requireProcess(NodeId node) {

@@ -77,8 +77,8 @@ public final class Refusals {
   }
 
   static Optional<Outcome.Fail> refuseIf(
-      boolean condition, FailReason reason, Explanation why, Object... arguments) {
-    return condition ? Optional.of(new Outcome.Fail(reason, why.of(arguments))) : Optional.empty();
+      boolean condition, FailReason reason, Explanation explanation, Object... arguments) {
+    return condition ? Optional.of(new Outcome.Fail(reason, explanation.of(arguments))) : Optional.empty();
   }
 
   static <T> Optional<Outcome.Fail> firstOf(

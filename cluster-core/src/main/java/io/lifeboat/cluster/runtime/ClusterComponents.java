@@ -89,7 +89,7 @@ final class ClusterComponents {
   final TcpEndpoints tcp;
   final ClusterNetwork network;
   final ClusterContext context;
-  final EngineClient sessions;
+  final EngineClient client;
   final Gateway gateway;
   final OutsideClients outside;
   final ScriptedKeys scripted;
@@ -137,19 +137,19 @@ final class ClusterComponents {
     this.context = new ClusterContext(config, facts, data, tcp, network, threads.conductor);
     Program program =
         context.engine instanceof ExternalEngine engine ? prepare(engine, members) : null;
-    this.sessions =
+    this.client =
         program == null
             ? ((EmbeddedEngine) context.engine).connect(network, tcp, ATTEMPT_TIMEOUT_MS)
             : program.cluster.client();
     StaleReader replicas =
         new StaleReader(
             context::replicas,
-            sessions::localRead,
+            client::localRead,
             this::isKnownDamaged,
             network::isLinkedToClient);
     this.gateway =
         new Gateway(
-            new WriteSizeLimit(sessions::submit, context.engine.maxWriteBytes(config)),
+            new WriteSizeLimit(client::submit, context.engine.maxWriteBytes(config)),
             replicas,
             facts,
             threads.workload,
@@ -164,11 +164,11 @@ final class ClusterComponents {
     this.values = new ValueSampler(context, loadPrefix);
     context.facts.observe(values::onFact);
     this.scripted =
-        new ScriptedKeys(fact -> facts.offer(NodeId.CLIENT.value(), fact), sessions::submit);
+        new ScriptedKeys(fact -> facts.offer(NodeId.CLIENT.value(), fact), client::submit);
     OutsideWrites outsideWrites = new OutsideWrites();
     ClientRequests clients =
         new ClientRequests(
-            context, gateway, sessions, operations, writes, values, scripted, loadPrefix);
+            context, gateway, client, operations, writes, values, scripted, loadPrefix);
     this.outside =
         new OutsideClients(
             clients, outsideWrites, config.access().role(), context.engine.maxWriteBytes(config));
@@ -192,7 +192,7 @@ final class ClusterComponents {
     ScanFindings findings = new ScanFindings(context, copies);
     this.idleMode =
         new IdleMode(facts::nowMicros, () -> context.leader().isPresent(), this::isHealthy);
-    LeaderChanges leaders = new LeaderChanges(context, sessions, gateway, workload, idleMode);
+    LeaderChanges leaders = new LeaderChanges(context, client, gateway, workload, idleMode);
     this.security = new SecurityPolicy(context);
     StartCheck check = new StartCheck(context, findings, switchesOn::contains);
     if (program != null) {
@@ -221,7 +221,7 @@ final class ClusterComponents {
     StateFaults stateFaults = new StateFaults(context, faults, copies);
     ReplicaArbiter arbiter = new ReplicaArbiter();
     copiedIndices.forEach(arbiter::onStateCopied);
-    DigestBarrier digestBarrier = new DigestBarrier(context, sessions::submit, threads.copies);
+    DigestBarrier digestBarrier = new DigestBarrier(context, client::submit, threads.copies);
     this.comparison =
         new ReplicaComparison(
             context, digestBarrier, copies, arbiter, threads.copies, switchesOn::contains);
@@ -250,13 +250,13 @@ final class ClusterComponents {
     this.memory = new MemoryDamageHandler(context, processes, copies, repairs, autoRepair);
 
     ReplicatedSettings settings =
-        new ReplicatedSettings(context::replicas, sessions::submit, facts::nowMicros, context::run);
+        new ReplicatedSettings(context::replicas, client::submit, facts::nowMicros, context::run);
     this.backups =
         new BackupService(
             context,
             digestBarrier,
             arbiter,
-            sessions::submit,
+            client::submit,
             threads.backups,
             switchesOn::contains,
             new RestoreClientGate(workload, outsideWrites, operations, writes));
@@ -277,7 +277,7 @@ final class ClusterComponents {
     ExternalParts external = null;
     if (program != null) {
       program.cluster.setHistoryListener(
-          new HistoryRestarts(context, sessions, gateway, writes, operations, settings));
+          new HistoryRestarts(context, client, gateway, writes, operations, settings));
       external =
           new ExternalParts(
               program.cluster,
@@ -302,7 +302,7 @@ final class ClusterComponents {
             repairs,
             backups,
             new QuorumRecovery(
-                context, processes, sessions, writes, kept -> onQuorumRecovered(settings, kept)),
+                context, processes, client, writes, kept -> onQuorumRecovered(settings, kept)),
             faults,
             links,
             processFaults,

@@ -154,8 +154,8 @@ final class ClusterConductor implements AutoCloseable {
     return all;
   }
 
-  CompletionStage<Outcome> submit(CommandId id, Command command, Actor by) {
-    parts.scripted.onCommand(command, by);
+  CompletionStage<Outcome> submit(CommandId id, Command command, Actor actor) {
+    parts.scripted.onCommand(command, actor);
     return inbox.submit(id, command);
   }
 
@@ -225,7 +225,7 @@ final class ClusterConductor implements AutoCloseable {
           Futures.allOf(parts.context.nodeHandles().stream().map(NodeHandle::filesFree))
               .whenComplete((done, error) -> ended.complete(null));
         });
-    parts.sessions.close();
+    parts.client.close();
     await(ended, "the nodes' files");
     parts.nodes.closeAll();
     parts.judge.close();

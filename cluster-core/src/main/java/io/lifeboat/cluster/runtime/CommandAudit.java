@@ -62,7 +62,7 @@ final class CommandAudit {
 
   /** Audits a command around its execution. */
   CompletionStage<Outcome> runAudited(
-      CommandId id, Command command, Actor by, Supplier<CompletionStage<Outcome>> execution) {
+      CommandId id, Command command, Actor actor, Supplier<CompletionStage<Outcome>> execution) {
     if (command instanceof SwitchCommand.SetTolerance set && set.level().isSecure()) {
       enabled = true;
     }
@@ -75,7 +75,7 @@ final class CommandAudit {
     runAsync(
         () -> {
           try {
-            append("requested", requestFields(id, command, by));
+            append("requested", requestFields(id, command, actor));
           } catch (IOException e) {
             result.complete(
                 new Outcome.Fail(
@@ -104,12 +104,12 @@ final class CommandAudit {
     }
   }
 
-  private Map<String, Object> requestFields(CommandId id, Command command, Actor by) {
+  private Map<String, Object> requestFields(CommandId id, Command command, Actor actor) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("id", id);
-    fields.put("by", by);
-    fields.put("role", access.roleOf(by));
-    if (by == Actor.OPERATOR && access.name() != null) {
+    fields.put("by", actor);
+    fields.put("role", access.roleOf(actor));
+    if (actor == Actor.OPERATOR && access.name() != null) {
       fields.put("name", access.name());
     }
     fields.put("command", command.getClass().getAnnotation(JsonTypeName.class).value());

@@ -141,41 +141,41 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   }
 
   @Override
-  public Submission submit(Command command, Actor by) {
-    return submit(command, by, null);
+  public Submission submit(Command command, Actor actor) {
+    return submit(command, actor, null);
   }
 
   @Override
-  public Submission submit(Command command, Actor by, @Nullable String name) {
+  public Submission submit(Command command, Actor actor, @Nullable String name) {
     CommandId id = new CommandId("c" + commandNumber.incrementAndGet());
     ClusterConductor running = conductor;
     // Facts after a drill's end do not count, so changes from outside are reported first.
     if (command instanceof LogbookCommand.EndDrill && running != null) {
       return new Submission(
-          id, running.auditKeys().thenCompose(_ -> request(id, command, by, name)));
+          id, running.auditKeys().thenCompose(_ -> request(id, command, actor, name)));
     }
-    return new Submission(id, request(id, command, by, name));
+    return new Submission(id, request(id, command, actor, name));
   }
 
   private CompletionStage<Outcome> request(
-      CommandId id, Command command, Actor by, @Nullable String name) {
-    facts.offer(FactRecord.CONDUCTOR, id, new Fact.CommandRequested(id, command, by, name));
+      CommandId id, Command command, Actor actor, @Nullable String name) {
+    facts.offer(FactRecord.CONDUCTOR, id, new Fact.CommandRequested(id, command, actor, name));
     return audit
-        .runAudited(id, command, by, () -> admit(id, command, by))
+        .runAudited(id, command, actor, () -> admit(id, command, actor))
         .whenComplete(
             (result, error) ->
                 facts.offer(FactRecord.CONDUCTOR, id, new Fact.CommandCompleted(id, result)));
   }
 
-  private CompletionStage<Outcome> admit(CommandId id, Command command, Actor by) {
-    Optional<Explanation> refusal = config.access().roleOf(by).refusal(command);
+  private CompletionStage<Outcome> admit(CommandId id, Command command, Actor actor) {
+    Optional<Explanation> refusal = config.access().roleOf(actor).refusal(command);
     if (refusal.isPresent()) {
       return Outcomes.fail(FailReason.NOT_ALLOWED, refusal.get());
     }
     ClusterConductor running = conductor;
     return running == null || closed.get()
         ? Outcomes.fail(FailReason.CLOSED, Explanation.CLUSTER_NOT_RUNNING)
-        : running.submit(id, command, by);
+        : running.submit(id, command, actor);
   }
 
   @Override

@@ -16,7 +16,7 @@ final class IdleMode {
   /** Throttled tasks run twice a second. Their calls jitter, so this is a little less. */
   private static final long THROTTLED_MICROS = 475_000;
 
-  private final LongSupplier micros;
+  private final LongSupplier nowMicros;
   private final BooleanSupplier hasLeader;
   private final BooleanSupplier isAllWell;
   private final List<Runnable> listeners = new ArrayList<>();
@@ -26,9 +26,9 @@ final class IdleMode {
   /**
    * @param isAllWell whether no fault is active and the service is normal
    */
-  IdleMode(LongSupplier micros, BooleanSupplier hasLeader, BooleanSupplier isAllWell) {
+  IdleMode(LongSupplier nowMicros, BooleanSupplier hasLeader, BooleanSupplier isAllWell) {
     this.isAllWell = isAllWell;
-    this.micros = micros;
+    this.nowMicros = nowMicros;
     this.hasLeader = hasLeader;
   }
 
@@ -73,7 +73,7 @@ final class IdleMode {
 
     @Override
     public void run() {
-      long now = micros.getAsLong();
+      long now = nowMicros.getAsLong();
       if (!isThrottling() || now - ranMicros >= THROTTLED_MICROS) {
         ranMicros = now;
         task.run();
@@ -87,7 +87,7 @@ final class IdleMode {
 
   /** Ends the idle mode. Call it before the event has any effect, so that all of it is measured. */
   void wake() {
-    wokenMicros = micros.getAsLong();
+    wokenMicros = nowMicros.getAsLong();
     setIdle(false);
   }
 
@@ -95,7 +95,7 @@ final class IdleMode {
   void check() {
     if (!hasLeader.getAsBoolean()) {
       wake();
-    } else if (micros.getAsLong() - wokenMicros >= AFTER_MICROS) {
+    } else if (nowMicros.getAsLong() - wokenMicros >= AFTER_MICROS) {
       setIdle(true);
     }
   }

@@ -23,7 +23,7 @@ final class LeaderChanges implements LeaderListener {
   private static final long STARTS_LIMIT_MS = 5_000;
 
   private final ClusterContext context;
-  private final EngineClient sessions;
+  private final EngineClient client;
   private final Gateway gateway;
   private final WorkloadGenerator workload;
   private final IdleMode idleMode;
@@ -32,12 +32,12 @@ final class LeaderChanges implements LeaderListener {
 
   LeaderChanges(
       ClusterContext context,
-      EngineClient sessions,
+      EngineClient client,
       Gateway gateway,
       WorkloadGenerator workload,
       IdleMode idleMode) {
     this.context = context;
-    this.sessions = sessions;
+    this.client = client;
     this.gateway = gateway;
     this.workload = workload;
     this.idleMode = idleMode;
@@ -47,17 +47,17 @@ final class LeaderChanges implements LeaderListener {
   public void onElected(NodeId node, long term) {
     context.onLeaderElected(node, term);
     context.run(idleMode::wake);
-    sessions.onElected(node, term);
+    client.onElected(node, term);
   }
 
   @Override
   public void onReady(NodeId node, long term) {
     context.onLeaderReady(node, term);
-    sessions.onReady(node, term);
+    client.onReady(node, term);
     gateway.onLeaderReady();
     if (loadStarted.compareAndSet(false, true)) {
       // The first operation of a process is slow, which is not the cluster's fault.
-      sessions
+      client
           .submit(new Operation.Get("first"), FIRST_READ_TIMEOUT_MS)
           .whenComplete((read, error) -> startLoad());
     }
@@ -67,7 +67,7 @@ final class LeaderChanges implements LeaderListener {
   public void onLeadershipLost(NodeId node, long term) {
     context.onLeadershipLost(node, term);
     context.run(idleMode::wake);
-    sessions.onLeadershipLost(node, term);
+    client.onLeadershipLost(node, term);
     gateway.reportTally();
   }
 

@@ -84,9 +84,9 @@ final class PendingCommands {
         });
   }
 
-  private void scheduleTimeout(CommandId id, PendingCommand waiting, long afterMs, Phrase why) {
+  private void scheduleTimeout(CommandId id, PendingCommand waiting, long afterMs, Phrase reason) {
     try {
-      Future<?> planned = timer.schedule(afterMs, () -> complete(id, new Outcome.Info(why)));
+      Future<?> planned = timer.schedule(afterMs, () -> complete(id, new Outcome.Info(reason)));
       waiting.result.whenComplete((outcome, error) -> planned.cancel(false));
     } catch (RejectedExecutionException closing) {
       complete(id, new Outcome.Info(Explanation.CLUSTER_CLOSED.of()));

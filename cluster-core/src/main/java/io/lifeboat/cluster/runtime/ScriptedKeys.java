@@ -56,12 +56,12 @@ final class ScriptedKeys {
     this.sessions = sessions;
   }
 
-  synchronized void onCommand(Command command, Actor by) {
+  synchronized void onCommand(Command command, Actor actor) {
     if (command instanceof LogbookCommand.BeginDrill) {
       // Facts from the briefing do not count, but what it has left in the store does.
       keys.values().forEach(key -> key.needsReading |= key.isUsedOutside);
     } else if (command instanceof OperatorCommand.ClientWrite write
-        && by == Actor.SCRIPT
+        && actor == Actor.SCRIPT
         && keys.size() < MAX_KEYS) {
       Key key = keys.computeIfAbsent(write.key(), _ -> new Key());
       key.reportedChars = Math.max(key.reportedChars, write.value().length() + 1);

@@ -20,9 +20,9 @@ final class Compactions {
   /** The node whose compaction this fact shows. */
   Optional<NodeId> accept(Fact fact) {
     switch (fact) {
-      case Fact.CommandRequested asked
-          when asked.command() instanceof OperatorCommand.CompactLog compact ->
-          requested.put(asked.id(), compact.node());
+      case Fact.CommandRequested request
+          when request.command() instanceof OperatorCommand.CompactLog compact ->
+          requested.put(request.id(), compact.node());
       case Fact.CommandCompleted done -> requested.remove(done.id());
       case Fact.NodeStarted started -> shapes.remove(started.node());
       case Fact.LogCompacted log -> {

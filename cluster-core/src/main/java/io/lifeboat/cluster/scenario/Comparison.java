@@ -24,13 +24,13 @@ public final class Comparison {
    * Runs one of the clusters from start to end, on the calling thread.
    *
    * @param config what all clusters have in common, including seed and policy
-   * @param also receives every fact as well
+   * @param listener receives every fact as well
    * @throws InterruptedException when interrupted, which ends the run
    */
   public ComparedRun run(
-      Scenario scenario, ClusterConfig config, Variant variant, FactListener also)
+      Scenario scenario, ClusterConfig config, Variant variant, FactListener listener)
       throws InterruptedException {
-    Timelines seen = new Timelines(also);
+    Timelines seen = new Timelines(listener);
     ScenarioReport report = runner.run(variant.of(scenario), variant.of(config), seen);
     return seen.result(variant, report);
   }
@@ -41,15 +41,15 @@ public final class Comparison {
   private static final class Timelines implements RunListener {
     private static final long MICROS_PER_MS = 1_000;
 
-    private final FactListener also;
+    private final FactListener listener;
     private final List<ServiceMoment> service = new ArrayList<>();
     private final NodeStateTimeline nodes = new NodeStateTimeline();
     private final Map<Integer, Long> steps = new TreeMap<>();
     private long refused;
     private long beganMicros = -1;
 
-    Timelines(FactListener also) {
-      this.also = also;
+    Timelines(FactListener listener) {
+      this.listener = listener;
     }
 
     @Override
@@ -65,7 +65,7 @@ public final class Comparison {
     @Override
     public void onFact(FactRecord record) {
       add(record);
-      also.onFact(record);
+      listener.onFact(record);
     }
 
     private synchronized void add(FactRecord record) {

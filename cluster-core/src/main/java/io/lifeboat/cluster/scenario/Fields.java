@@ -66,9 +66,9 @@ public final class Fields {
     if (value instanceof Located.Obj object) {
       return object;
     }
-    Place at = value.place();
+    Place place = value.place();
     throw new BadScenarioException(
-        file, at.line(), at.column(), FileError.AS_AN_OBJECT.of(what, value.describe()));
+        file, place.line(), place.column(), FileError.AS_AN_OBJECT.of(what, value.describe()));
   }
 
   /**
@@ -133,14 +133,14 @@ public final class Fields {
             ? FileError.NUMBER_AT_LEAST.of(least)
             : FileError.NUMBER_FROM_TO.of(least, most);
     Located value = value(name, expected);
-    if (value instanceof Located.Num(Place at, BigDecimal number)) {
+    if (value instanceof Located.Num(Place place, BigDecimal number)) {
       try {
         long exact = number.longValueExact();
         if (exact >= least && exact <= most) {
           return exact;
         }
       } catch (ArithmeticException e) {
-        throw wrong(name, expected, value, at);
+        throw wrong(name, expected, value, place);
       }
     }
     throw wrong(name, expected, value, value.place());
@@ -308,41 +308,41 @@ public final class Fields {
     return list(name, Phrase.verbatim(expected), least, most);
   }
 
-  public BadScenarioException wrong(String name, Phrase expected, Located value, Place at) {
+  public BadScenarioException wrong(String name, Phrase expected, Located value, Place place) {
     Phrase found =
         value instanceof Located.Arr(Place _, List<Located> items)
             ? FileError.LIST_OF.of(items.size())
             : value.describe();
-    return problem(at, FileError.MUST_BE.of(name, expected, found));
+    return problem(place, FileError.MUST_BE.of(name, expected, found));
   }
 
   /**
    * @deprecated use the form that takes a {@link Phrase}
    */
   @Deprecated
-  public BadScenarioException wrong(String name, String expected, Located value, Place at) {
-    return wrong(name, Phrase.verbatim(expected), value, at);
+  public BadScenarioException wrong(String name, String expected, Located value, Place place) {
+    return wrong(name, Phrase.verbatim(expected), value, place);
   }
 
-  public BadScenarioException problem(Place at, Phrase message) {
-    return new BadScenarioException(file, at.line(), at.column(), message);
+  public BadScenarioException problem(Place place, Phrase message) {
+    return new BadScenarioException(file, place.line(), place.column(), message);
   }
 
-  public BadScenarioException problem(Place at, Phrase error, Phrase expected) {
-    return problem(at, FileError.EXPECTED.of(error, expected));
+  public BadScenarioException problem(Place place, Phrase error, Phrase expected) {
+    return problem(place, FileError.EXPECTED.of(error, expected));
   }
 
   /**
    * @deprecated use the form that takes a {@link Phrase}
    */
   @Deprecated
-  public BadScenarioException problem(Place at, String message) {
-    return problem(at, Phrase.verbatim(message));
+  public BadScenarioException problem(Place place, String message) {
+    return problem(place, Phrase.verbatim(message));
   }
 
   /** Refuses a word, lists the known ones, and suggests a similar one. */
-  BadScenarioException unknown(Place at, Phrase error, String word, Collection<String> known) {
-    return problem(at, withSuggestion(error, word, known), anyOf(known));
+  BadScenarioException unknown(Place place, Phrase error, String word, Collection<String> known) {
+    return problem(place, withSuggestion(error, word, known), anyOf(known));
   }
 
   private static Phrase withSuggestion(Phrase error, String word, Collection<String> known) {

@@ -27,9 +27,9 @@ final class InFlightCommands {
 
   void accept(FactRecord record) {
     switch (record.fact()) {
-      case Fact.CommandRequested asked -> {
-        requested.add(asked.id());
-        underWay.put(asked.id(), asked.command());
+      case Fact.CommandRequested request -> {
+        requested.add(request.id());
+        underWay.put(request.id(), request.command());
       }
       case Fact.CommandCompleted done -> underWay.remove(done.id());
       default -> {

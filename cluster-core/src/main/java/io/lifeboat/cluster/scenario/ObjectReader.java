@@ -156,12 +156,12 @@ public final class ObjectReader {
     mistakes.add(new Mistakes.Position(e.line(), e.column()), e.phrase());
   }
 
-  public void report(Place at, Phrase problem) {
-    mistakes.add(positionOf(at), problem);
+  public void report(Place place, Phrase problem) {
+    mistakes.add(positionOf(place), problem);
   }
 
-  public void report(Place at, Phrase error, Phrase expected) {
-    report(at, FileError.EXPECTED.of(error, expected));
+  public void report(Place place, Phrase error, Phrase expected) {
+    report(place, FileError.EXPECTED.of(error, expected));
   }
 
   public Mistakes mistakes() {
@@ -174,9 +174,9 @@ public final class ObjectReader {
   }
 
   /** Notes that this part is written here, unless the object has a mistake, and returns it. */
-  public <T> T locate(T part, Place at) {
+  public <T> T locate(T part, Place place) {
     if (isValid()) {
-      mistakes.locate(part, positionOf(at));
+      mistakes.locate(part, positionOf(place));
     }
     return part;
   }

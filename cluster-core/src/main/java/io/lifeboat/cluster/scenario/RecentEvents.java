@@ -76,9 +76,9 @@ final class RecentEvents {
       case Fact.DamageFound found -> add(record, EventKind.DAMAGE_FOUND, found.node(), null);
       case Fact.RepairChanged repair when repair.phase() == RepairPhase.STARTED ->
           add(record, EventKind.REPAIR_STARTED, repair.node(), null);
-      case Fact.CommandRequested asked
-          when asked.command() instanceof OperatorCommand.RestoreBackup ->
-          restores.add(asked.id());
+      case Fact.CommandRequested request
+          when request.command() instanceof OperatorCommand.RestoreBackup ->
+          restores.add(request.id());
       case Fact.CommandCompleted done -> restores.remove(done.id());
       case Fact.BackupChecked checked when checked.damage() == null -> {
         CommandId cause = record.cause();

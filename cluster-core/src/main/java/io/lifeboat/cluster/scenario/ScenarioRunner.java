@@ -61,19 +61,19 @@ public final class ScenarioRunner {
    * Runs the scenario from start to end on the calling thread. The cluster is always closed
    * afterwards.
    *
-   * @param also receives every fact as well, up to the last one; a {@link RunListener} also
+   * @param listener receives every fact as well, up to the last one; a {@link RunListener} also
    *     receives the start of the scenario's clock
    * @throws InterruptedException when interrupted, which ends the run
    */
-  public ScenarioReport run(Scenario scenario, long seed, FactListener also)
+  public ScenarioReport run(Scenario scenario, long seed, FactListener listener)
       throws InterruptedException {
-    return run(scenario, scenario.config(seed), also);
+    return run(scenario, scenario.config(seed), listener);
   }
 
   /** Runs the scenario with a different configuration of the cluster. */
-  public ScenarioReport run(Scenario scenario, ClusterConfig config, FactListener also)
+  public ScenarioReport run(Scenario scenario, ClusterConfig config, FactListener listener)
       throws InterruptedException {
-    return runWithDetails(scenario, config, also, false).report();
+    return runWithDetails(scenario, config, listener, false).report();
   }
 
   /**
@@ -83,7 +83,7 @@ public final class ScenarioRunner {
    *     is broken; the other checks are then not known
    */
   public RunResult runWithDetails(
-      Scenario scenario, ClusterConfig config, FactListener also, boolean untilBroken)
+      Scenario scenario, ClusterConfig config, FactListener extraListener, boolean untilBroken)
       throws InterruptedException {
     AuditedCluster cluster = clusters.apply(config);
     try {
@@ -96,11 +96,11 @@ public final class ScenarioRunner {
               scenario.checkedAlarms().isEmpty() ? AlarmWatch.NONE : alarms.get(),
               phrase -> wording.apply(config.engine(), phrase),
               untilBroken,
-              also instanceof RunListener listener ? listener : null);
+              extraListener instanceof RunListener listener ? listener : null);
       cluster.subscribe(
           record -> {
             run.onFact(record);
-            also.onFact(record);
+            extraListener.onFact(record);
           });
       return run.run();
     } finally {

@@ -58,11 +58,11 @@ final class StepCommandSubmitter {
     StepOrder order = StepOrder.of(action, this::find);
     Target nobody = order.nobody();
     if (nobody != null) {
-      String why = "no node was found for \"" + nobody + "\"";
+      String reason = "no node was found for \"" + nobody + "\"";
       if (nobody.mayBeEmpty()) {
-        run.markNoOp(why);
+        run.markNoOp(reason);
       } else {
-        run.markNoTarget(why);
+        run.markNoTarget(reason);
       }
     } else if (action instanceof StepAction.Restart restart) {
       run.recordTargets(order.from(), 2 * order.from().size());

@@ -71,25 +71,25 @@ final class StepRun {
   }
 
   /** The step had nothing to do, such as starting the killed nodes when there are none. */
-  synchronized void markNoOp(String why) {
+  synchronized void markNoOp(String reason) {
     asked = 1;
-    outcomes.add(new Outcome.Fail(FailReason.NOTHING_TO_DO, Phrase.verbatim(why)));
+    outcomes.add(new Outcome.Fail(FailReason.NOTHING_TO_DO, Phrase.verbatim(reason)));
   }
 
   /** The step found no node. That is a failure if it should succeed, and no result otherwise. */
-  synchronized void markNoTarget(String why) {
+  synchronized void markNoTarget(String reason) {
     if (step.expect() == Step.Expectation.OK) {
-      markNoOp(why);
+      markNoOp(reason);
     } else {
-      markSkipped(why);
+      markSkipped(reason);
     }
   }
 
   /** The step did not run, so the run says nothing about it, whatever was expected. */
-  synchronized void markSkipped(String why) {
+  synchronized void markSkipped(String reason) {
     asked = 1;
     leftOut = true;
-    outcomes.add(new Outcome.Info(Phrase.verbatim(why)));
+    outcomes.add(new Outcome.Info(Phrase.verbatim(reason)));
   }
 
   /** Whether a command of the step has no outcome yet. */
@@ -156,7 +156,7 @@ final class StepRun {
     String detail =
         all.stream()
             .map(each -> describe(each, withReasons))
-            .filter(words -> !words.isEmpty())
+            .filter(text -> !text.isEmpty())
             .distinct()
             .collect(Collectors.joining("; "));
     String said = other && expected != null ? detail + ", but " + describe(expected) : detail;
@@ -200,13 +200,13 @@ final class StepRun {
   }
 
   private String describe(Outcome outcome, boolean withReason) {
-    String words = wording.apply(outcome.explanation());
+    String text = wording.apply(outcome.explanation());
     return switch (outcome) {
-      case Outcome.Ok _ when isRead() -> "returned " + words;
-      case Outcome.Ok _ -> isRestore() ? words : "";
-      case Outcome.Fail fail when words.isEmpty() -> fail.reason().name();
-      case Outcome.Fail fail -> withReason ? fail.reason() + ": " + words : words;
-      case Outcome.Info _ -> words;
+      case Outcome.Ok _ when isRead() -> "returned " + text;
+      case Outcome.Ok _ -> isRestore() ? text : "";
+      case Outcome.Fail fail when text.isEmpty() -> fail.reason().name();
+      case Outcome.Fail fail -> withReason ? fail.reason() + ": " + text : text;
+      case Outcome.Info _ -> text;
     };
   }
 }

@@ -324,15 +324,15 @@ final class StepSequence {
 
   /** A failure that faults explain concerns the step, but not the check: more steps follow. */
   private void recordRecovery(StepRun run, RecoveryResult recovery) {
-    String words = recovery.describe().replaceFirst("\\.$", "");
+    String text = recovery.describe().replaceFirst("\\.$", "");
     if (recovery.verdict() == Verdict.NOT_KNOWN) {
-      run.markSkipped(words);
+      run.markSkipped(text);
     } else {
       run.recordTargets(List.of(), 1);
       run.addOutcome(
           recovery.verdict() == Verdict.HOLDS
               ? Outcome.Ok.PLAIN
-              : new Outcome.Fail(FailReason.WRONG_STATE, Phrase.verbatim(words)));
+              : new Outcome.Fail(FailReason.WRONG_STATE, Phrase.verbatim(text)));
     }
     if (!recovery.explained() && run.step().expect() != Step.Expectation.FAIL) {
       recoveries.add(recovery);

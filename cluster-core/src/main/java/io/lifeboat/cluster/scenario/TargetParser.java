@@ -109,16 +109,16 @@ final class TargetParser {
             : Stream.of(Target.ByRole.EVENT_NODE));
   }
 
-  private void rejectIfNoEvent(Fields fields, String typed, Located.Place at)
+  private void rejectIfNoEvent(Fields fields, String typed, Located.Place place)
       throws BadScenarioException {
     String word = KeywordMatcher.normalize(typed);
     boolean peer = word.equals(Target.ByRole.EVENT_PEER.word());
     if (event == null && (peer || word.equals(Target.ByRole.EVENT_NODE.word()))) {
-      throw fields.problem(at, FileError.EVENT_MISSING.of(word, "when"));
+      throw fields.problem(place, FileError.EVENT_MISSING.of(word, "when"));
     }
     if (event != null && peer) {
       throw fields.problem(
-          at,
+          place,
           FileError.NO_PEER.of(event.externalName()),
           Fields.anyOf(List.of(Target.ByRole.EVENT_NODE.word())));
     }
@@ -127,14 +127,14 @@ final class TargetParser {
   private Target.Selector parseSelector(
       Fields fields, String field, Located item, Set<Target.ByRole> roles)
       throws BadScenarioException {
-    if (!(item instanceof Located.Text(Located.Place at, String typed))) {
+    if (!(item instanceof Located.Text(Located.Place place, String typed))) {
       throw fields.wrong(field, describeExpected(roles), item, item.place());
     }
     String word = KeywordMatcher.find(typed, validNames(roles)).orElse("");
     if (word.isEmpty()) {
-      rejectIfNoEvent(fields, typed, at);
+      rejectIfNoEvent(fields, typed, place);
       throw fields.unknown(
-          at, FileError.BAD_TARGET.of(PlainLine.abbreviate(typed)), typed, validNames(roles));
+          place, FileError.BAD_TARGET.of(PlainLine.abbreviate(typed)), typed, validNames(roles));
     }
     Target.Selector selector =
         withEventRoles(roles)
@@ -142,22 +142,22 @@ final class TargetParser {
             .map(Target.Selector.class::cast)
             .findFirst()
             .orElseGet(() -> new Target.Named(new NodeId(word)));
-    rejectDuplicate(selector, at);
-    rejectEmptyMinority(selector, at);
+    rejectDuplicate(selector, place);
+    rejectEmptyMinority(selector, place);
     return selector;
   }
 
-  private void rejectDuplicate(Target.Selector selector, Located.Place at) {
+  private void rejectDuplicate(Target.Selector selector, Located.Place place) {
     boolean several = selector == Target.ByRole.FOLLOWER || selector == Target.ByRole.RANDOM;
     if (!several && named.contains(selector)) {
-      step.report(at, FileError.TARGET_TWICE.of(selector), FileError.EACH_ONCE.of());
+      step.report(place, FileError.TARGET_TWICE.of(selector), FileError.EACH_ONCE.of());
     }
     named.add(selector);
   }
 
-  private void rejectEmptyMinority(Target.Selector selector, Located.Place at) {
+  private void rejectEmptyMinority(Target.Selector selector, Located.Place place) {
     if (selector == Target.ByRole.MINORITY && nodes == Quorum.of(nodes)) {
-      step.report(at, FileError.NO_MINORITY.of(nodes), FileError.THREE_NODES_FOR.of(selector));
+      step.report(place, FileError.NO_MINORITY.of(nodes), FileError.THREE_NODES_FOR.of(selector));
     }
   }
 }

@@ -81,9 +81,9 @@ class BuiltInPolicyTest {
     for (RequestKind kind : RequestKind.values()) {
       Treatment before = Treatment.FULL;
       for (RequestPriority priority : RequestPriority.values()) {
-        Treatment now = table.treatment(new RequestClass(kind, priority));
-        assertThat(now).isGreaterThanOrEqualTo(before);
-        before = now;
+        Treatment treatment = table.treatment(new RequestClass(kind, priority));
+        assertThat(treatment).isGreaterThanOrEqualTo(before);
+        before = treatment;
       }
     }
   }

@@ -21,39 +21,39 @@ class DegradeSwitchesTest {
       Tables.of(RequestKind.WRITE, RequestPriority.NORMAL);
 
   private static DecisionTable with(
-      DecisionTable table, DegradeSwitch name, SwitchPosition position) {
-    return DegradeSwitches.force(table, Map.of(name, position), true);
+      DecisionTable table, DegradeSwitch degradeSwitch, SwitchPosition position) {
+    return DegradeSwitches.force(table, Map.of(degradeSwitch, position), true);
   }
 
   @Property(tries = 300)
   void changesNothingWhilePolicyDecides(@ForAll long seed) {
     DecisionTable table = Tables.random(seed);
     assertThat(DegradeSwitches.force(table, Map.of(), true)).isEqualTo(table);
-    for (DegradeSwitch name : DegradeSwitch.values()) {
-      assertThat(with(table, name, SwitchPosition.AUTO)).isEqualTo(table);
+    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
+      assertThat(with(table, degradeSwitch, SwitchPosition.AUTO)).isEqualTo(table);
     }
   }
 
   @Property(tries = 300)
   void forcingSwitchIsIdempotent(
-      @ForAll long seed, @ForAll DegradeSwitch name, @ForAll SwitchPosition position) {
-    DecisionTable once = with(Tables.random(seed), name, position);
-    assertThat(with(once, name, position)).isEqualTo(once);
+      @ForAll long seed, @ForAll DegradeSwitch degradeSwitch, @ForAll SwitchPosition position) {
+    DecisionTable once = with(Tables.random(seed), degradeSwitch, position);
+    assertThat(with(once, degradeSwitch, position)).isEqualTo(once);
   }
 
   @Property(tries = 300)
-  void forcedOffSwitchIsNotShownAsOn(@ForAll long seed, @ForAll DegradeSwitch name) {
-    DecisionTable table = with(Tables.random(seed), name, SwitchPosition.FORCED_OFF);
+  void forcedOffSwitchIsNotShownAsOn(@ForAll long seed, @ForAll DegradeSwitch degradeSwitch) {
+    DecisionTable table = with(Tables.random(seed), degradeSwitch, SwitchPosition.FORCED_OFF);
     // Writes that are all shed are refused, whoever did it: no switch of its own undoes that.
-    if (name != DegradeSwitch.READ_ONLY) {
-      assertThat(DegradeSwitches.activeSwitches(table)).doesNotContain(name);
+    if (degradeSwitch != DegradeSwitch.READ_ONLY) {
+      assertThat(DegradeSwitches.activeSwitches(table)).doesNotContain(degradeSwitch);
     }
   }
 
   @Property(tries = 300)
-  void switchIsRecordedAsCauseOfExactlyItsChanges(@ForAll long seed, @ForAll DegradeSwitch name) {
+  void switchIsRecordedAsCauseOfExactlyItsChanges(@ForAll long seed, @ForAll DegradeSwitch degradeSwitch) {
     DecisionTable before = Tables.random(seed);
-    DecisionTable after = with(before, name, SwitchPosition.FORCED_ON);
+    DecisionTable after = with(before, degradeSwitch, SwitchPosition.FORCED_ON);
     for (RequestClass request : RequestClass.values()) {
       boolean changed = before.treatment(request) != after.treatment(request);
       assertThat(after.decision(request).cause())
@@ -64,11 +64,11 @@ class DegradeSwitchesTest {
 
   @Test
   void switchForcedOnHealthyServiceShowsAsOn() {
-    for (DegradeSwitch name : DegradeSwitch.values()) {
-      if (name != DegradeSwitch.QUEUE_WRITES) { // nothing waits while nothing is refused
+    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
+      if (degradeSwitch != DegradeSwitch.QUEUE_WRITES) { // nothing waits while nothing is refused
         DecisionTable table =
-            with(Tables.level(ServiceLevel.NORMAL), name, SwitchPosition.FORCED_ON);
-        assertThat(DegradeSwitches.activeSwitches(table)).as("%s", name).contains(name);
+            with(Tables.level(ServiceLevel.NORMAL), degradeSwitch, SwitchPosition.FORCED_ON);
+        assertThat(DegradeSwitches.activeSwitches(table)).as("%s", degradeSwitch).contains(degradeSwitch);
       }
     }
   }
@@ -93,7 +93,7 @@ class DegradeSwitchesTest {
   void staleReadsApplyToReadsThatWouldWait() {
     DecisionTable waiting =
         Tables.level(ServiceLevel.NORMAL)
-            .withTreatments(TreatmentCause.POLICY, (request, now) -> Treatment.QUEUED);
+            .withTreatments(TreatmentCause.POLICY, (request, treatment) -> Treatment.QUEUED);
 
     DecisionTable table =
         DegradeSwitches.force(

@@ -112,18 +112,18 @@ class SwitchSentencesTest {
       return is(RequestKind.LINEARIZABLE_READ) || is(RequestKind.SCAN);
     }
 
-    boolean isOn(DegradeSwitch name) {
-      return positions.get(name) == SwitchPosition.FORCED_ON;
+    boolean isOn(DegradeSwitch degradeSwitch) {
+      return positions.get(degradeSwitch) == SwitchPosition.FORCED_ON;
     }
 
-    Treatment without(DegradeSwitch name) {
+    Treatment without(DegradeSwitch degradeSwitch) {
       Map<DegradeSwitch, SwitchPosition> others = new EnumMap<>(positions);
-      others.remove(name);
+      others.remove(degradeSwitch);
       return atPositions.apply(others);
     }
 
-    boolean isSameWithout(DegradeSwitch name) {
-      return gets(without(name));
+    boolean isSameWithout(DegradeSwitch degradeSwitch) {
+      return gets(without(degradeSwitch));
     }
 
     boolean isShedBySwitch() {
@@ -223,8 +223,8 @@ class SwitchSentencesTest {
         }
       }
       positions.forEach(
-          (name, position) -> {
-            String key = name.name().toLowerCase(Locale.ROOT).replace('_', '-');
+          (degradeSwitch, position) -> {
+            String key = degradeSwitch.name().toLowerCase(Locale.ROOT).replace('_', '-');
             String sentence =
                 messages.getProperty(key + (position == SwitchPosition.FORCED_ON ? "-on" : "-off"));
             cases.stream()
@@ -239,12 +239,12 @@ class SwitchSentencesTest {
   private static List<Map<DegradeSwitch, SwitchPosition>> allPositions() {
     List<Map<DegradeSwitch, SwitchPosition>> all = new ArrayList<>();
     all.add(new EnumMap<>(DegradeSwitch.class));
-    for (DegradeSwitch name : DegradeSwitch.values()) {
+    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
       for (Map<DegradeSwitch, SwitchPosition> others : List.copyOf(all)) {
         for (SwitchPosition position :
             List.of(SwitchPosition.FORCED_ON, SwitchPosition.FORCED_OFF)) {
           Map<DegradeSwitch, SwitchPosition> next = new EnumMap<>(others);
-          next.put(name, position);
+          next.put(degradeSwitch, position);
           all.add(next);
         }
       }

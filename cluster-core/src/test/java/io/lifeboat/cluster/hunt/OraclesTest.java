@@ -278,13 +278,13 @@ class OraclesTest {
     "PAUSE_SCANS, FORCED_ON, SCAN, CRITICAL, FULL, true"
   })
   void answerMustNotContradictForcedSwitch(
-      DegradeSwitch name,
+      DegradeSwitch degradeSwitch,
       SwitchPosition position,
       RequestKind kind,
       RequestPriority priority,
       Treatment got,
       boolean isFinding) {
-    turn(name, position);
+    turn(degradeSwitch, position);
     report();
     report(
         new ClassFigures(
@@ -395,8 +395,8 @@ class OraclesTest {
     };
   }
 
-  private void turn(DegradeSwitch name, SwitchPosition position) {
-    add(new Fact.DegradeSwitchChanged(name, position, false, false, false, "ada", "", 1L, null));
+  private void turn(DegradeSwitch degradeSwitch, SwitchPosition position) {
+    add(new Fact.DegradeSwitchChanged(degradeSwitch, position, false, false, false, "ada", "", 1L, null));
   }
 
   private static ClassFigures writes(long arrived, long served) {

@@ -18,19 +18,19 @@ class AcknowledgedStateTest {
   @Test
   void latestStateSurvivesRestart() throws IOException {
     assertThat(AcknowledgedState.read(N1, node)).isEmpty();
-    AcknowledgedState mark = AcknowledgedState.open(N1, node);
-    mark.recordTermAndVote(3, NodeId.of(2));
-    mark.recordAppended(7);
-    mark.recordAcknowledged(9, 9);
-    mark.recordAcknowledged(4, 9);
+    AcknowledgedState acknowledged = AcknowledgedState.open(N1, node);
+    acknowledged.recordTermAndVote(3, NodeId.of(2));
+    acknowledged.recordAppended(7);
+    acknowledged.recordAcknowledged(9, 9);
+    acknowledged.recordAcknowledged(4, 9);
     assertThat(AcknowledgedState.read(N1, node))
         .contains(new AcknowledgedState.State(9, 3L, NodeId.of(2)));
-    mark.recordTruncation(5);
-    assertThat(mark.state().acknowledged()).as("a new leader took the rest away").isEqualTo(5);
-    mark.recordAcknowledged(8, 6);
-    assertThat(mark.state().acknowledged()).as("no further than the log").isEqualTo(6);
-    mark.close();
-    mark.recordAppended(100);
+    acknowledged.recordTruncation(5);
+    assertThat(acknowledged.state().acknowledged()).as("a new leader took the rest away").isEqualTo(5);
+    acknowledged.recordAcknowledged(8, 6);
+    assertThat(acknowledged.state().acknowledged()).as("no further than the log").isEqualTo(6);
+    acknowledged.close();
+    acknowledged.recordAppended(100);
     assertThat(AcknowledgedState.read(N1, node))
         .contains(new AcknowledgedState.State(6, 3L, NodeId.of(2)));
     assertThat(AcknowledgedState.open(N1, node).state())
@@ -39,9 +39,9 @@ class AcknowledgedStateTest {
 
   @Test
   void toleratesTornWriteButRejectsTwoDamagedCopies() throws IOException {
-    AcknowledgedState mark = AcknowledgedState.open(N1, node);
-    mark.recordAppended(1);
-    mark.recordAppended(2);
+    AcknowledgedState acknowledged = AcknowledgedState.open(N1, node);
+    acknowledged.recordAppended(1);
+    acknowledged.recordAppended(2);
     Path file = node.resolve("n1.mark");
     byte[] written = Files.readAllBytes(file);
     int newest = 0; // the second of two writes is in the first place
@@ -60,14 +60,14 @@ class AcknowledgedStateTest {
 
   @Test
   void reportsPossiblyChangedRecordsOnce() throws IOException {
-    AcknowledgedState mark = AcknowledgedState.open(N1, node);
-    mark.recordAppended(10);
-    assertThat(mark.takePendingRange())
+    AcknowledgedState acknowledged = AcknowledgedState.open(N1, node);
+    acknowledged.recordAppended(10);
+    assertThat(acknowledged.takePendingRange())
         .isEqualTo(new AcknowledgedState.PendingRange(Long.MAX_VALUE, 10));
-    mark.recordTruncation(4);
-    mark.recordAcknowledged(12, 12);
-    assertThat(mark.takePendingRange()).isEqualTo(new AcknowledgedState.PendingRange(5, 12));
-    assertThat(mark.takePendingRange())
+    acknowledged.recordTruncation(4);
+    acknowledged.recordAcknowledged(12, 12);
+    assertThat(acknowledged.takePendingRange()).isEqualTo(new AcknowledgedState.PendingRange(5, 12));
+    assertThat(acknowledged.takePendingRange())
         .isEqualTo(new AcknowledgedState.PendingRange(Long.MAX_VALUE, 12));
   }
 }

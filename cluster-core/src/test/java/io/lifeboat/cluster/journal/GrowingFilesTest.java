@@ -93,9 +93,9 @@ class GrowingFilesTest {
   }
 
   private ScanResult scanAfterAcknowledging(long index) throws IOException {
-    try (AcknowledgedState mark = AcknowledgedState.open(N1, node)) {
-      mark.recordTermAndVote(3, NodeId.of(2));
-      mark.recordAppended(index);
+    try (AcknowledgedState acknowledged = AcknowledgedState.open(N1, node)) {
+      acknowledged.recordTermAndVote(3, NodeId.of(2));
+      acknowledged.recordAppended(index);
     }
     return NodeScanner.scanBeforeStart(N1, node, ScanOptions.forStoppedNode(), true);
   }

@@ -27,10 +27,10 @@ class NodeScannerTest {
   }
 
   private void mark(long acknowledged, long term) throws IOException {
-    AcknowledgedState mark = AcknowledgedState.open(N1, node);
-    mark.recordTermAndVote(term, NodeId.of(2));
-    mark.recordAppended(acknowledged);
-    mark.close();
+    AcknowledgedState acknowledgedState = AcknowledgedState.open(N1, node);
+    acknowledgedState.recordTermAndVote(term, NodeId.of(2));
+    acknowledgedState.recordAppended(acknowledged);
+    acknowledgedState.close();
   }
 
   @Test

@@ -19,7 +19,7 @@ class ReplacedRecordsTest {
   private static final NodeId N1 = NodeId.of(1);
 
   @TempDir Path node;
-  private AcknowledgedState mark;
+  private AcknowledgedState acknowledged;
   private RecordChecksums checksums;
 
   @BeforeEach
@@ -32,7 +32,7 @@ class ReplacedRecordsTest {
 
   @AfterEach
   void kill() {
-    mark.close();
+    acknowledged.close();
   }
 
   @Test
@@ -65,11 +65,11 @@ class ReplacedRecordsTest {
 
   @Test
   void truncationWhileChecksumsAreStoredStaysPending() throws IOException {
-    AcknowledgedState.PendingRange range = mark.takePendingRange();
+    AcknowledgedState.PendingRange range = acknowledged.takePendingRange();
     checksums.storeUpTo(range.changedFrom(), range.upTo());
     truncateAfter(22);
     append(2, 3);
-    mark.confirmPendingRange();
+    acknowledged.confirmPendingRange();
     kill();
 
     assertThat(findings()).isEmpty();
@@ -118,7 +118,7 @@ class ReplacedRecordsTest {
   }
 
   private void start() throws IOException {
-    mark = AcknowledgedState.open(N1, node);
+    acknowledged = AcknowledgedState.open(N1, node);
     checksums = RecordChecksums.open(N1, node, () -> SegmentFile.list(node));
   }
 
@@ -126,21 +126,21 @@ class ReplacedRecordsTest {
     try (TestJournal journal = new TestJournal(node)) {
       journal.put(term, count, 8, 8);
       journal.vote(term, "n2");
-      mark.recordTermAndVote(term, NodeId.of(2));
-      mark.recordAppended(journal.log().writer().getLastIndex());
+      acknowledged.recordTermAndVote(term, NodeId.of(2));
+      acknowledged.recordAppended(journal.log().writer().getLastIndex());
     }
   }
 
   private void truncateAfter(long kept) throws IOException {
-    mark.recordTruncation(kept);
+    acknowledged.recordTruncation(kept);
     SegmentFile.Name segment = SegmentFile.list(node).getFirst();
     SegmentFile.wipe(segment, SegmentFile.range(segment, kept + 1, 25, 0));
   }
 
   private void storeChecksums() throws IOException {
-    AcknowledgedState.PendingRange range = mark.takePendingRange();
+    AcknowledgedState.PendingRange range = acknowledged.takePendingRange();
     checksums.storeUpTo(range.changedFrom(), range.upTo());
-    mark.confirmPendingRange();
+    acknowledged.confirmPendingRange();
   }
 
   private List<Finding> findings() throws IOException {

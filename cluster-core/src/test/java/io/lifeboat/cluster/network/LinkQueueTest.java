@@ -51,7 +51,7 @@ class LinkQueueTest {
   private boolean send(
       @Nullable MessageInterceptor trap, MessageKind kind, boolean answer, LinkFaultRule... rules) {
     int number = ++sent;
-    DelayedMessage parcel =
+    DelayedMessage delayed =
         new DelayedMessage(
             number,
             new MessageEnvelope(
@@ -60,7 +60,7 @@ class LinkQueueTest {
             0,
             () -> arrived.add(number));
     return lane.send(
-        parcel, () -> List.of(rules), each -> trap != null && trap.matches(each) ? trap : null);
+        delayed, () -> List.of(rules), each -> trap != null && trap.matches(each) ? trap : null);
   }
 
   private boolean send(LinkFaultRule... rules) {
@@ -254,7 +254,7 @@ class LinkQueueTest {
     LinkFaultRule slow = rule("f1", LinkEffect.NONE.withDelay(200, 0, DelayShape.UNIFORM));
     send(slow);
     send(slow);
-    assertThat(lane.updateMessage(1, parcel -> parcel.hold(DelayedMessage.BY_HAND))).isPresent();
+    assertThat(lane.updateMessage(1, delayed -> delayed.hold(DelayedMessage.BY_HAND))).isPresent();
 
     await().atMost(SOON).until(() -> arrived.size() == 1);
     assertThat(arrived).containsExactly(2);
@@ -280,7 +280,7 @@ class LinkQueueTest {
   void faultEndingDuringSendDoesNotHoldMessage() {
     LinkFaultRule hold = new LinkFaultRule("f1", LINK, Set.of(), LinkEffect.NONE, true);
     Thread ending = new Thread(() -> lane.retainFaults(Set.of()));
-    DelayedMessage parcel =
+    DelayedMessage delayed =
         new DelayedMessage(
             1,
             new MessageEnvelope(
@@ -290,7 +290,7 @@ class LinkQueueTest {
             () -> arrived.add(1));
     boolean survived =
         lane.send(
-            parcel,
+            delayed,
             () -> {
               ending.start();
               await()

@@ -79,7 +79,7 @@ class EveryCommandTest {
     Optional<Explanation> missing =
         NotOffered.by(config.algorithm(), config.hosting().placement(), command.get());
     missing.ifPresentOrElse(
-        why -> assertThat(run.outcome(command.get()).detail()).isEqualTo(why.with()),
+        reason -> assertThat(run.outcome(command.get()).detail()).isEqualTo(reason.with()),
         () -> run.eventually(command));
     return missing.isEmpty();
   }

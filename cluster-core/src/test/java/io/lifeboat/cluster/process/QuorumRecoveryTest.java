@@ -412,10 +412,10 @@ class QuorumRecoveryTest {
                 == 1);
   }
 
-  private static void assertRefused(Driven run, Command command, Explanation why) {
+  private static void assertRefused(Driven run, Command command, Explanation reason) {
     assertThat(run.outcome(command))
         .isInstanceOf(Outcome.Fail.class)
-        .matches(outcome -> outcome.explanation().is(why), why.name());
+        .matches(outcome -> outcome.explanation().is(reason), reason.name());
   }
 
   private static List<NodeId> running(Driven run) {

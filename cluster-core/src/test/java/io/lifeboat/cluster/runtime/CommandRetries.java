@@ -19,10 +19,10 @@ public final class CommandRetries {
   private CommandRetries() {}
 
   /** Repeats a command until it has succeeded. A failure lists every different outcome. */
-  public static void untilDone(Cluster cluster, Duration patience, Supplier<Command> next) {
+  public static void untilDone(Cluster cluster, Duration timeout, Supplier<Command> next) {
     Set<Outcome> outcomes = new LinkedHashSet<>();
     Awaitility.await()
-        .atMost(patience)
+        .atMost(timeout)
         .pollDelay(Duration.ZERO)
         .untilAsserted(
             () -> {

@@ -160,8 +160,8 @@ class DegradationClusterTest {
     }
   }
 
-  private static SwitchCommand force(DegradeSwitch name, SwitchPosition position, boolean local) {
-    return new SwitchCommand.ForceSwitch(name, position, "ada", "trial", null, local);
+  private static SwitchCommand force(DegradeSwitch degradeSwitch, SwitchPosition position, boolean local) {
+    return new SwitchCommand.ForceSwitch(degradeSwitch, position, "ada", "trial", null, local);
   }
 
   private static void ok(EmbeddedCluster cluster, Command command) throws Exception {

@@ -53,15 +53,15 @@ class DegradeStepsTest {
 
   @Test
   void everySwitchPositionAndLevelHasKeyword() throws BadScenarioException {
-    for (DegradeSwitch name : DegradeSwitch.values()) {
+    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
       for (SwitchPosition position : SwitchPosition.values()) {
         Step step =
             ScenarioParserTest.steps(
                     "{\"atMs\": 1, \"do\": \"force-switch\", \"name\": \"%s\", \"position\": \"%s\"}"
-                        .formatted(word(name), word(position)))
+                        .formatted(word(degradeSwitch), word(position)))
                 .getFirst();
         assertThat(((StepAction.Fixed) step.action()).command())
-            .isEqualTo(new SwitchCommand.ForceSwitch(name, position, "scenario", "", null, false));
+            .isEqualTo(new SwitchCommand.ForceSwitch(degradeSwitch, position, "scenario", "", null, false));
       }
     }
     for (ServiceLevel level : ServiceLevel.values()) {
@@ -101,7 +101,7 @@ class DegradeStepsTest {
           {"atMs": 1, "do": "set-tolerance", "level": "auto"} | 45 | expected one of "none", "low", "medium" or "high"
           {"atMs": 1, "do": "set-tolerance", "level": "high", "local": true} | 53 | unknown field "local" in step "set-tolerance"
           """)
-  void rejectsInvalidStepWithErrorLocation(String step, int column, String words) {
+  void rejectsInvalidStepWithErrorLocation(String step, int column, String text) {
     assertThatThrownBy(
             () ->
                 ScenarioParser.parse(
@@ -113,6 +113,6 @@ class DegradeStepsTest {
                         .formatted(step)))
         .isInstanceOf(BadScenarioException.class)
         .hasMessageStartingWith("x.json:2:" + column + ": ")
-        .hasMessageContaining(words);
+        .hasMessageContaining(text);
   }
 }

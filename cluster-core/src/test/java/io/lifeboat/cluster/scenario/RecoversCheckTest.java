@@ -208,13 +208,13 @@ class RecoversCheckTest {
   }
 
   /** The verdict is "broken" unless the machine of the test is overloaded. */
-  private static void assertFailed(RunResult result, RecoveryResult.Stage stage, String words) {
+  private static void assertFailed(RunResult result, RecoveryResult.Stage stage, String text) {
     RecoveryResult recovery = result.recoveries().getFirst();
     assertThat(recovery.reached()).isEqualTo(stage);
     assertThat(recovery.explained()).isFalse();
     CheckResult check = result.report().checks().getFirst();
     assertThat(check.verdict()).isEqualTo(recovery.verdict()).isNotEqualTo(Verdict.HOLDS);
-    assertThat(check.evidence()).contains(words);
+    assertThat(check.evidence()).contains(text);
   }
 
   /** Gives n1, n2 and n3 configurations with this many members, from n1 on. */

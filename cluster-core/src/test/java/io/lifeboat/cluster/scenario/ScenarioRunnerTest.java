@@ -512,7 +512,7 @@ class ScenarioRunnerTest {
         .isEqualTo(Verdict.HOLDS);
   }
 
-  private CheckResult afterFailedRevert(Phrase why) throws Exception {
+  private CheckResult afterFailedRevert(Phrase reason) throws Exception {
     ScenarioReport report =
         run(
             3,
@@ -532,8 +532,8 @@ class ScenarioRunnerTest {
                                   List.of(kill.node()),
                                   phase,
                                   null,
-                                  why.toString(),
-                                  why),
+                                  reason.toString(),
+                                  reason),
                               new CommandId("c" + c.commands.size()));
                         }
                       }

@@ -75,10 +75,10 @@ class ScriptedCluster implements AuditedCluster {
   }
 
   @Override
-  public synchronized Submission submit(Command command, Actor by) {
+  public synchronized Submission submit(Command command, Actor actor) {
     commands.add(command);
     CommandId id = new CommandId("c" + commands.size());
-    tell(new Fact.CommandRequested(id, command, by));
+    tell(new Fact.CommandRequested(id, command, actor));
     CompletionStage<Outcome> answer = answers.apply(command);
     if (answer.toCompletableFuture().getNow(null) instanceof Outcome.Ok) {
       follow(command);

@@ -48,7 +48,7 @@ final class DemoCheck {
       }
       steps.check(part.steps(), CheckMsg.STEP_NOT_ON_STAGE, diagnostics);
       isUntouched &= part.steps().isEmpty() && diagnostics.isValid(part);
-      findDoubt(part, isUntouched).ifPresent(words -> diagnostics.warning(part, words));
+      findDoubt(part, isUntouched).ifPresent(text -> diagnostics.warning(part, text));
     }
   }
 

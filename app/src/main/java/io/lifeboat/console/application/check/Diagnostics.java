@@ -19,12 +19,12 @@ final class Diagnostics {
   /**
    * @param part a step, a check, a task, a malfunction or a part of a demonstration
    */
-  void error(Object part, Text words) {
-    mistakes.positionOf(part).ifPresent(at -> add(new Diagnostic(at, true, words)));
+  void error(Object part, Text text) {
+    mistakes.positionOf(part).ifPresent(at -> add(new Diagnostic(at, true, text)));
   }
 
-  void warning(Object part, Text words) {
-    mistakes.positionOf(part).ifPresent(at -> add(new Diagnostic(at, false, words)));
+  void warning(Object part, Text text) {
+    mistakes.positionOf(part).ifPresent(at -> add(new Diagnostic(at, false, text)));
   }
 
   /** Whether the part was read without a mistake. */

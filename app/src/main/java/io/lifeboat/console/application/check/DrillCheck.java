@@ -76,8 +76,8 @@ final class DrillCheck {
       return;
     }
     if (BuiltInPolicies.find(policy).isEmpty()) {
-      Text words = Text.of(CheckMsg.POLICY_NOT_SHIPPED, policy);
-      diagnostics.add(new Diagnostic(file.positionOf(ClusterFields.POLICY), true, words));
+      Text text = Text.of(CheckMsg.POLICY_NOT_SHIPPED, policy);
+      diagnostics.add(new Diagnostic(file.positionOf(ClusterFields.POLICY), true, text));
     } else if (!file.has(ClusterFields.TOLERANCE)
         && !StepCheck.everDegrades(cluster.tolerance(), steps)) {
       file.warnOfIgnoredPolicy(cluster.tolerance(), diagnostics);
@@ -102,7 +102,7 @@ final class DrillCheck {
           .flatMap(command -> MalfunctionKind.of(command, null).stream())
           .findFirst()
           .map(caused -> Text.of(CheckMsg.OTHER_KIND, malfunction.kind().word(), caused.word()))
-          .ifPresent(words -> diagnostics.warning(malfunction, words));
+          .ifPresent(text -> diagnostics.warning(malfunction, text));
     }
   }
 

@@ -148,13 +148,13 @@ public final class FileCheck {
   void checkLevel(EngineKind engine, ToleranceLevel level, Diagnostics diagnostics) {
     NotOffered.by(engine, new SwitchCommand.SetTolerance(level))
         .map(
-            why ->
-                new Diagnostic(positionOf(ClusterFields.TOLERANCE), true, Phrases.toText(why.of())))
+            reason ->
+                new Diagnostic(positionOf(ClusterFields.TOLERANCE), true, Phrases.toText(reason.of())))
         .ifPresent(diagnostics::add);
   }
 
   void warnOfIgnoredPolicy(ToleranceLevel level, Diagnostics diagnostics) {
-    Text words = Text.of(CheckMsg.POLICY_IGNORED, EnumNames.kebabCase(level));
-    diagnostics.add(new Diagnostic(positionOf(ClusterFields.POLICY), false, words));
+    Text text = Text.of(CheckMsg.POLICY_IGNORED, EnumNames.kebabCase(level));
+    diagnostics.add(new Diagnostic(positionOf(ClusterFields.POLICY), false, text));
   }
 }

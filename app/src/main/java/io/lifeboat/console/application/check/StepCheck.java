@@ -46,7 +46,7 @@ final class StepCheck {
               () ->
                   Optional.ofNullable(
                       lacksSecurity(step, command) ? Explanation.NEEDS_SECURITY : null))
-          .ifPresent(why -> diagnostics.error(step, explain(sentence, step, why)));
+          .ifPresent(reason -> diagnostics.error(step, explain(sentence, step, reason)));
       if (areFaultsLocked && isExpectedToWork(step) && command instanceof NemesisCommand.Inject) {
         diagnostics.error(step, Text.of(CheckMsg.FAULTS_LOCKED, step.word()));
       }
@@ -54,10 +54,10 @@ final class StepCheck {
     }
   }
 
-  private static Text explain(CheckMsg sentence, Step step, Explanation why) {
-    return why == Explanation.NEEDS_PROCESSES && sentence == CheckMsg.STEP_CANNOT_RUN
+  private static Text explain(CheckMsg sentence, Step step, Explanation reason) {
+    return reason == Explanation.NEEDS_PROCESSES && sentence == CheckMsg.STEP_CANNOT_RUN
         ? Text.of(CheckMsg.NEEDS_PROCESSES, step.word())
-        : Text.of(sentence, step.word(), new Phrases.Key(why));
+        : Text.of(sentence, step.word(), new Phrases.Key(reason));
   }
 
   private boolean lacksSecurity(Step step, @Nullable Command command) {

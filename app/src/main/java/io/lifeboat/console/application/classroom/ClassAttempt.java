@@ -25,12 +25,12 @@ final class ClassAttempt {
   }
 
   synchronized TraineeProgress progress() {
-    DrillStatus.Phase phase = session.view().phase();
+    DrillStatus.Phase phase = session.status().phase();
     if (phase == DrillStatus.Phase.FAILED) {
       return TraineeProgress.at(round, TraineeProgress.Stage.FAILED);
     }
-    DrillReducer.DrillProgress course = session.reducer().course();
-    if (course == null) {
+    DrillReducer.DrillProgress progress = session.reducer().progress();
+    if (progress == null) {
       return TraineeProgress.at(
           round,
           phase == DrillStatus.Phase.BRIEFING
@@ -38,16 +38,16 @@ final class ClassAttempt {
               : TraineeProgress.Stage.PREPARING);
     }
     long done =
-        course.actions().size()
-            + course.diagnoses().size()
-            + course.acknowledged().size()
-            + course.tasks().stream().mapToLong(TaskState::hints).sum();
+        progress.actions().size()
+            + progress.diagnoses().size()
+            + progress.acknowledged().size()
+            + progress.tasks().stream().mapToLong(TaskState::hints).sum();
     if (done != activity) {
       activity = done;
-      activeMicros = course.nowMicros();
+      activeMicros = progress.nowMicros();
     }
     return TraineeProgress.of(
-        round, course, course.holds().elapsedMicros(activeMicros, course.nowMicros()));
+        round, progress, progress.holds().elapsedMicros(activeMicros, progress.nowMicros()));
   }
 
   /** Ends the drill with the points so far, unless it has ended. */

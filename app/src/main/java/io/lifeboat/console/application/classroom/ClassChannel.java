@@ -34,12 +34,12 @@ final class ClassChannel implements AutoCloseable {
   private final Socket plain;
   private final SSLSocket secure;
   private final LineChannel lines;
-  private final Duration patience;
+  private final Duration timeout;
 
-  ClassChannel(Socket plain, TlsEngines tls, boolean connects, Duration patience)
+  ClassChannel(Socket plain, TlsEngines tls, boolean connects, Duration timeout)
       throws IOException {
     this.plain = plain;
-    this.patience = patience;
+    this.timeout = timeout;
     plain.setTcpNoDelay(true);
     secure = tls.createSocket(plain, connects);
     lines = new LineChannel(secure.getInputStream(), secure.getOutputStream());
@@ -94,7 +94,7 @@ final class ClassChannel implements AutoCloseable {
     CompletableFuture<Boolean> inTime = new CompletableFuture<>();
     var _ =
         inTime
-            .completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
+            .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
             .thenAccept(
                 met -> {
                   if (!met) {

@@ -36,7 +36,7 @@ public final class ClassClient implements AutoCloseable {
   private static final Duration FAREWELL = Duration.ofSeconds(2);
 
   private final String askedName;
-  private final Path seats;
+  private final Path seatsFile;
   private final Listener listener;
   private final Thread thread;
   private final BlockingQueue<RecordingOutbox.Entry> newRecordings =
@@ -69,13 +69,13 @@ public final class ClassClient implements AutoCloseable {
   /**
    * Creates a client that has not connected yet.
    *
-   * @param seats the folder in which the trainee's seat is remembered
+   * @param seatsFile the folder in which the trainee's seat is remembered
    */
-  public ClassClient(JoinLine line, String name, Path seats, Listener listener) {
+  public ClassClient(JoinLine line, String name, Path seatsFile, Listener listener) {
     this.line = line;
     this.askedName = name;
     this.name = name;
-    this.seats = seats;
+    this.seatsFile = seatsFile;
     this.listener = listener;
     thread = Thread.ofPlatform().daemon().name("class-client").unstarted(this::run);
   }
@@ -152,7 +152,7 @@ public final class ClassClient implements AutoCloseable {
   }
 
   private void run() {
-    RecordingOutbox outbox = new RecordingOutbox(seats, line, askedName);
+    RecordingOutbox outbox = new RecordingOutbox(seatsFile, line, askedName);
     TlsEngines tls = new TlsEngines(ClassChannel.newIdentity());
     while (!leaving && !status.isFinal()) {
       try (Socket plain = new Socket()) {

@@ -30,8 +30,8 @@ public final class InstructorClassController implements AutoCloseable {
 
   private final Path parent;
   private final BiConsumer<Path, String> viewer;
-  private final Executor work;
-  private final Executor home;
+  private final Executor background;
+  private final Executor uiThread;
 
   private volatile @Nullable Shown shown;
   private List<InetAddress> addresses = List.of();
@@ -68,15 +68,15 @@ public final class InstructorClassController implements AutoCloseable {
   /**
    * @param parent gets a folder for each class
    * @param viewer shows a recording while it grows, under the trainee's name
-   * @param work runs tasks that take time
-   * @param home runs tasks on the window's thread
+   * @param background runs tasks that take time
+   * @param uiThread runs tasks on the window's thread
    */
   public InstructorClassController(
-      Path parent, BiConsumer<Path, String> viewer, Executor work, Executor home) {
+      Path parent, BiConsumer<Path, String> viewer, Executor background, Executor uiThread) {
     this.parent = parent;
     this.viewer = viewer;
-    this.work = work;
-    this.home = home;
+    this.background = background;
+    this.uiThread = uiThread;
   }
 
   /**
@@ -89,14 +89,14 @@ public final class InstructorClassController implements AutoCloseable {
     }
     refreshedNanos = System.nanoTime();
     boolean listed = shown == null;
-    work.execute(
+    background.execute(
         () -> {
           List<InetAddress> found = ClassServer.localAddresses();
-          home.execute(() -> addresses = found);
+          uiThread.execute(() -> addresses = found);
           if (listed) {
             List<ClassFolder.Summary> classes =
                 ClassFolder.listIn(parent).stream().map(ClassFolder::summary).toList();
-            home.execute(() -> past = classes);
+            uiThread.execute(() -> past = classes);
           }
         });
   }
@@ -234,7 +234,7 @@ public final class InstructorClassController implements AutoCloseable {
     runInBackground(
         reason -> Text.of(ClassMsg.NOT_SAVED, reason),
         () -> {
-          home.execute(() -> note = Text.of(ClassMsg.SAVING));
+          uiThread.execute(() -> note = Text.of(ClassMsg.SAVING));
           return Text.of(
               ClassMsg.SAVED,
               ClassResults.save(source, target, messages, CsvSeparator.ofRegion()).toString());
@@ -275,10 +275,10 @@ public final class InstructorClassController implements AutoCloseable {
     }
     busy = true;
     note = null;
-    work.execute(
+    background.execute(
         () -> {
           Text result = resultOf(task, failure);
-          home.execute(
+          uiThread.execute(
               () -> {
                 busy = false;
                 note = result;

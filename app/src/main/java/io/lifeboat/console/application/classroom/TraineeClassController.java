@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * for the window's thread, except {@link #close}.
  */
 public final class TraineeClassController implements AutoCloseable {
-  private final Path seats;
+  private final Path seatsFile;
   private final WindowControl window;
-  private final Executor work;
-  private final Executor home;
+  private final Executor background;
+  private final Executor uiThread;
 
   private volatile @Nullable ClassClient client;
   private @Nullable Text mistake;
@@ -49,15 +49,15 @@ public final class TraineeClassController implements AutoCloseable {
   }
 
   /**
-   * @param seats the folder in which the trainee's seat is remembered
-   * @param work runs tasks that take time
-   * @param home runs tasks on the window's thread
+   * @param seatsFile the folder in which the trainee's seat is remembered
+   * @param background runs tasks that take time
+   * @param uiThread runs tasks on the window's thread
    */
-  public TraineeClassController(Path seats, WindowControl window, Executor work, Executor home) {
-    this.seats = seats;
+  public TraineeClassController(Path seatsFile, WindowControl window, Executor background, Executor uiThread) {
+    this.seatsFile = seatsFile;
     this.window = window;
-    this.work = work;
-    this.home = home;
+    this.background = background;
+    this.uiThread = uiThread;
   }
 
   /**
@@ -83,7 +83,7 @@ public final class TraineeClassController implements AutoCloseable {
     }
     leave();
     Orders orders = new Orders();
-    ClassClient joined = new ClassClient(line, cleaned, seats, orders);
+    ClassClient joined = new ClassClient(line, cleaned, seatsFile, orders);
     orders.from = joined;
     client = joined;
     joined.start();
@@ -108,7 +108,7 @@ public final class TraineeClassController implements AutoCloseable {
     }
 
     private void ifCurrent(Runnable order) {
-      home.execute(
+      uiThread.execute(
           () -> {
             if (Objects.equals(from, client)) {
               order.run();
@@ -168,13 +168,13 @@ public final class TraineeClassController implements AutoCloseable {
       held = false;
       setHeld(true);
     }
-    home.execute(this::openPending);
+    uiThread.execute(this::openPending);
   }
 
   /** Whether the trainee starts a class's drill again after it could not start. */
   private boolean isRetry(@Nullable DrillSession next) {
     return session != null
-        && session.view().phase() == DrillStatus.Phase.FAILED
+        && session.status().phase() == DrillStatus.Phase.FAILED
         && next != null
         && next.drill().text().equals(session.drill().text())
         && next.seed() == session.seed();
@@ -190,7 +190,7 @@ public final class TraineeClassController implements AutoCloseable {
     dismissedStatus = null;
     setHeld(false);
     if (left != null) {
-      work.execute(left::close);
+      background.execute(left::close);
     }
   }
 

@@ -82,16 +82,16 @@ public record TraineeProgress(
   /**
    * @param idleMicros how long the trainee has done nothing, on the drill's clock
    */
-  static TraineeProgress of(int round, DrillReducer.DrillProgress course, long idleMicros) {
+  static TraineeProgress of(int round, DrillReducer.DrillProgress progress, long idleMicros) {
     List<TaskState> open =
-        course.tasks().stream()
+        progress.tasks().stream()
             .filter(task -> task.stage() == TaskState.Stage.OPEN && task.dueMicros() != null)
             .sorted(Comparator.comparingLong(task -> Objects.requireNonNull(task.givenMicros())))
             .toList();
-    DrillScore score = ScoreCalculator.of(course);
+    DrillScore score = ScoreCalculator.of(progress);
     return new TraineeProgress(
         round,
-        switch (course.end()) {
+        switch (progress.end()) {
           case null -> Stage.RUNNING;
           case GIVEN_UP -> Stage.ENDED_EARLY;
           case NO_FAULT -> Stage.FAILED;
@@ -100,28 +100,28 @@ public record TraineeProgress(
         },
         open.isEmpty() ? null : open.getLast().task().id(),
         (int)
-            (course.holds().elapsedMicros(course.begunMicros(), course.nowMicros())
+            (progress.holds().elapsedMicros(progress.begunMicros(), progress.nowMicros())
                 / MICROS_PER_SECOND),
         score.points(),
         score.of(),
-        course.tasks().stream().mapToInt(TaskState::hints).sum(),
-        stuck(open, course, idleMicros),
-        course.diagnoses().stream()
+        progress.tasks().stream().mapToInt(TaskState::hints).sum(),
+        stuck(open, progress, idleMicros),
+        progress.diagnoses().stream()
             .filter(diagnosis -> !diagnosis.right())
             .flatMap(diagnosis -> MalfunctionKind.ofWord(diagnosis.malfunction()).stream())
             .collect(Collectors.toSet()));
   }
 
   private static Stuck stuck(
-      List<TaskState> open, DrillReducer.DrillProgress course, long idleMicros) {
-    long now = course.nowMicros();
+      List<TaskState> open, DrillReducer.DrillProgress progress, long idleMicros) {
+    long now = progress.nowMicros();
     if (open.stream().anyMatch(task -> now > Objects.requireNonNull(task.dueMicros()))) {
       return Stuck.OVERDUE;
     }
     boolean idle =
         !open.isEmpty()
             && idleMicros >= IDLE_MICROS
-            && course
+            && progress
                     .holds()
                     .elapsedMicros(Objects.requireNonNull(open.getFirst().givenMicros()), now)
                 >= IDLE_MICROS;

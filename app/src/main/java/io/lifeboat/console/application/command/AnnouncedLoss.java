@@ -14,12 +14,12 @@ public final class AnnouncedLoss {
 
   /** How many committed entries the console announces as lost after these facts. */
   public static long entries(List<FactRecord> facts, NodeId survivor) {
-    ConsoleReducer fold = ConsoleReducer.initial();
+    ConsoleReducer reducer = ConsoleReducer.initial();
     for (FactRecord record : facts) {
-      fold = fold.next(record);
+      reducer = reducer.next(record);
     }
     return entriesIn(
-        CommandPreview.preview(new OperatorCommand.RecoverQuorum(survivor), fold.state()));
+        CommandPreview.preview(new OperatorCommand.RecoverQuorum(survivor), reducer.state()));
   }
 
   private static long entriesIn(Text text) {

@@ -55,11 +55,11 @@ public final class CommandService {
                 .role()
                 .refusal(command)
                 .map(
-                    why ->
+                    reason ->
                         Availability.refused(
                             FailReason.NOT_ALLOWED,
                             FactsMsg.CANNOT_NOT_OFFERED,
-                            new Phrases.Key(why)))
+                            new Phrases.Key(reason)))
                 .orElse(Availability.ALLOWED));
   }
 
@@ -131,18 +131,18 @@ public final class CommandService {
   }
 
   /** Submits the command on behalf of another actor: an instructor or a script. */
-  public Submission submit(Command command, Actor by) {
+  public Submission submit(Command command, Actor actor) {
     Availability.Refusal refusal = check(command, latest.get()).refusal();
     // The cluster refuses what the role forbids, so that the attempt is audited.
-    if (refusal == null || cluster.config().access().roleOf(by).refusal(command).isPresent()) {
-      return cluster.submit(command, by);
+    if (refusal == null || cluster.config().access().roleOf(actor).refusal(command).isPresent()) {
+      return cluster.submit(command, actor);
     }
     CommandId id = new CommandId("r" + refusals.incrementAndGet());
-    String why = english.format(refusal.text());
-    log.info("{} is turned away: {} ({}: {})", id, command, refusal.reason(), why);
+    String reason = english.format(refusal.text());
+    log.info("{} is turned away: {} ({}: {})", id, command, refusal.reason(), reason);
     return new Submission(
         id,
-        CompletableFuture.completedStage(new Outcome.Fail(refusal.reason(), Phrase.verbatim(why))));
+        CompletableFuture.completedStage(new Outcome.Fail(refusal.reason(), Phrase.verbatim(reason))));
   }
 
   public AccessRole role() {

@@ -37,8 +37,8 @@ public final class OperatorName {
     };
   }
 
-  static String sanitize(String asked) {
-    String name = asked.replaceAll("\\p{Cntrl}+", " ").strip();
+  static String sanitize(String requested) {
+    String name = requested.replaceAll("\\p{Cntrl}+", " ").strip();
     if (name.isEmpty()) {
       return UNNAMED;
     }

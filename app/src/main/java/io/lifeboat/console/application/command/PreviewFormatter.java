@@ -131,7 +131,7 @@ final class PreviewFormatter {
 
   private static Text describeNemesisCommand(
       NemesisCommand command, List<NodeId> nodes, ConsoleState state) {
-    Topology now = state.topology();
+    Topology topology = state.topology();
     return switch (command) {
       case NemesisCommand.UnfreezeNode _ when state.ledger().hidden() ->
           Text.of(CommandMsg.PREVIEW_UNFREEZE_UNSEEN, Wording.of(nodes));
@@ -177,7 +177,7 @@ final class PreviewFormatter {
               Wording.of(c.to()));
       case NemesisCommand.ActOnMessage c -> describeMessageAction(c, state);
       case NemesisCommand.ForceElection c -> describeForcedElection(c.node(), state);
-      case NemesisCommand.SplitVote _ -> describeSplitVote(now, state.service().leader());
+      case NemesisCommand.SplitVote _ -> describeSplitVote(topology, state.service().leader());
       case NemesisCommand.FlapLeader c ->
           Text.of(
               CommandMsg.PREVIEW_FLAP_LEADER,
@@ -226,17 +226,17 @@ final class PreviewFormatter {
 
   /** Warns that a new voter may raise the quorum while a dead one still counts. */
   private static Text withDeadMembers(Text what, ConsoleState state) {
-    Topology now = state.topology();
+    Topology topology = state.topology();
     NodeId leader = state.service().leader();
-    Set<NodeId> available = leader == null ? now.running() : now.reachableFrom(leader);
-    List<NodeId> dead = now.voters().stream().filter(node -> !available.contains(node)).toList();
+    Set<NodeId> available = leader == null ? topology.running() : topology.reachableFrom(leader);
+    List<NodeId> dead = topology.voters().stream().filter(node -> !available.contains(node)).toList();
     if (dead.isEmpty()) {
       return what;
     }
-    int raised = Quorum.of(now.voters().size() + 1);
+    int raised = Quorum.of(topology.voters().size() + 1);
     Text warning =
-        raised > now.quorum()
-            ? Text.of(CommandMsg.PREVIEW_ADD_RAISES_QUORUM, Wording.of(dead), now.quorum(), raised)
+        raised > topology.quorum()
+            ? Text.of(CommandMsg.PREVIEW_ADD_RAISES_QUORUM, Wording.of(dead), topology.quorum(), raised)
             : Text.of(CommandMsg.PREVIEW_ADD_WITH_ABSENT, Wording.of(dead));
     return withConsequence(joinSentences(what, warning), EngineAdapter.of(state).refusalToAdd());
   }
@@ -266,13 +266,13 @@ final class PreviewFormatter {
     return MESSAGE_ACTIONS.text(command.action(), named);
   }
 
-  private static Text describeSplitVote(Topology now, @Nullable NodeId leader) {
+  private static Text describeSplitVote(Topology topology, @Nullable NodeId leader) {
     return leader == null
-        ? Text.of(CommandMsg.PREVIEW_SPLIT_VOTE_LEADERLESS, now.quorum())
-        : LinkShapes.splitVoteGroups(now.voters(), leader).stream()
+        ? Text.of(CommandMsg.PREVIEW_SPLIT_VOTE_LEADERLESS, topology.quorum())
+        : LinkShapes.splitVoteGroups(topology.voters(), leader).stream()
             .<Object>map(Wording::of)
             .reduce((said, next) -> Text.of(CommandMsg.PREVIEW_VOTE_GROUPS, said, next))
-            .map(groups -> Text.of(CommandMsg.PREVIEW_SPLIT_VOTE, groups, now.quorum()))
+            .map(groups -> Text.of(CommandMsg.PREVIEW_SPLIT_VOTE, groups, topology.quorum()))
             .orElseThrow();
   }
 
@@ -283,7 +283,7 @@ final class PreviewFormatter {
   private static Text describeForcedElection(NodeId node, ConsoleState state) {
     Text what = Text.of(CommandMsg.PREVIEW_FORCE_ELECTION, node);
     Set<NodeId> voters = state.topology().voters();
-    long last = state.node(node).map(view -> view.lastLogIndex()).orElse(0L);
+    long last = state.node(node).map(observed -> observed.lastLogIndex()).orElse(0L);
     long ahead =
         state.nodes().stream()
             .filter(other -> voters.contains(other.node()) && other.lastLogIndex() > last)

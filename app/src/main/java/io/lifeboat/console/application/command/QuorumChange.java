@@ -40,68 +40,68 @@ record QuorumChange(Effect effect, Topology after) {
   /**
    * The change that a command makes.
    *
-   * @param now the running and connected nodes before it
+   * @param topology the running and connected nodes before it
    */
-  static QuorumChange of(Command command, Topology now, ConsoleState state) {
+  static QuorumChange of(Command command, Topology topology, ConsoleState state) {
     return switch (command) {
-      case OperatorCommand.RenewCertificates _ -> afterRenewal(now, state);
+      case OperatorCommand.RenewCertificates _ -> afterRenewal(topology, state);
       case OperatorCommand.RollingRestart _ ->
-          new QuorumChange(Effect.PAUSE, worstCaseTopology(now, state.service().leader()));
-      case OperatorCommand.AddNode c -> new QuorumChange(Effect.MEMBERS, now.withMember(c.node()));
+          new QuorumChange(Effect.PAUSE, worstCaseTopology(topology, state.service().leader()));
+      case OperatorCommand.AddNode c -> new QuorumChange(Effect.MEMBERS, topology.withMember(c.node()));
       case OperatorCommand.RemoveNode c ->
-          new QuorumChange(Effect.MEMBERS, now.withoutMember(c.node()));
+          new QuorumChange(Effect.MEMBERS, topology.withoutMember(c.node()));
       case OperatorCommand.ReplaceNode c ->
-          new QuorumChange(Effect.MEMBERS, now.withMember(c.with()).withoutMember(c.node()));
+          new QuorumChange(Effect.MEMBERS, topology.withMember(c.with()).withoutMember(c.node()));
       case OperatorCommand.RecoverQuorum c ->
           new QuorumChange(
-              Effect.MEMBERS, new Topology(Set.of(c.node()), Set.of(c.node()), now.cut()));
+              Effect.MEMBERS, new Topology(Set.of(c.node()), Set.of(c.node()), topology.cut()));
       case NemesisCommand.CauseHazard c when c.hazard() == Hazard.LOSE_HOST ->
-          new QuorumChange(Effect.LOSS, state.run().surroundings().withoutHostOf(c.node(), now));
+          new QuorumChange(Effect.LOSS, state.run().deployment().withoutHostOf(c.node(), topology));
       case NemesisCommand.RejoinNode c ->
-          new QuorumChange(Effect.BACK, afterRejoin(c.node(), now, state));
+          new QuorumChange(Effect.BACK, afterRejoin(c.node(), topology, state));
       case NemesisCommand.RevertFault c ->
-          new QuorumChange(Effect.BACK, afterRevert(c.fault(), now, state));
-      case NemesisCommand.HealAll _ -> new QuorumChange(Effect.BACK, afterHealing(now, state));
-      default -> asDescribed(command, now, state);
+          new QuorumChange(Effect.BACK, afterRevert(c.fault(), topology, state));
+      case NemesisCommand.HealAll _ -> new QuorumChange(Effect.BACK, afterHealing(topology, state));
+      default -> asDescribed(command, topology, state);
     };
   }
 
-  private static QuorumChange asDescribed(Command command, Topology now, ConsoleState state) {
+  private static QuorumChange asDescribed(Command command, Topology topology, ConsoleState state) {
     Arguments arguments = Arguments.of(command);
     return switch (CommandKind.of(command).description().effect()) {
-      case NONE -> new QuorumChange(Effect.NONE, now);
-      case STARTS_NODE -> new QuorumChange(Effect.BACK, now.withRunning(arguments.node()));
-      case STOPS_NODE -> new QuorumChange(Effect.LOSS, now.withoutRunning(arguments.node()));
-      case PAUSES_NODE -> new QuorumChange(Effect.PAUSE, now.withoutRunning(arguments.node()));
-      case ISOLATES_NODE -> new QuorumChange(Effect.LOSS, now.withIsolated(arguments.node()));
+      case NONE -> new QuorumChange(Effect.NONE, topology);
+      case STARTS_NODE -> new QuorumChange(Effect.BACK, topology.withRunning(arguments.node()));
+      case STOPS_NODE -> new QuorumChange(Effect.LOSS, topology.withoutRunning(arguments.node()));
+      case PAUSES_NODE -> new QuorumChange(Effect.PAUSE, topology.withoutRunning(arguments.node()));
+      case ISOLATES_NODE -> new QuorumChange(Effect.LOSS, topology.withIsolated(arguments.node()));
       case CUTS_LINKS -> {
         Set<Link> cut = AffectedLinks.cutBy(command, state.members().all());
-        yield new QuorumChange(cut.isEmpty() ? Effect.NONE : Effect.SIDES, now.withCutLinks(cut));
+        yield new QuorumChange(cut.isEmpty() ? Effect.NONE : Effect.SIDES, topology.withCutLinks(cut));
       }
     };
   }
 
   /** The point in a rolling restart at which the fewest nodes can work together. */
-  private static Topology worstCaseTopology(Topology now, @Nullable NodeId leader) {
-    return now.running().stream()
+  private static Topology worstCaseTopology(Topology topology, @Nullable NodeId leader) {
+    return topology.running().stream()
         .sorted()
-        .map(now::withoutRunning)
+        .map(topology::withoutRunning)
         .min(Comparator.comparingInt(left -> left.availableCount(leader)))
-        .orElse(now);
+        .orElse(topology);
   }
 
   /** Rejoining reverts only the isolation, if that fault is known. */
-  private static Topology afterRejoin(NodeId node, Topology now, ConsoleState state) {
+  private static Topology afterRejoin(NodeId node, Topology topology, ConsoleState state) {
     return state
         .isolationOf(node)
-        .map(fault -> afterRevert(fault.id(), now, state))
-        .orElseGet(() -> state.ledger().hidden() ? now.withRejoined(node) : now);
+        .map(fault -> afterRevert(fault.id(), topology, state))
+        .orElseGet(() -> state.ledger().hidden() ? topology.withRejoined(node) : topology);
   }
 
   /** The state without the effects of one fault. Links that other active faults cut stay cut. */
-  private static Topology afterRevert(String id, Topology now, ConsoleState state) {
+  private static Topology afterRevert(String id, Topology topology, ConsoleState state) {
     Set<Link> staysCut = new HashSet<>();
-    Topology next = now;
+    Topology next = topology;
     for (InjectedFault fault : state.faults()) {
       if (fault.id().equals(id)) {
         next = withProcessesRestored(next, fault);
@@ -113,13 +113,13 @@ record QuorumChange(Effect effect, Topology after) {
         staysCut.addAll(AffectedLinks.cutBy(command, state.members().all()));
       }
     }
-    staysCut.retainAll(now.cut());
+    staysCut.retainAll(topology.cut());
     return next.withOnlyCut(staysCut);
   }
 
   /** The state without any fault: all links work, and killed and frozen nodes run again. */
-  private static Topology afterHealing(Topology now, ConsoleState state) {
-    Topology next = now.withOnlyCut(Set.of());
+  private static Topology afterHealing(Topology topology, ConsoleState state) {
+    Topology next = topology.withOnlyCut(Set.of());
     for (InjectedFault fault : state.faults()) {
       next = withProcessesRestored(next, fault);
     }
@@ -141,17 +141,17 @@ record QuorumChange(Effect effect, Topology after) {
    * New certificates are backdated by an hour, so a node whose clock is further off sees them as
    * not yet valid.
    */
-  private static QuorumChange afterRenewal(Topology now, ConsoleState state) {
-    Topology next = now.withOnlyCut(state.cutLinks());
+  private static QuorumChange afterRenewal(Topology topology, ConsoleState state) {
+    Topology next = topology.withOnlyCut(state.cutLinks());
     for (Map.Entry<NodeId, Long> clock :
-        state.run().surroundings().certificates().clocksAhead().entrySet()) {
+        state.run().deployment().certificates().clocksAhead().entrySet()) {
       if (Math.abs(clock.getValue()) > Duration.ofHours(1).toSeconds()) {
         next = next.withIsolated(clock.getKey());
       }
     }
-    if (next.equals(now)) {
-      return new QuorumChange(Effect.NONE, now);
+    if (next.equals(topology)) {
+      return new QuorumChange(Effect.NONE, topology);
     }
-    return new QuorumChange(now.cut().containsAll(next.cut()) ? Effect.BACK : Effect.LOSS, next);
+    return new QuorumChange(topology.cut().containsAll(next.cut()) ? Effect.BACK : Effect.LOSS, next);
   }
 }

@@ -15,78 +15,78 @@ final class QuorumFormatter {
   private QuorumFormatter() {}
 
   /** "4 of 5 left (5 before), 3 needed: quorum holds, may lose 1 more." */
-  static Text describeLoss(QuorumForecast f) {
-    return verdict(f, describeCount(f, FactsMsg.COUNT_LEFT, FactsMsg.COUNT_LEFT_FROM), false);
+  static Text describeLoss(QuorumForecast forecast) {
+    return verdict(forecast, describeCount(forecast, FactsMsg.COUNT_LEFT, FactsMsg.COUNT_LEFT_FROM), false);
   }
 
   /** "5 of 5 then (4 before), 3 needed: quorum holds, may lose 2 more." */
-  static Text describeRecovery(QuorumForecast f) {
-    boolean lost = f.before().margin(f.leader()) < 0;
-    return verdict(f, describeCount(f, FactsMsg.COUNT_AGAIN, FactsMsg.COUNT_AGAIN_FROM), lost);
+  static Text describeRecovery(QuorumForecast forecast) {
+    boolean lost = forecast.before().margin(forecast.leader()) < 0;
+    return verdict(forecast, describeCount(forecast, FactsMsg.COUNT_AGAIN, FactsMsg.COUNT_AGAIN_FROM), lost);
   }
 
-  private static Text describeCount(QuorumForecast f, FactsMsg alone, FactsMsg withBefore) {
-    int before = f.before().availableCount(f.leader());
-    return before == f.available()
-        ? Text.of(alone, f.available(), f.voters())
-        : Text.of(withBefore, f.available(), f.voters(), before);
+  private static Text describeCount(QuorumForecast forecast, FactsMsg alone, FactsMsg withBefore) {
+    int before = forecast.before().availableCount(forecast.leader());
+    return before == forecast.available()
+        ? Text.of(alone, forecast.available(), forecast.voters())
+        : Text.of(withBefore, forecast.available(), forecast.voters(), before);
   }
 
-  private static Text verdict(QuorumForecast f, Text count, boolean lostBefore) {
-    if (!f.hasQuorum()) {
+  private static Text verdict(QuorumForecast forecast, Text count, boolean lostBefore) {
+    if (!forecast.hasQuorum()) {
       return Text.of(
-          lostBefore ? FactsMsg.QUORUM_STILL_LOST : FactsMsg.QUORUM_LOST, count, f.quorum());
+          lostBefore ? FactsMsg.QUORUM_STILL_LOST : FactsMsg.QUORUM_LOST, count, forecast.quorum());
     }
-    return f.margin() == 0
-        ? Text.of(FactsMsg.QUORUM_HOLDS_BARELY, count, f.quorum())
-        : Text.of(FactsMsg.QUORUM_HOLDS, count, f.quorum(), f.margin());
+    return forecast.margin() == 0
+        ? Text.of(FactsMsg.QUORUM_HOLDS_BARELY, count, forecast.quorum())
+        : Text.of(FactsMsg.QUORUM_HOLDS, count, forecast.quorum(), forecast.margin());
   }
 
   /** "The quorum is not touched: 5 of 5, 3 needed, may lose 2." */
-  static Text describeUnchanged(QuorumForecast f) {
-    Text count = Text.of(FactsMsg.COUNT_NOW, f.available(), f.voters());
-    return Text.of(FactsMsg.QUORUM_SAME, count, f.quorum(), describeMargin(f.margin()));
+  static Text describeUnchanged(QuorumForecast forecast) {
+    Text count = Text.of(FactsMsg.COUNT_NOW, forecast.available(), forecast.voters());
+    return Text.of(FactsMsg.QUORUM_SAME, count, forecast.quorum(), describeMargin(forecast.margin()));
   }
 
   /** Which side has the quorum, and on which side the leader and the client are. */
-  static Text describePartition(QuorumForecast f) {
-    if (f.majority().isEmpty()) {
+  static Text describePartition(QuorumForecast forecast) {
+    if (forecast.majority().isEmpty()) {
       return joinSentences(
-          Text.of(FactsMsg.SIDES_NONE, f.available(), f.voters(), f.quorum()),
-          describeLeaderSide(f));
+          Text.of(FactsMsg.SIDES_NONE, forecast.available(), forecast.voters(), forecast.quorum()),
+          describeLeaderSide(forecast));
     }
     Text keep =
         Text.of(
             FactsMsg.SIDES_KEEP,
-            Wording.of(f.majority()),
-            f.majority().size(),
-            f.voters(),
-            f.quorum(),
-            describeMargin(Quorum.margin(f.voters(), f.majority().size())));
+            Wording.of(forecast.majority()),
+            forecast.majority().size(),
+            forecast.voters(),
+            forecast.quorum(),
+            describeMargin(Quorum.margin(forecast.voters(), forecast.majority().size())));
     Text client =
-        Text.of(f.canClientReachMajority() ? FactsMsg.SIDE_CLIENT_IN : FactsMsg.SIDE_CLIENT_OUT);
-    return joinSentences(keep, describeLeaderSide(f), client);
+        Text.of(forecast.canClientReachMajority() ? FactsMsg.SIDE_CLIENT_IN : FactsMsg.SIDE_CLIENT_OUT);
+    return joinSentences(keep, describeLeaderSide(forecast), client);
   }
 
-  private static Text describeLeaderSide(QuorumForecast f) {
-    if (f.leader() == null) {
+  private static Text describeLeaderSide(QuorumForecast forecast) {
+    if (forecast.leader() == null) {
       return Text.of(FactsMsg.SIDE_NO_LEADER);
     }
-    if (f.majority().isEmpty()) {
-      return Text.of(FactsMsg.SIDE_LEADER_STRANDED, f.leader());
+    if (forecast.majority().isEmpty()) {
+      return Text.of(FactsMsg.SIDE_LEADER_STRANDED, forecast.leader());
     }
     return Text.of(
-        f.isLeaderInMajority() ? FactsMsg.SIDE_LEADER_IN : FactsMsg.SIDE_LEADER_OUT, f.leader());
+        forecast.isLeaderInMajority() ? FactsMsg.SIDE_LEADER_IN : FactsMsg.SIDE_LEADER_OUT, forecast.leader());
   }
 
   /** "4 voters, quorum 3: may lose 1. After: 5 voters, quorum 3: may lose 2." */
-  static Text describeVoters(QuorumForecast f) {
-    Text before = describeVoters(f.before(), f.leader());
-    Text after = describeVoters(f.after(), f.leader());
-    Topology between = f.between();
+  static Text describeVoters(QuorumForecast forecast) {
+    Text before = describeVoters(forecast.before(), forecast.leader());
+    Text after = describeVoters(forecast.after(), forecast.leader());
+    Topology between = forecast.between();
     return between == null
         ? Text.of(FactsMsg.VOTERS_CHANGE, before, after)
-        : Text.of(FactsMsg.VOTERS_BETWEEN, before, describeVoters(between, f.leader()), after);
+        : Text.of(FactsMsg.VOTERS_BETWEEN, before, describeVoters(between, forecast.leader()), after);
   }
 
   private static Text describeVoters(Topology topology, @Nullable NodeId leader) {

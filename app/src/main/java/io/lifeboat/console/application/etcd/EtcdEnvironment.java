@@ -49,7 +49,7 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
 
   /** Empty unless the engine is etcd. */
   public static Optional<EtcdEnvironment> of(ConsoleState state) {
-    return Optional.ofNullable(state.run().surroundings().external().setUp())
+    return Optional.ofNullable(state.run().deployment().external().setUp())
         .map(setUp -> new EtcdEnvironment(setUp, state.members().all().stream().sorted().toList()));
   }
 

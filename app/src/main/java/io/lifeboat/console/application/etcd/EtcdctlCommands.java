@@ -24,7 +24,7 @@ public final class EtcdctlCommands {
 
   /** The lines for a POSIX shell; none if there are none, or the engine is not etcd. */
   public static List<String> of(Command command, ConsoleState state) {
-    ExternalState etcd = state.run().surroundings().external();
+    ExternalState etcd = state.run().deployment().external();
     if (etcd.setUp() == null) {
       return List.of();
     }

@@ -39,12 +39,12 @@ public final class FileErrorText {
   }
 
   /** Translates the operating system's messages for common errors. */
-  private static Text translateSystemMessage(String words) {
-    if (words.contains("No space left")) {
+  private static Text translateSystemMessage(String text) {
+    if (text.contains("No space left")) {
       return Text.of(RecordingMsg.REASON_FULL);
     }
-    return words.equals("Is a directory")
+    return text.equals("Is a directory")
         ? Text.of(RecordingMsg.REASON_DIRECTORY)
-        : Text.of(RecordingMsg.REASON_OTHER, words);
+        : Text.of(RecordingMsg.REASON_OTHER, text);
   }
 }

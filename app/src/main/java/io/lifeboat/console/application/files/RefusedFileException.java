@@ -6,18 +6,18 @@ import org.jspecify.annotations.Nullable;
 /** A file that the user chose cannot be opened or saved. */
 public final class RefusedFileException extends Exception {
   private static final long serialVersionUID = 1L;
-  private final transient Text why;
+  private final transient Text reason;
 
-  public RefusedFileException(Text why) {
-    this(why, null);
+  public RefusedFileException(Text reason) {
+    this(reason, null);
   }
 
-  public RefusedFileException(Text why, @Nullable Throwable cause) {
-    super(why.toString(), cause);
-    this.why = why;
+  public RefusedFileException(Text reason, @Nullable Throwable cause) {
+    super(reason.toString(), cause);
+    this.reason = reason;
   }
 
   public Text refusalReason() {
-    return why;
+    return reason;
   }
 }

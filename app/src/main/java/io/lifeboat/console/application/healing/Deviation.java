@@ -51,7 +51,7 @@ record Deviation(Kind kind, String what, Command command) {
   /** All differences, in the order in which they are corrected. */
   static List<Deviation> of(ConsoleState state, String reason) {
     List<Deviation> all = new ArrayList<>();
-    if (!state.run().surroundings().certificates().refused().isEmpty()) {
+    if (!state.run().deployment().certificates().refused().isEmpty()) {
       all.add(new Deviation(Kind.CERTIFICATES, "", new OperatorCommand.RenewCertificates()));
     }
     for (NodeId node : state.cluster().links().silent()) {
@@ -70,10 +70,10 @@ record Deviation(Kind kind, String what, Command command) {
       }
     }
     String by = OperatorName.current();
-    for (DegradeSwitch name : DegradeSwitch.values()) {
-      if (state.degradation().switchOf(name).filter(each -> each.isForced()).isPresent()) {
-        Command release = new ForceSwitch(name, SwitchPosition.AUTO, by, reason, null, false);
-        all.add(new Deviation(Kind.SWITCH, name.name(), release));
+    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
+      if (state.degradation().switchOf(degradeSwitch).filter(each -> each.isForced()).isPresent()) {
+        Command release = new ForceSwitch(degradeSwitch, SwitchPosition.AUTO, by, reason, null, false);
+        all.add(new Deviation(Kind.SWITCH, degradeSwitch.name(), release));
       }
     }
     LevelState level = state.degradation().level();

@@ -25,7 +25,7 @@ public final class NodeRepair {
     if (node.status() == NodeStatus.FROZEN) {
       return new UnfreezeNode(id);
     }
-    if (state.run().surroundings().certificates().refused().stream()
+    if (state.run().deployment().certificates().refused().stream()
         .anyMatch(link -> link.from().equals(id))) {
       return new OperatorCommand.RenewCertificates();
     }

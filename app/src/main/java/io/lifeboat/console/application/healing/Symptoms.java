@@ -96,12 +96,12 @@ final class Symptoms {
 
   /** The way back, which replaces a choice of the user and so is only offered; null for none. */
   static @Nullable Command remedy(ConsoleState state) {
-    DegradationState view = state.degradation();
+    DegradationState degradation = state.degradation();
     if (!ofNodes(state).isEmpty() && WriteRefusal.of(state).isEmpty()) {
       return null;
     }
-    if (view.isDegraded() || view.policy().trouble() != null) {
-      if (view.policy().source() != null && !DEFAULT_POLICY.equals(view.policy().source())) {
+    if (degradation.isDegraded() || degradation.policy().trouble() != null) {
+      if (degradation.policy().source() != null && !DEFAULT_POLICY.equals(degradation.policy().source())) {
         return new SwitchCommand.ActivatePolicy(DEFAULT_POLICY, OperatorName.current());
       }
       WorkloadSettings load = state.workload();

@@ -82,16 +82,16 @@ record KeyRequests(ClientPort clients, Supplier<ConsoleState> state, Messages me
                 .with("Lifeboat-Index", String.valueOf(served.index()));
         yield served.isStale() ? response.with("Lifeboat-Stale", "true") : response;
       }
-      case ClientAnswer.Refused(var cause, var why) ->
-          Response.line(statusOf(cause), messages.get(HttpMsg.REFUSED, explain(why)));
-      case ClientAnswer.NotKnown(var why) ->
-          Response.line(504, messages.get(HttpMsg.NOT_KNOWN, explain(why)));
+      case ClientAnswer.Refused(var cause, var reason) ->
+          Response.line(statusOf(cause), messages.get(HttpMsg.REFUSED, explain(reason)));
+      case ClientAnswer.NotKnown(var reason) ->
+          Response.line(504, messages.get(HttpMsg.NOT_KNOWN, explain(reason)));
     };
   }
 
-  private Object explain(Phrase why) {
+  private Object explain(Phrase reason) {
     ConsoleState now = state.get();
-    return Phrases.toText(RequestOutcomes.explain(why, now.topology(), now.ledger()));
+    return Phrases.toText(RequestOutcomes.explain(reason, now.topology(), now.ledger()));
   }
 
   private Response contentOf(ClientRequest request, @Nullable String value) {

@@ -48,7 +48,7 @@ public final class ActivationController {
   }
 
   ActivationController(
-      PolicyEvaluator bench,
+      PolicyEvaluator evaluator,
       PolicyThreads threads,
       Measurements measurements,
       Supplier<Optional<Draft>> active,
@@ -58,9 +58,9 @@ public final class ActivationController {
     this.active = active;
     this.previews =
         new LatestOnlyExecutor<>(
-            question -> preview(bench, question),
-            threads.away(),
-            threads.home(),
+            question -> preview(evaluator, question),
+            threads.background(),
+            threads.uiThread(),
             this::onPreviewReady);
   }
 
@@ -73,23 +73,23 @@ public final class ActivationController {
     return target != null;
   }
 
-  private static Preview preview(PolicyEvaluator bench, PreviewRequest question) {
-    List<DraftFault> faults = bench.check(question.wanted());
+  private static Preview preview(PolicyEvaluator evaluator, PreviewRequest question) {
+    List<DraftFault> faults = evaluator.check(question.wanted());
     List<Row> rows = new ArrayList<>();
     if (faults.isEmpty()) {
       for (HealthSample sample : HealthSample.values()) {
-        rows.add(new Row(sample, compare(bench, question, sample.health())));
+        rows.add(new Row(sample, compare(evaluator, question, sample.health())));
       }
       if (question.now() != null) {
-        rows.add(new Row(null, compare(bench, question, question.now())));
+        rows.add(new Row(null, compare(evaluator, question, question.now())));
       }
     }
     return new Preview(question.active() == null, faults, rows);
   }
 
   private static PolicyComparison compare(
-      PolicyEvaluator bench, PreviewRequest question, Health health) {
-    return bench.compare(
+      PolicyEvaluator evaluator, PreviewRequest question, Health health) {
+    return evaluator.compare(
         new PolicyEvaluator.EvaluationRequest(question.wanted(), question.active(), health));
   }
 

@@ -26,8 +26,8 @@ public final class BuiltInPolicies {
   /**
    * The policy with this file name, such as {@code conservative.py}; without an extension, in Lua.
    */
-  public static Optional<PolicySource> find(String asked) {
-    String typed = asked.strip();
+  public static Optional<PolicySource> find(String requested) {
+    String typed = requested.strip();
     Optional<PolicyLanguage> language = PolicyLanguage.ofFile(typed);
     String name =
         typed.substring(0, typed.length() - language.map(each -> each.suffix().length()).orElse(0));

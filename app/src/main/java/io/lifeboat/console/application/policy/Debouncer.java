@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 /** Runs an action once a series of events has paused. Only one timer runs at a time. */
 final class Debouncer {
   private final long quietMs;
-  private final LongSupplier nanos;
+  private final LongSupplier nanoTime;
   private final BiConsumer<Long, Runnable> timer;
   private final Runnable then;
   private boolean armed;
@@ -16,19 +16,19 @@ final class Debouncer {
   /**
    * Creates an idle debouncer.
    *
-   * @param nanos the clock
+   * @param nanoTime the clock
    * @param timer runs a task on this thread after some milliseconds
    */
-  Debouncer(long quietMs, LongSupplier nanos, BiConsumer<Long, Runnable> timer, Runnable then) {
+  Debouncer(long quietMs, LongSupplier nanoTime, BiConsumer<Long, Runnable> timer, Runnable then) {
     this.quietMs = quietMs;
-    this.nanos = nanos;
+    this.nanoTime = nanoTime;
     this.timer = timer;
     this.then = then;
   }
 
   /** Reports an event. */
   void touch() {
-    last = nanos.getAsLong();
+    last = nanoTime.getAsLong();
     if (!armed) {
       armed = true;
       timer.accept(quietMs, this::onTimer);
@@ -36,7 +36,7 @@ final class Debouncer {
   }
 
   private void onTimer() {
-    long left = quietMs - TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - last);
+    long left = quietMs - TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - last);
     if (left > 0) {
       timer.accept(left, this::onTimer);
     } else {

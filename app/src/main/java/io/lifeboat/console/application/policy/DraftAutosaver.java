@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class DraftAutosaver {
   private final PolicyEditor editor;
   private final DraftStore store;
-  private final Executor away;
-  private final Executor home;
+  private final Executor background;
+  private final Executor uiThread;
   private final LatestOnlyExecutor<Optional<UnsavedDraft>, Boolean> saves;
   private final Debouncer quiet;
   private boolean restored;
@@ -25,9 +25,9 @@ final class DraftAutosaver {
   DraftAutosaver(PolicyEditor editor, DraftStore store, PolicyThreads threads) {
     this.editor = editor;
     this.store = store;
-    this.away = threads.away();
-    this.home = threads.home();
-    this.saves = new LatestOnlyExecutor<>(this::write, away, home, (asked, done) -> {});
+    this.background = threads.background();
+    this.uiThread = threads.uiThread();
+    this.saves = new LatestOnlyExecutor<>(this::write, background, uiThread, (asked, done) -> {});
     this.quiet = threads.debounce(this::saveNow);
   }
 
@@ -38,10 +38,10 @@ final class DraftAutosaver {
    * @param then runs afterwards in any case
    */
   void restore(Consumer<Text> otherwise, Runnable then) {
-    away.execute(
+    background.execute(
         () -> {
           DraftStore.LoadResult loaded = store.load();
-          home.execute(
+          uiThread.execute(
               () -> {
                 restored = true;
                 restoreIntoEditor(loaded.unsaved());

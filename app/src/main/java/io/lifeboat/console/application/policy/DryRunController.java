@@ -37,7 +37,7 @@ public final class DryRunController {
 
   DryRunController(
       PolicyEditor editor,
-      PolicyEvaluator bench,
+      PolicyEvaluator evaluator,
       PolicyThreads threads,
       Measurements measurements,
       Supplier<Optional<Draft>> active) {
@@ -45,10 +45,10 @@ public final class DryRunController {
     this.measurements = measurements;
     this.active = active;
     this.single =
-        new LatestOnlyExecutor<>(bench::compare, threads.away(), threads.home(), this::onCompared);
+        new LatestOnlyExecutor<>(evaluator::compare, threads.background(), threads.uiThread(), this::onCompared);
     this.many =
         new LatestOnlyExecutor<>(
-            bench::compare, threads.away(), threads.home(), this::onRecordedCompared);
+            evaluator::compare, threads.background(), threads.uiThread(), this::onRecordedCompared);
   }
 
   public void setOnChange(Runnable listener) {

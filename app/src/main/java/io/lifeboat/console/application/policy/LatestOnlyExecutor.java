@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LatestOnlyExecutor<Q, A> {
   private final Function<Q, A> answer;
-  private final Executor away;
-  private final Executor home;
+  private final Executor background;
+  private final Executor uiThread;
   private final BiConsumer<Q, A> then;
   private boolean busy;
   private @Nullable Q waiting;
@@ -23,13 +23,13 @@ final class LatestOnlyExecutor<Q, A> {
   /**
    * Creates an idle executor.
    *
-   * @param away computes the answers
-   * @param home runs tasks on the requesting thread
+   * @param background computes the answers
+   * @param uiThread runs tasks on the requesting thread
    */
-  LatestOnlyExecutor(Function<Q, A> answer, Executor away, Executor home, BiConsumer<Q, A> then) {
+  LatestOnlyExecutor(Function<Q, A> answer, Executor background, Executor uiThread, BiConsumer<Q, A> then) {
     this.answer = answer;
-    this.away = away;
-    this.home = home;
+    this.background = background;
+    this.uiThread = uiThread;
     this.then = then;
   }
 
@@ -48,7 +48,7 @@ final class LatestOnlyExecutor<Q, A> {
 
   private void start(Q question) {
     busy = true;
-    away.execute(
+    background.execute(
         () -> {
           Runnable completion = this::startNext;
           try {
@@ -59,7 +59,7 @@ final class LatestOnlyExecutor<Q, A> {
                   then.accept(question, found);
                 };
           } finally {
-            home.execute(completion);
+            uiThread.execute(completion);
           }
         });
   }

@@ -57,33 +57,33 @@ public final class PolicyController {
       @Nullable PolicyActivation target,
       Consumer<PolicyEvaluator> whenClosed) {
     this.active = active;
-    PolicyEvaluator bench = new PolicyEvaluator(engine, threads.nanos());
+    PolicyEvaluator evaluator = new PolicyEvaluator(engine, threads.nanos());
     Supplier<Optional<Draft>> activeDraft = () -> active.get().map(PolicyVersion::draft);
     Draft first = Draft.builtIn(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA);
-    editor = new PolicyEditor(first, bench, threads, new PythonStarter(warmUp, threads.home()));
+    editor = new PolicyEditor(first, evaluator, threads, new PythonStarter(warmUp, threads.uiThread()));
     files = new PolicyFileController(editor, threads);
-    dryRun = new DryRunController(editor, bench, threads, measurements, activeDraft);
-    activation = new ActivationController(bench, threads, measurements, activeDraft, target);
+    dryRun = new DryRunController(editor, evaluator, threads, measurements, activeDraft);
+    activation = new ActivationController(evaluator, threads, measurements, activeDraft, target);
     versions = new PolicyVersions(store, threads);
     keeper = new DraftAutosaver(editor, drafts, threads);
     editor.setOnChecked(this::onTextChanged);
-    this.whenClosed = () -> whenClosed.accept(bench);
+    this.whenClosed = () -> whenClosed.accept(evaluator);
   }
 
   /**
    * A desk with the engines of this process, on a separate thread.
    *
-   * @param home runs tasks on the window's thread
+   * @param uiThread runs tasks on the window's thread
    * @param file the file for versions; unsaved text is stored next to it
    */
   public static PolicyController of(
-      Executor home,
+      Executor uiThread,
       Path file,
       Measurements measurements,
       Supplier<Optional<PolicyVersion>> active,
       @Nullable PolicyActivation target) {
     return of(
-        home,
+        uiThread,
         new PolicyHistoryStore(file),
         new DraftStore(draftFile(file)),
         measurements,
@@ -97,16 +97,16 @@ public final class PolicyController {
    * @param unsaved the file for unsaved text
    */
   public static PolicyController ofRecording(
-      Executor home,
+      Executor uiThread,
       Path unsaved,
       Measurements measurements,
       Supplier<Optional<PolicyVersion>> active) {
     return of(
-        home, new PolicyHistoryStore(null), new DraftStore(unsaved), measurements, active, null);
+        uiThread, new PolicyHistoryStore(null), new DraftStore(unsaved), measurements, active, null);
   }
 
   private static PolicyController of(
-      Executor home,
+      Executor uiThread,
       PolicyHistoryStore store,
       DraftStore drafts,
       Measurements measurements,
@@ -125,14 +125,14 @@ public final class PolicyController {
     return new PolicyController(
         new ScriptEngines(),
         PythonRuntime.shared()::warmUp,
-        PolicyThreads.of(away, home),
+        PolicyThreads.of(away, uiThread),
         store,
         drafts,
         measurements,
         active,
         target,
-        bench -> {
-          away.execute(bench::close);
+        evaluator -> {
+          away.execute(evaluator::close);
           away.shutdown();
           awaitTermination(away);
         });

@@ -28,17 +28,17 @@ final class PolicyEvaluator {
   private static final long MAX_RECORDED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final PolicyEngine engine;
-  private final LongSupplier nanos;
+  private final LongSupplier nanoTime;
   private final Map<Draft, Policy> loaded = new LinkedHashMap<>(8, 0.75f, true);
 
   /**
    * Creates a bench with no policies loaded.
    *
-   * @param nanos the clock
+   * @param nanoTime the clock
    */
-  PolicyEvaluator(PolicyEngine engine, LongSupplier nanos) {
+  PolicyEvaluator(PolicyEngine engine, LongSupplier nanoTime) {
     this.engine = engine;
-    this.nanos = nanos;
+    this.nanoTime = nanoTime;
   }
 
   /** Compares two texts on one measurement. The second text may be null. */
@@ -75,9 +75,9 @@ final class PolicyEvaluator {
   List<RecordedTick> compare(BatchRequest question) {
     Map<Health, PolicyComparison> asked = new HashMap<>();
     List<RecordedTick> ticks = new ArrayList<>();
-    long start = nanos.getAsLong();
+    long start = nanoTime.getAsLong();
     for (HealthSnapshot timed : question.healths()) {
-      if (!ticks.isEmpty() && nanos.getAsLong() - start > MAX_RECORDED_NANOS) {
+      if (!ticks.isEmpty() && nanoTime.getAsLong() - start > MAX_RECORDED_NANOS) {
         break;
       }
       Health health = timed.health();

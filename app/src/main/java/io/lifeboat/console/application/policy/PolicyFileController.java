@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 /** Opens and saves files for the editor on another thread, and reports errors. */
 public final class PolicyFileController {
   private final PolicyEditor editor;
-  private final Executor away;
-  private final Executor home;
+  private final Executor background;
+  private final Executor uiThread;
   private @Nullable Text refusal;
   private Runnable onChange = () -> {};
 
   PolicyFileController(PolicyEditor editor, PolicyThreads threads) {
     this.editor = editor;
-    this.away = threads.away();
-    this.home = threads.home();
+    this.background = threads.background();
+    this.uiThread = threads.uiThread();
   }
 
   public void setOnChange(Runnable listener) {
@@ -36,17 +36,17 @@ public final class PolicyFileController {
 
   /** Opens a policy in the editor, which first asks about unsaved text. */
   public void open(Path file) {
-    away.execute(
+    background.execute(
         () -> {
           try {
             Draft draft = PolicyFiles.read(file);
-            home.execute(
+            uiThread.execute(
                 () -> {
                   showError(null);
                   editor.open(draft, file);
                 });
           } catch (RefusedFileException e) {
-            home.execute(() -> showError(e.refusalReason()));
+            uiThread.execute(() -> showError(e.refusalReason()));
           }
         });
   }
@@ -54,24 +54,24 @@ public final class PolicyFileController {
   /** Saves the text in a file that the user chose. */
   public void save(Path chosen) {
     Draft draft = editor.draft();
-    away.execute(
+    background.execute(
         () -> {
           try {
             Path target = PolicyFiles.targetFile(chosen, draft.language());
             Draft written = PolicyFiles.write(draft, target);
-            home.execute(
+            uiThread.execute(
                 () -> {
                   showError(null);
                   editor.markSaved(written, target);
                 });
           } catch (RefusedFileException e) {
-            home.execute(() -> showError(e.refusalReason()));
+            uiThread.execute(() -> showError(e.refusalReason()));
           }
         });
   }
 
-  void showError(@Nullable Text words) {
-    refusal = words;
+  void showError(@Nullable Text text) {
+    refusal = text;
     onChange.run();
   }
 }

@@ -9,23 +9,23 @@ import java.util.function.LongSupplier;
 /**
  * The threads of the policy editor.
  *
- * @param away one thread for the engines
- * @param home runs tasks on the window's thread
+ * @param background one thread for the engines
+ * @param uiThread runs tasks on the window's thread
  * @param nanos the clock
  * @param timer runs a task on the window's thread after some milliseconds
  */
 public record PolicyThreads(
-    Executor away, Executor home, LongSupplier nanos, BiConsumer<Long, Runnable> timer) {
+    Executor background, Executor uiThread, LongSupplier nanos, BiConsumer<Long, Runnable> timer) {
   private static final long QUIET_MS = 300;
 
   /** The threads with the system clock. */
-  public static PolicyThreads of(Executor away, Executor home) {
+  public static PolicyThreads of(Executor background, Executor uiThread) {
     return new PolicyThreads(
-        away,
-        home,
+        background,
+        uiThread,
         System::nanoTime,
         (ms, task) ->
-            CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS, home).execute(task));
+            CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS, uiThread).execute(task));
   }
 
   Debouncer debounce(Runnable then) {

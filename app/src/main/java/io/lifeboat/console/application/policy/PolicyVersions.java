@@ -18,8 +18,8 @@ public final class PolicyVersions {
   private static final Logger log = LoggerFactory.getLogger(PolicyVersions.class);
 
   private final PolicyHistoryStore store;
-  private final Executor away;
-  private final Executor home;
+  private final Executor background;
+  private final Executor uiThread;
   private final LatestOnlyExecutor<PolicyHistory, Boolean> saves;
   private PolicyHistory history = PolicyHistory.none();
   private boolean loaded;
@@ -29,9 +29,9 @@ public final class PolicyVersions {
 
   PolicyVersions(PolicyHistoryStore store, PolicyThreads threads) {
     this.store = store;
-    this.away = threads.away();
-    this.home = threads.home();
-    this.saves = new LatestOnlyExecutor<>(this::save, away, home, this::onSaved);
+    this.background = threads.background();
+    this.uiThread = threads.uiThread();
+    this.saves = new LatestOnlyExecutor<>(this::save, background, uiThread, this::onSaved);
   }
 
   public void setOnChange(Runnable listener) {
@@ -40,10 +40,10 @@ public final class PolicyVersions {
 
   /** Reads the stored versions. */
   void load() {
-    away.execute(
+    background.execute(
         () -> {
           UserFile.Loaded<PolicyHistory> read = store.load();
-          home.execute(
+          uiThread.execute(
               () -> {
                 loaded = true;
                 history = read.content();

@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class PythonStarter {
   private final Supplier<CompletableFuture<Boolean>> warmUp;
-  private final Executor home;
+  private final Executor uiThread;
   private boolean asked;
   private boolean ready;
   private @Nullable Runnable then;
 
-  PythonStarter(Supplier<CompletableFuture<Boolean>> warmUp, Executor home) {
+  PythonStarter(Supplier<CompletableFuture<Boolean>> warmUp, Executor uiThread) {
     this.warmUp = warmUp;
-    this.home = home;
+    this.uiThread = uiThread;
   }
 
   boolean isReadyFor(PolicyLanguage language) {
@@ -31,7 +31,7 @@ final class PythonStarter {
     then = next;
     if (!asked) {
       asked = true;
-      warmUp.get().whenComplete((ok, error) -> home.execute(this::onStarted));
+      warmUp.get().whenComplete((ok, error) -> uiThread.execute(this::onStarted));
     }
   }
 

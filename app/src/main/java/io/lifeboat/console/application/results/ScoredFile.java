@@ -100,22 +100,22 @@ sealed interface ScoredFile {
         RecordedScore.untilDrillEnds(
             file,
             record -> {
-              if (record.fact() instanceof Fact.CommandRequested asked
+              if (record.fact() instanceof Fact.CommandRequested request
                   && commands.size() < MOST_COMMANDS) {
-                commands.add(Objects.hash(record.atMicros(), asked.command().toString()));
+                commands.add(Objects.hash(record.atMicros(), request.command().toString()));
               }
             });
-    DrillProgress course = recorded.fold().course();
+    DrillProgress progress = recorded.fold().progress();
     Damage damage = recorded.damage();
-    if (course == null) {
+    if (progress == null) {
       return refuse(
           name, damage == null ? Text.of(ResultMsg.REASON_UNKNOWN_DRILL) : describe(damage));
     }
-    if (course.isVoid()) {
+    if (progress.isVoid()) {
       return new WithoutDrill();
     }
     Attempt attempt = new Attempt(name, recorded.result().orElseThrow());
-    return new Scored(attempt, course.begunMicros(), commands, damage);
+    return new Scored(attempt, progress.begunMicros(), commands, damage);
   }
 
   private static ScoredFile refuse(String name, Text reason) {

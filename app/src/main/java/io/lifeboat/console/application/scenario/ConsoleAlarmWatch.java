@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 /** Finds the alarms of a run with the reducer that the window uses. */
 public final class ConsoleAlarmWatch implements AlarmWatch {
   private final Map<AlarmKind, Long> lastRaised = new EnumMap<>(AlarmKind.class);
-  private ConsoleReducer fold = ConsoleReducer.initial();
+  private ConsoleReducer reducer = ConsoleReducer.initial();
 
   @Override
   public synchronized void onFact(FactRecord record) {
-    fold = fold.until(record.atMicros() - 1).next(record);
-    for (AlarmLine line : fold.state().alarms().active()) {
+    reducer = reducer.until(record.atMicros() - 1).next(record);
+    for (AlarmLine line : reducer.state().alarms().active()) {
       lastRaised.merge(line.key().kind(), line.raisedMicros(), Math::max);
     }
   }
@@ -29,7 +29,7 @@ public final class ConsoleAlarmWatch implements AlarmWatch {
             .filter(each -> each.getValue() >= atMicros)
             .map(each -> each.getKey().id())
             .collect(Collectors.toSet()),
-        fold.state().alarms().active().stream()
+        reducer.state().alarms().active().stream()
             .filter(line -> line.clearedMicros() == null)
             .map(line -> line.key().kind().id())
             .collect(Collectors.toSet()));

@@ -37,10 +37,10 @@ public final class PreferencesStore {
         file.load(
             path -> PreferencesJson.read(path.toString(), TextFile.read(path, MAX_BYTES), standard),
             standard);
-    Text why = loaded.problem();
+    Text reason = loaded.problem();
     return new LoadResult(
         loaded.content(),
-        why == null ? null : new Problem(Text.of(FactsMsg.SETTINGS_REFUSED), why));
+        reason == null ? null : new Problem(Text.of(FactsMsg.SETTINGS_REFUSED), reason));
   }
 
   public void save(Preferences preferences) throws IOException {

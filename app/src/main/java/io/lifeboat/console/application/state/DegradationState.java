@@ -228,13 +228,13 @@ public record DegradationState(
   }
 
   /** The state of a switch; empty when it was not reported. */
-  public Optional<SwitchState> switchOf(DegradeSwitch name) {
-    return Optional.ofNullable(switches.get(name));
+  public Optional<SwitchState> switchOf(DegradeSwitch degradeSwitch) {
+    return Optional.ofNullable(switches.get(degradeSwitch));
   }
 
   /** Whether this switch is known to be on. */
-  public boolean isOn(DegradeSwitch name) {
-    return switchOf(name).filter(SwitchState::on).isPresent();
+  public boolean isOn(DegradeSwitch degradeSwitch) {
+    return switchOf(degradeSwitch).filter(SwitchState::on).isPresent();
   }
 
   /** Whether the service is known to be reduced. */

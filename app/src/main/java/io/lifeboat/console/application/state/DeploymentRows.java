@@ -26,7 +26,7 @@ public final class DeploymentRows {
 
   /** The node's host and process, if it has them. */
   public static Map<DeploymentMsg, Text> process(ConsoleState state, NodeId node) {
-    DeploymentState around = state.run().surroundings();
+    DeploymentState around = state.run().deployment();
     Map<DeploymentMsg, Text> row = new HashMap<>();
     around
         .clockOf(node)
@@ -62,7 +62,7 @@ public final class DeploymentRows {
 
   /** The node's certificate and wall clock. */
   public static Map<DeploymentMsg, Text> identity(ConsoleState state, NodeId node) {
-    DeploymentState around = state.run().surroundings();
+    DeploymentState around = state.run().deployment();
     Map<DeploymentMsg, Text> row = new HashMap<>();
     around
         .certificateOf(node)
@@ -103,26 +103,26 @@ public final class DeploymentRows {
 
   /** Where the processes run, and whether the quorum depends on one host. */
   public static Text placement(ConsoleState state) {
-    DeploymentState around = state.run().surroundings();
+    DeploymentState around = state.run().deployment();
     if (around.placement() != Placement.HOSTS) {
       return Text.of(DeploymentMsg.IN_PROCESSES);
     }
-    Topology now = state.topology();
+    Topology topology = state.topology();
     List<String> needed =
-        now.running().stream()
-            .filter(node -> around.withoutHostOf(node, now).availableCount(null) < now.quorum())
+        topology.running().stream()
+            .filter(node -> around.withoutHostOf(node, topology).availableCount(null) < topology.quorum())
             .map(node -> around.hosts().getOrDefault(node, ""))
             .distinct()
             .sorted()
             .toList();
-    return needed.isEmpty() && !now.running().isEmpty()
+    return needed.isEmpty() && !topology.running().isEmpty()
         ? Text.of(DeploymentMsg.ANY_HOST_MAY_FAIL)
         : Text.of(DeploymentMsg.HOST_IS_NEEDED, needed);
   }
 
   /** The node's name, with its host if that is another machine. */
   public static Object name(ConsoleState state, NodeId node) {
-    String host = state.run().surroundings().hosts().get(node);
+    String host = state.run().deployment().hosts().get(node);
     return host == null ? node : Text.of(DeploymentMsg.ON_HOST, node, host);
   }
 }

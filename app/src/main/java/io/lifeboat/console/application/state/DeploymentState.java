@@ -91,9 +91,9 @@ public record DeploymentState(
   }
 
   /** The remainder of the cluster if this node's machine fails. */
-  public Topology withoutHostOf(NodeId node, Topology now) {
-    Topology left = now;
-    for (NodeId other : now.running()) {
+  public Topology withoutHostOf(NodeId node, Topology topology) {
+    Topology left = topology;
+    for (NodeId other : topology.running()) {
       if (Objects.equals(hosts.get(other), hosts.get(node))) {
         left = left.withoutRunning(other);
       }

@@ -72,16 +72,16 @@ public record LinksState(
   public boolean hasBlockedLinkAmong(Collection<NodeId> nodes) {
     return cut.stream().anyMatch(link -> isAmong(link, nodes))
         || known.values().stream()
-            .filter(view -> isAmong(view.link(), nodes))
-            .flatMap(view -> view.disturbances().stream())
+            .filter(linkState -> isAmong(linkState.link(), nodes))
+            .flatMap(linkState -> linkState.disturbances().stream())
             .anyMatch(disturbance -> disturbance.effect().cut() || disturbance.hold());
   }
 
   /** Whether all client requests and responses in this direction are lost. */
   public boolean isClientTrafficBlocked(NodeId from, NodeId to) {
-    LinkState view = link(from, to);
-    return view.cut()
-        || view.disturbances().stream()
+    LinkState linkState = link(from, to);
+    return linkState.cut()
+        || linkState.disturbances().stream()
             .anyMatch(
                 disturbance ->
                     disturbance.touches(MessageKind.CLIENT)
@@ -95,7 +95,7 @@ public record LinksState(
   /** The link in this direction; without reports, a link without faults and messages. */
   public LinkState link(NodeId from, NodeId to) {
     Link link = new Link(from, to);
-    LinkState view = known.get(link);
-    return view == null ? LinkState.empty(link) : view;
+    LinkState linkState = known.get(link);
+    return linkState == null ? LinkState.empty(link) : linkState;
   }
 }

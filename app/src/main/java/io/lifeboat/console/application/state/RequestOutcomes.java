@@ -31,36 +31,36 @@ public final class RequestOutcomes {
     boolean usesGateway =
         command instanceof OperatorCommand.ClientWrite
             || command instanceof OperatorCommand.ClientRead;
-    Phrase why = explain(outcome.explanation(), topology, ledger);
-    if (!usesGateway || why.equals(outcome.explanation())) {
+    Phrase reason = explain(outcome.explanation(), topology, ledger);
+    if (!usesGateway || reason.equals(outcome.explanation())) {
       return outcome;
     }
     return switch (outcome) {
       case Outcome.Ok _ -> outcome;
-      case Outcome.Fail fail -> new Outcome.Fail(fail.reason(), why);
-      case Outcome.Info _ -> new Outcome.Info(why);
+      case Outcome.Fail fail -> new Outcome.Fail(fail.reason(), reason);
+      case Outcome.Info _ -> new Outcome.Info(reason);
     };
   }
 
   /** The reason to show for a request through the gateway. */
-  public static Phrase explain(Phrase why, Topology topology, FaultsState ledger) {
+  public static Phrase explain(Phrase reason, Topology topology, FaultsState ledger) {
     // A trainee does not know the links, and gets the gateway's own words.
-    if (ledger.hidden() || topology.voters().isEmpty() || !isSymptom(why, topology)) {
-      return why;
+    if (ledger.hidden() || topology.voters().isEmpty() || !isSymptom(reason, topology)) {
+      return reason;
     }
     int margin = topology.marginForClient(null, node -> topology.isLinked(NodeId.CLIENT, node));
     return margin >= 0
-        ? why
+        ? reason
         : Explanation.CLIENT_WITHOUT_QUORUM.of(
             topology.quorum() + margin, topology.voters().size(), topology.quorum());
   }
 
-  private static boolean isSymptom(Phrase why, Topology topology) {
-    if (why.arguments().contains(Explanation.BECAUSE_OF_QUORUM.of())) {
+  private static boolean isSymptom(Phrase reason, Topology topology) {
+    if (reason.arguments().contains(Explanation.BECAUSE_OF_QUORUM.of())) {
       // Without the side, this would seem to contradict a majority that has a leader.
       return topology.hasQuorum();
     }
-    return why.arguments().contains(Explanation.BECAUSE_OF_POLICY.of())
+    return reason.arguments().contains(Explanation.BECAUSE_OF_POLICY.of())
         || Stream.of(
                 Explanation.BREAKER_OPEN,
                 Explanation.NO_LEADER_REACHED,
@@ -68,6 +68,6 @@ public final class RequestOutcomes {
                 Explanation.TOO_MANY_OPERATIONS,
                 Explanation.NO_ANSWER,
                 Explanation.SESSION_ENDED)
-            .anyMatch(why::is);
+            .anyMatch(reason::is);
   }
 }

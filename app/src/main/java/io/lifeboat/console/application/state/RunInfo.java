@@ -23,7 +23,7 @@ public record RunInfo(
     boolean unserved,
     @Nullable Pause pause,
     EngineKind engine,
-    DeploymentState surroundings) {
+    DeploymentState deployment) {
   public static final RunInfo NONE =
       new RunInfo(
           ConsoleState.Phase.BLANK,
@@ -56,7 +56,7 @@ public record RunInfo(
 
   public RunInfo withPause(long atMicros, Fact.MachinePaused f) {
     Pause last = new Pause(atMicros, f.pausedMs());
-    return with(phase, housekeeping, unserved, last, surroundings);
+    return with(phase, housekeeping, unserved, last, deployment);
   }
 
   /**
@@ -73,15 +73,15 @@ public record RunInfo(
   }
 
   private RunInfo withUnserved(boolean waits) {
-    return with(phase, housekeeping, waits, pause, surroundings);
+    return with(phase, housekeeping, waits, pause, deployment);
   }
 
   public RunInfo withPhase(ConsoleState.Phase next) {
-    return with(next, housekeeping, unserved, pause, surroundings);
+    return with(next, housekeeping, unserved, pause, deployment);
   }
 
   public RunInfo withHousekeeping(boolean now) {
-    return with(phase, now, unserved, pause, surroundings);
+    return with(phase, now, unserved, pause, deployment);
   }
 
   public RunInfo with(DeploymentState next) {
@@ -94,7 +94,7 @@ public record RunInfo(
       boolean housekeeping,
       boolean unserved,
       @Nullable Pause pause,
-      DeploymentState surroundings) {
+      DeploymentState deployment) {
     return new RunInfo(
         phase,
         electionTimeoutMs,
@@ -105,6 +105,6 @@ public record RunInfo(
         unserved,
         pause,
         engine,
-        surroundings);
+        deployment);
   }
 }

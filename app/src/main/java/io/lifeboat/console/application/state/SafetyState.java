@@ -76,15 +76,15 @@ public record SafetyState(List<PropertyResult> judgements, @Nullable HistoryConf
   /** The verdict on a property; not known when there is none. */
   public Verdict verdict(Property property) {
     return judgements.stream()
-        .filter(judgement -> judgement.property() == property)
+        .filter(result -> result.property() == property)
         .map(PropertyResult::verdict)
         .findFirst()
         .orElse(Verdict.NOT_KNOWN);
   }
 
   public boolean hasViolation() {
-    for (PropertyResult judgement : judgements) {
-      if (judgement.verdict() == Verdict.BROKEN) {
+    for (PropertyResult result : judgements) {
+      if (result.verdict() == Verdict.BROKEN) {
         return true;
       }
     }

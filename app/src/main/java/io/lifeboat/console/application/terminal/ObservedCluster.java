@@ -56,8 +56,8 @@ final class ObservedCluster {
         if (completions.size() > MAX_COMPLETIONS) {
           completions.pollFirstEntry();
         }
-      } else if (record.fact() instanceof Fact.CommandRequested asked
-          && LoggedCommand.isMutating(asked.command())) {
+      } else if (record.fact() instanceof Fact.CommandRequested request
+          && LoggedCommand.isMutating(request.command())) {
         changes++;
       }
     }

@@ -36,11 +36,11 @@ final class StatusJson {
     ObjectNode degradation = root.putObject("degradation");
     new TreeMap<>(state.degradation().switches())
         .forEach(
-            (name, view) ->
+            (degradeSwitch, switchState) ->
                 degradation
-                    .putObject(kebabCase(name))
-                    .put("on", view.isTurnedOn())
-                    .put("position", kebabCase(view.position())));
+                    .putObject(kebabCase(degradeSwitch))
+                    .put("on", switchState.isTurnedOn())
+                    .put("position", kebabCase(switchState.position())));
     StatusTable.switchesOn(state).forEach(root.putArray("switchesOn")::add);
     ArrayNode faults = root.put("faultsLocked", state.areFaultsLocked()).putArray("faults");
     state

@@ -101,16 +101,16 @@ final class StatusTable {
     List<Text> shown = new ArrayList<>();
     new TreeMap<>(state.degradation().switches())
         .forEach(
-            (name, view) -> {
-              if (view.on() || view.isForced()) {
+            (degradeSwitch, switchState) -> {
+              if (switchState.on() || switchState.isForced()) {
                 shown.add(
                     Text.of(
-                        switch (view.position()) {
+                        switch (switchState.position()) {
                           case AUTO -> TerminalMsg.BY_POLICY;
                           case FORCED_ON -> TerminalMsg.FORCED_ON;
                           case FORCED_OFF -> TerminalMsg.FORCED_OFF;
                         },
-                        EnumNames.kebabCase(name)));
+                        EnumNames.kebabCase(degradeSwitch)));
               }
             });
     return shown;

@@ -5,10 +5,10 @@ import java.util.Locale;
 /** A message with a capital first letter, so that one text serves in a sentence and as a label. */
 public record Capitalised(MessageKey message) implements MessageKey {
   /** Capitalises words that are translated already. A node's name stays as it is. */
-  public static String words(String words) {
-    return words.isEmpty() || words.matches("(?s)n\\d.*")
-        ? words
-        : words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
+  public static String words(String text) {
+    return text.isEmpty() || text.matches("(?s)n\\d.*")
+        ? text
+        : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 
   @Override

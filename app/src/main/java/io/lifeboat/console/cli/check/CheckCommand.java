@@ -53,9 +53,9 @@ public final class CheckCommand extends BaseCommand {
   }
 
   /** A file that cannot be read does not keep the others from being checked. */
-  private int checkOrReport(String asked) {
+  private int checkOrReport(String requested) {
     try {
-      return check(asked);
+      return check(requested);
     } catch (UserErrorException e) {
       UserErrorPrinter.print(terminal, messages.format(e.text()));
     } catch (BadScenarioException e) {
@@ -64,22 +64,22 @@ public final class CheckCommand extends BaseCommand {
     return ExitCode.USAGE;
   }
 
-  private int check(String asked) throws UserErrorException, BadScenarioException {
-    Path path = PathArgument.find(asked, ENDINGS).orElse(PathArgument.of(asked));
+  private int check(String requested) throws UserErrorException, BadScenarioException {
+    Path path = PathArgument.find(requested, ENDINGS).orElse(PathArgument.of(requested));
     String name = String.valueOf(path.getFileName());
     if (PolicyLanguage.ofFile(name).isPresent()) {
       return checkPolicy(path.toString());
     }
     if (Files.isDirectory(path)) {
-      throw new UserErrorException(CliMsg.MISTAKE_IS_DIRECTORY, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_IS_DIRECTORY, requested);
     }
     if (name.toLowerCase(Locale.ROOT).matches(".*\\.(lifeboat|jsonl|edn)(\\.gz)?")) {
-      throw new UserErrorException(CheckMsg.IS_HISTORY, asked);
+      throw new UserErrorException(CheckMsg.IS_HISTORY, requested);
     }
     try {
       return checkJson(WrittenFile.read(path), path);
     } catch (IOException e) {
-      throw UserErrorException.cannotRead(asked, e);
+      throw UserErrorException.cannotRead(requested, e);
     }
   }
 

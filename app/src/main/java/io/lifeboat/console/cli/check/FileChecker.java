@@ -123,11 +123,11 @@ public final class FileChecker {
     return cluster
         .flatMap(it -> NotOffered.cluster(it.engine(), it.tolerance(), it.hosting().placement()))
         .map(
-            why ->
+            reason ->
                 new Diagnostic(
                     check.positionOf(ClusterFields.ENGINE),
                     check.drill().isEmpty(),
-                    Phrases.toText(why)));
+                    Phrases.toText(reason)));
   }
 
   /** Only a scenario can name a policy of the user's. */

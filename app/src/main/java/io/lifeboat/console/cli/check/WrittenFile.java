@@ -33,8 +33,8 @@ public record WrittenFile(String name, String text, int bytes, @Nullable Path pa
   }
 
   /** The shipped file of this name. */
-  public static Optional<WrittenFile> shipped(FileKind kind, String asked) {
-    return Examples.find(kind, asked).map(text -> new WrittenFile(asked, text, 0, null));
+  public static Optional<WrittenFile> shipped(FileKind kind, String requested) {
+    return Examples.find(kind, requested).map(text -> new WrittenFile(requested, text, 0, null));
   }
 
   /** The text, unless it is too long for its kind. */

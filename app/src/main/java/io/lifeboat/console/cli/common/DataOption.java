@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record DataOption(@Nullable Path directory, @Nullable StoredCluster stored) {
 
-  public static DataOption of(@Nullable String asked, Hosting hosting) throws UserErrorException {
-    if (asked == null) {
+  public static DataOption of(@Nullable String requested, Hosting hosting) throws UserErrorException {
+    if (requested == null) {
       return new DataOption(null, null);
     }
-    Path path = PathArgument.of(asked);
+    Path path = PathArgument.of(requested);
     if (Files.exists(path) && !Files.isDirectory(path)) {
-      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, requested);
     }
     if (hosting.placement() == Placement.HOSTS) {
       throw new UserErrorException(DeploymentMsg.HOSTS_KEEP_NO_DATA);
@@ -34,7 +34,7 @@ public record DataOption(@Nullable Path directory, @Nullable StoredCluster store
     try {
       return new DataOption(path, StoredCluster.read(path).orElse(null));
     } catch (IOException e) {
-      throw UserErrorException.unreadable(asked, e);
+      throw UserErrorException.unreadable(requested, e);
     }
   }
 

@@ -14,17 +14,17 @@ public final class HostingOptions {
   private boolean processes;
 
   @Option(names = "--hosts", paramLabel = "FILE", description = "${deployment.option-hosts}")
-  private @Nullable String asked;
+  private @Nullable String requested;
 
   public Hosting orElse(Hosting byDefault) throws UserErrorException, BadScenarioException {
-    if (asked == null) {
+    if (requested == null) {
       return processes ? Hosting.PROCESSES : byDefault;
     }
     try {
       return HostsFile.load(
-          PathArgument.find(asked, List.of(".json")).orElse(PathArgument.of(asked)));
+          PathArgument.find(requested, List.of(".json")).orElse(PathArgument.of(requested)));
     } catch (IOException e) {
-      throw UserErrorException.unreadable(asked, e);
+      throw UserErrorException.unreadable(requested, e);
     }
   }
 }

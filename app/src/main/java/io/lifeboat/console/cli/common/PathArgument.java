@@ -27,31 +27,31 @@ public final class PathArgument {
    * Returns the path unchanged if the file exists. Otherwise strips surrounding spaces and quotes,
    * and resolves a {@code file://} URL.
    */
-  public static Path of(String asked) throws UserErrorException {
+  public static Path of(String requested) throws UserErrorException {
     try {
-      Path literal = Path.of(asked);
+      Path literal = Path.of(requested);
       if (Files.exists(literal)) {
         return literal;
       }
     } catch (InvalidPathException e) {
-      if (asked.equals(unquote(asked))) {
-        throw invalidPathError(asked, e);
+      if (requested.equals(unquote(requested))) {
+        throw invalidPathError(requested, e);
       }
     }
-    String bare = unquote(asked);
+    String bare = unquote(requested);
     try {
       return bare.regionMatches(true, 0, ADDRESS, 0, ADDRESS.length())
           ? Path.of(URI.create(normaliseFileUri(bare)))
           : Path.of(bare);
     } catch (IllegalArgumentException e) {
-      throw invalidPathError(asked, e);
+      throw invalidPathError(requested, e);
     }
   }
 
   /** Whether a file of this name exists. */
-  public static boolean isFile(String asked) {
+  public static boolean isFile(String requested) {
     try {
-      return Files.isRegularFile(of(asked));
+      return Files.isRegularFile(of(requested));
     } catch (UserErrorException e) {
       log.debug("No path", e);
       return false;
@@ -59,8 +59,8 @@ public final class PathArgument {
   }
 
   /** Finds the named file, whose extension may be omitted. Empty if there is none. */
-  public static Optional<Path> find(String asked, List<String> endings) throws UserErrorException {
-    Path path = of(asked);
+  public static Optional<Path> find(String requested, List<String> endings) throws UserErrorException {
+    Path path = of(requested);
     if (Files.exists(path)) {
       return Optional.of(path);
     }
@@ -76,9 +76,9 @@ public final class PathArgument {
   /**
    * Suggests one of these names or a similarly named file in the same folder, ignoring extensions.
    */
-  public static Optional<String> suggestSimilar(String asked, List<String> names)
+  public static Optional<String> suggestSimilar(String requested, List<String> names)
       throws UserErrorException {
-    Path path = of(asked).toAbsolutePath().normalize();
+    Path path = of(requested).toAbsolutePath().normalize();
     Map<String, String> known = new LinkedHashMap<>();
     names.forEach(name -> known.put(stem(name), name));
     Path folder = path.getParent();
@@ -101,12 +101,12 @@ public final class PathArgument {
     return dot < 0 ? name : name.substring(0, dot);
   }
 
-  private static UserErrorException invalidPathError(String asked, Exception cause) {
-    return new UserErrorException(CliMsg.MISTAKE_NO_PATH, asked).causedBy(cause);
+  private static UserErrorException invalidPathError(String requested, Exception cause) {
+    return new UserErrorException(CliMsg.MISTAKE_NO_PATH, requested).causedBy(cause);
   }
 
-  private static String unquote(String asked) {
-    String text = asked.strip();
+  private static String unquote(String requested) {
+    String text = requested.strip();
     for (String pair : QUOTES) {
       if (text.length() > 2
           && text.charAt(0) == pair.charAt(0)

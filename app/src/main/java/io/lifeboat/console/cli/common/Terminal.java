@@ -57,8 +57,8 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean isInteractive) 
     if (failure != null && String.valueOf(failure.getMessage()).contains("Broken pipe")) {
       return exitCode;
     }
-    Object why = failure == null ? "I/O" : FileErrorText.of(failure);
-    UserErrorPrinter.print(this, messages.get(CliMsg.MISTAKE_OUTPUT, why));
+    Object reason = failure == null ? "I/O" : FileErrorText.of(failure);
+    UserErrorPrinter.print(this, messages.get(CliMsg.MISTAKE_OUTPUT, reason));
     return ExitCode.USAGE;
   }
 

@@ -78,9 +78,9 @@ public final class UserErrorPrinter {
         .orElseGet(() -> messages.get(CliMsg.MISTAKE_UNKNOWN, all));
   }
 
-  private static String toSentence(String words, Messages messages) {
+  private static String toSentence(String text, Messages messages) {
     String stop = messages.language() == Language.CHINESE ? "。" : ". ";
-    return words.replaceFirst("\\.$", "") + stop;
+    return text.replaceFirst("\\.$", "") + stop;
   }
 
   private static String name(ArgSpec argument) {

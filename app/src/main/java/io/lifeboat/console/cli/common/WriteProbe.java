@@ -14,8 +14,8 @@ public final class WriteProbe {
   private WriteProbe() {}
 
   /** Refuses a folder in which no file can be created. It need not exist yet. */
-  public static Path requireFolder(String asked) throws UserErrorException {
-    Path folder = PathArgument.of(asked);
+  public static Path requireFolder(String requested) throws UserErrorException {
+    Path folder = PathArgument.of(requested);
     Path existing = folder.toAbsolutePath();
     for (Path above = existing;
         above != null && !Files.exists(existing);
@@ -24,12 +24,12 @@ public final class WriteProbe {
     }
     if (!Files.isDirectory(existing)) {
       throw new UserErrorException(
-          CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, Files.exists(folder) ? asked : existing.toString());
+          CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, Files.exists(folder) ? requested : existing.toString());
     }
     try {
       Files.delete(Files.createTempFile(existing, "lifeboat-", ".part"));
     } catch (IOException e) {
-      throw ReportFile.writeError(asked, e);
+      throw ReportFile.writeError(requested, e);
     }
     return folder;
   }

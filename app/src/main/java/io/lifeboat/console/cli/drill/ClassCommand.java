@@ -52,7 +52,7 @@ public final class ClassCommand extends BaseCommand {
   private static final Duration POLL = Duration.ofMillis(200);
 
   @Parameters(paramLabel = "DRILL", arity = "0..1", description = "${cli.parameter-drill}")
-  private String asked = "";
+  private String requested = "";
 
   @Option(names = "--address", paramLabel = "IP", description = "${classroom.option-address}")
   private @Nullable String address;
@@ -85,11 +85,11 @@ public final class ClassCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
-    if (asked.isEmpty() && !resume) {
+    if (requested.isEmpty() && !resume) {
       throw new UserErrorException(ClassMsg.NO_DRILL);
     }
     Drill drill =
-        asked.isEmpty() ? null : DrillFinder.find(asked, seed, new FileChecker(terminal, messages));
+        requested.isEmpty() ? null : DrillFinder.find(requested, seed, new FileChecker(terminal, messages));
     Text refusal = drill == null ? null : ClassDrills.refusalReason(drill, seed);
     if (refusal != null) {
       throw new UserErrorException(DeploymentMsg.PLAIN, refusal);

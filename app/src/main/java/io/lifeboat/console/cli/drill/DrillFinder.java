@@ -69,24 +69,24 @@ public final class DrillFinder {
   }
 
   /** Whether this asks for a drawn case. A user's file of that name comes first. */
-  static boolean isOnCall(String asked) throws UserErrorException {
-    return KeywordMatcher.find(asked.strip(), List.of(OnCall.NAME)).isPresent()
-        && PathArgument.find(asked, ENDINGS).isEmpty();
+  static boolean isOnCall(String requested) throws UserErrorException {
+    return KeywordMatcher.find(requested.strip(), List.of(OnCall.NAME)).isPresent()
+        && PathArgument.find(requested, ENDINGS).isEmpty();
   }
 
   /** Finds a drill, or draws the case of this seed. */
-  static Drill find(String asked, long seed, FileChecker checker)
+  static Drill find(String requested, long seed, FileChecker checker)
       throws UserErrorException, BadScenarioException {
-    return isOnCall(asked) ? OnCall.draw(seed) : find(asked, checker);
+    return isOnCall(requested) ? OnCall.draw(seed) : find(requested, checker);
   }
 
   /** Finds a drill in the file system, then among the built-in drills. */
-  static Drill find(String asked, FileChecker checker)
+  static Drill find(String requested, FileChecker checker)
       throws UserErrorException, BadScenarioException {
-    if (PathArgument.find(asked, ENDINGS).isPresent()) {
-      return load(asked, checker);
+    if (PathArgument.find(requested, ENDINGS).isPresent()) {
+      return load(requested, checker);
     }
-    String typed = asked.strip();
+    String typed = requested.strip();
     String name =
         typed.toLowerCase(Locale.ROOT).endsWith(BuiltInDrills.SUFFIX)
             ? typed.substring(0, typed.length() - BuiltInDrills.SUFFIX.length())
@@ -101,29 +101,29 @@ public final class DrillFinder {
     }
     Optional<String> near =
         PathArgument.suggestSimilar(
-            asked,
+            requested,
             Stream.concat(BuiltInDrills.ALL.stream(), BuiltInIncidents.NAMES.stream()).toList());
     throw near.isPresent()
-        ? new UserErrorException(CliMsg.MISTAKE_NEAREST_DRILL, asked, near.get())
+        ? new UserErrorException(CliMsg.MISTAKE_NEAREST_DRILL, requested, near.get())
         : new UserErrorException(
-            CliMsg.MISTAKE_NO_SUCH_DRILL, asked, List.copyOf(BuiltInDrills.ALL));
+            CliMsg.MISTAKE_NO_SUCH_DRILL, requested, List.copyOf(BuiltInDrills.ALL));
   }
 
   /** Reads a drill's file, and prints its warnings. */
-  public static Drill load(String asked, FileChecker checker)
+  public static Drill load(String requested, FileChecker checker)
       throws UserErrorException, BadScenarioException {
-    WrittenFile file = read(asked);
+    WrittenFile file = read(requested);
     Drill drill = DrillParser.parse(file.name(), file.textOf(FileKind.DRILL));
     IncidentParser.parse(file.name(), drill);
     checker.warn(file, FileKind.DRILL, FileChecker.Options.NONE);
     return drill;
   }
 
-  static WrittenFile read(String asked) throws UserErrorException, BadScenarioException {
+  static WrittenFile read(String requested) throws UserErrorException, BadScenarioException {
     try {
-      return WrittenFile.read(PathArgument.find(asked, ENDINGS).orElse(PathArgument.of(asked)));
+      return WrittenFile.read(PathArgument.find(requested, ENDINGS).orElse(PathArgument.of(requested)));
     } catch (IOException e) {
-      throw UserErrorException.cannotRead(asked, e);
+      throw UserErrorException.cannotRead(requested, e);
     }
   }
 }

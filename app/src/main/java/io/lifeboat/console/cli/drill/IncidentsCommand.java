@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(description = "${incidents.command-about}")
 public final class IncidentsCommand extends BaseCommand {
   @Parameters(paramLabel = "INCIDENT", arity = "0..1", description = "${incidents.parameter}")
-  private String asked = "";
+  private String requested = "";
 
   public IncidentsCommand(CommandContext context) {
     super(context);
@@ -27,13 +27,13 @@ public final class IncidentsCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
-    String example = asked.isEmpty() ? BuiltInIncidents.NAMES.getFirst() : ShellQuoter.quote(asked);
-    if (asked.isEmpty()) {
+    String example = requested.isEmpty() ? BuiltInIncidents.NAMES.getFirst() : ShellQuoter.quote(requested);
+    if (requested.isEmpty()) {
       BuiltInIncidents.all().forEach(this::printHead);
     } else {
       printCard(
-          IncidentParser.parse(asked, DrillFinder.find(asked, new FileChecker(terminal, messages)))
-              .orElseThrow(() -> new UserErrorException(IncidentMsg.NOT_AN_INCIDENT, asked)));
+          IncidentParser.parse(requested, DrillFinder.find(requested, new FileChecker(terminal, messages)))
+              .orElseThrow(() -> new UserErrorException(IncidentMsg.NOT_AN_INCIDENT, requested)));
     }
     terminal.out().println();
     print(messages.get(IncidentMsg.COMMAND_HINT, example));
@@ -54,10 +54,10 @@ public final class IncidentsCommand extends BaseCommand {
     print("    " + incident.source().url());
   }
 
-  private void printSection(IncidentMsg heading, String words) {
+  private void printSection(IncidentMsg heading, String text) {
     terminal.out().println();
     print(messages.get(heading));
-    print("    " + words);
+    print("    " + text);
   }
 
   private void print(String line) {

@@ -176,10 +176,10 @@ public final class HuntCommand extends BaseCommand {
   private Set<SwitchName> disabledGuards() throws UserErrorException {
     Set<SwitchName> off = EnumSet.noneOf(SwitchName.class);
     List<String> words = guardNames();
-    for (String asked : guardsOff) {
-      int index = words.indexOf(KeywordMatcher.normalize(asked));
+    for (String requested : guardsOff) {
+      int index = words.indexOf(KeywordMatcher.normalize(requested));
       if (index < 0) {
-        throw new UserErrorException(HuntMsg.UNKNOWN_GUARD, words, asked);
+        throw new UserErrorException(HuntMsg.UNKNOWN_GUARD, words, requested);
       }
       if (!Guards.of(engine()).contains(guards().get(index))) {
         throw new UserErrorException(

@@ -45,7 +45,7 @@ final class HuntOutput implements HuntListener {
   @Override
   public void onProgress(HuntProgress progress) {
     elapsedMs = progress.elapsedMs();
-    String words =
+    String text =
         unfinished.values().stream()
             .findFirst()
             .map(
@@ -66,10 +66,10 @@ final class HuntOutput implements HuntListener {
                         progress.findings(),
                         progress.atOnce()));
     if (line.isShown()) {
-      line.update(words, false);
+      line.update(text, false);
     } else if (elapsedMs - printedMs >= LINE_EVERY_MS) {
       printedMs = elapsedMs;
-      print(words);
+      print(text);
     }
   }
 
@@ -143,9 +143,9 @@ final class HuntOutput implements HuntListener {
             key, time(), seed(finding), FindingFormatter.describeSymptom(finding.symptom())));
   }
 
-  private void print(String words) {
+  private void print(String text) {
     line.update("", true);
-    out.println(words);
+    out.println(text);
     out.flush();
   }
 

@@ -122,14 +122,14 @@ final class LabCommand extends BaseCommand {
   }
 
   /** A real record. Misdirected writes use other records of the same journal. */
-  private static ChecksumLab ofRecord(String asked) throws UserErrorException {
-    int colon = asked.lastIndexOf(':');
+  private static ChecksumLab ofRecord(String requested) throws UserErrorException {
+    int colon = requested.lastIndexOf(':');
     if (colon < 1) {
-      throw invalidRecordError(asked, "");
+      throw invalidRecordError(requested, "");
     }
     try {
-      long index = Long.parseLong(asked.substring(colon + 1));
-      Path directory = Path.of(asked.substring(0, colon));
+      long index = Long.parseLong(requested.substring(colon + 1));
+      Path directory = Path.of(requested.substring(0, colon));
       byte[] input = RecordLocations.content(directory, index);
       List<byte[]> others = new ArrayList<>();
       for (RecordLocations.Location place : RecordLocations.of(directory)) {
@@ -139,13 +139,13 @@ final class LabCommand extends BaseCommand {
       }
       return of(input, others);
     } catch (NumberFormatException e) {
-      throw invalidRecordError(asked, asked.substring(colon + 1)).causedBy(e);
+      throw invalidRecordError(requested, requested.substring(colon + 1)).causedBy(e);
     } catch (IOException e) {
-      throw invalidRecordError(asked, FileErrorText.of(e)).causedBy(e);
+      throw invalidRecordError(requested, FileErrorText.of(e)).causedBy(e);
     }
   }
 
-  private static UserErrorException invalidRecordError(String asked, Object why) {
-    return new UserErrorException(CliMsg.MISTAKE_RECORD, RECORD, asked, why);
+  private static UserErrorException invalidRecordError(String requested, Object reason) {
+    return new UserErrorException(CliMsg.MISTAKE_RECORD, RECORD, requested, reason);
   }
 }

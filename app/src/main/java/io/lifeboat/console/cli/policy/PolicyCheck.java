@@ -46,8 +46,8 @@ public final class PolicyCheck {
   }
 
   /** A policy in a file, or one that comes with Lifeboat. */
-  public static PolicySource source(String asked) throws UserErrorException {
-    return PolicyFinder.find(asked);
+  public static PolicySource source(String requested) throws UserErrorException {
+    return PolicyFinder.find(requested);
   }
 
   public static PolicyCheck of(PolicySource source) {

@@ -56,7 +56,7 @@ public final class PolicyCommands extends CommandGroup {
   @Command(name = "show", description = "${cli.policy-show-about}")
   private static final class Show extends BaseCommand {
     @Parameters(paramLabel = "NAME", description = "${cli.parameter-policy-name}")
-    private String asked = "";
+    private String requested = "";
 
     Show(CommandContext context) {
       super(context);
@@ -65,9 +65,9 @@ public final class PolicyCommands extends CommandGroup {
     @Override
     protected int run() throws UserErrorException {
       PolicySource source =
-          BuiltInPolicies.find(asked)
+          BuiltInPolicies.find(requested)
               .orElseThrow(
-                  () -> new UserErrorException(CliMsg.MISTAKE_NO_SUCH_POLICY, asked, allFiles()));
+                  () -> new UserErrorException(CliMsg.MISTAKE_NO_SUCH_POLICY, requested, allFiles()));
       terminal.out().print(source.text());
       terminal.out().flush();
       return ExitCode.HOLDS;

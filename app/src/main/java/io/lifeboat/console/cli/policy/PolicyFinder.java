@@ -22,40 +22,40 @@ final class PolicyFinder {
   private PolicyFinder() {}
 
   /** A policy in a file, or one that comes with Lifeboat. */
-  static PolicySource find(String asked) throws UserErrorException {
+  static PolicySource find(String requested) throws UserErrorException {
     Path file =
         PathArgument.find(
-                asked, List.of(PolicyLanguage.LUA.suffix(), PolicyLanguage.PYTHON.suffix()))
-            .orElse(PathArgument.of(asked));
+                requested, List.of(PolicyLanguage.LUA.suffix(), PolicyLanguage.PYTHON.suffix()))
+            .orElse(PathArgument.of(requested));
     if (Files.isDirectory(file)) {
-      throw new UserErrorException(CliMsg.MISTAKE_IS_DIRECTORY, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_IS_DIRECTORY, requested);
     }
-    Optional<PolicySource> shipped = BuiltInPolicies.find(asked);
+    Optional<PolicySource> shipped = BuiltInPolicies.find(requested);
     if (!Files.exists(file) && shipped.isPresent()) {
       return shipped.get();
     }
     PolicyLanguage language =
         PolicyLanguage.ofFile(String.valueOf(file.getFileName()))
-            .orElseThrow(() -> new UserErrorException(CliMsg.MISTAKE_POLICY_ENDING, asked));
+            .orElseThrow(() -> new UserErrorException(CliMsg.MISTAKE_POLICY_ENDING, requested));
     String fileName = String.valueOf(file.getFileName());
     String stem = fileName.substring(0, fileName.length() - language.suffix().length());
     String name = stem.isBlank() ? fileName : stem;
     return PolicySource.of(
         name.length() > MAX_NAME ? name.substring(0, MAX_NAME) : name,
         language,
-        readText(asked, file));
+        readText(requested, file));
   }
 
-  private static String readText(String asked, Path file) throws UserErrorException {
+  private static String readText(String requested, Path file) throws UserErrorException {
     try {
       return PolicyFiles.readText(file);
     } catch (TextTooLongException e) {
-      throw new UserErrorException(CliMsg.MISTAKE_POLICY_TOO_LARGE, asked, PolicySource.MAX_BYTES)
+      throw new UserErrorException(CliMsg.MISTAKE_POLICY_TOO_LARGE, requested, PolicySource.MAX_BYTES)
           .causedBy(e);
     } catch (NotTextException e) {
-      throw new UserErrorException(CliMsg.MISTAKE_NO_UTF8, asked, e.line(), e.column()).causedBy(e);
+      throw new UserErrorException(CliMsg.MISTAKE_NO_UTF8, requested, e.line(), e.column()).causedBy(e);
     } catch (IOException e) {
-      throw UserErrorException.cannotRead(asked, e);
+      throw UserErrorException.cannotRead(requested, e);
     }
   }
 }

@@ -13,8 +13,8 @@ public final class ToleranceOptions {
   private ToleranceOptions() {}
 
   /** The requested policy, or the console's default. */
-  public static PolicySource policy(@Nullable String asked) throws UserErrorException {
-    return asked == null ? defaultPolicy() : PolicyCheck.source(asked);
+  public static PolicySource policy(@Nullable String requested) throws UserErrorException {
+    return requested == null ? defaultPolicy() : PolicyCheck.source(requested);
   }
 
   private static PolicySource defaultPolicy() {

@@ -115,8 +115,8 @@ public final class CheckHistoryCommand extends BaseCommand {
           print(page.console(), one);
         }
       } catch (HistoryFormatException e) {
-        String why = messages.format(e.text());
-        files.add(errorEntry(name, new ParseError(e.line(), e.column(), why)));
+        String reason = messages.format(e.text());
+        files.add(errorEntry(name, new ParseError(e.line(), e.column(), reason)));
         UserErrorPrinter.print(
             terminal,
             messages.get(
@@ -124,16 +124,16 @@ public final class CheckHistoryCommand extends BaseCommand {
                 name,
                 String.valueOf(e.line()),
                 String.valueOf(e.column()),
-                sanitise(why)));
+                sanitise(reason)));
       } catch (IOException e) {
-        String why = messages.get(CliMsg.MISTAKE_CANNOT_BE_READ, name, FileErrorText.of(e));
-        files.add(errorEntry(name, new ParseError(0, 0, why)));
-        UserErrorPrinter.print(terminal, why);
+        String reason = messages.get(CliMsg.MISTAKE_CANNOT_BE_READ, name, FileErrorText.of(e));
+        files.add(errorEntry(name, new ParseError(0, 0, reason)));
+        UserErrorPrinter.print(terminal, reason);
       } catch (OutOfMemoryError e) {
         // Uncaught, this would exit with code 1, which means "not linearizable".
-        String why = messages.get(LinearizabilityMsg.OUT_OF_MEMORY, name);
-        files.add(new File(name, Verdict.NOT_KNOWN, null, null, null, why, null, null, null));
-        UserErrorPrinter.print(terminal, why);
+        String reason = messages.get(LinearizabilityMsg.OUT_OF_MEMORY, name);
+        files.add(new File(name, Verdict.NOT_KNOWN, null, null, null, reason, null, null, null));
+        UserErrorPrinter.print(terminal, reason);
       }
     }
     if (json) {

@@ -32,7 +32,7 @@ public final class RecordingCommands extends BaseCommand {
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
 
   @Option(names = "--folder", paramLabel = "DIR", description = "${recordings.option-folder}")
-  private @Nullable String asked;
+  private @Nullable String requested;
 
   public RecordingCommands(CommandContext context) {
     super(context);
@@ -46,9 +46,9 @@ public final class RecordingCommands extends BaseCommand {
   @Override
   protected int run() throws UserErrorException {
     Path folder =
-        asked == null ? UserDirectories.ofCurrentUser().recordings() : PathArgument.of(asked);
+        requested == null ? UserDirectories.ofCurrentUser().recordings() : PathArgument.of(requested);
     try {
-      if (asked == null) {
+      if (requested == null) {
         print(new Recordings(folder));
       } else {
         printOtherFolder(folder);
@@ -101,9 +101,9 @@ public final class RecordingCommands extends BaseCommand {
   private void printTable(List<RecordingSummary> all) {
     PrintWriter out = terminal.out();
     List<List<String>> rows = new ArrayList<>();
-    boolean hasDrills = all.stream().anyMatch(one -> one.drill() != null);
+    boolean hasDrills = all.stream().anyMatch(summary -> summary.drill() != null);
     rows.add(heading(hasDrills));
-    all.forEach(one -> rows.add(row(one, hasDrills)));
+    all.forEach(summary -> rows.add(row(summary, hasDrills)));
     int firstFigure = hasDrills ? 3 : 1;
     Columns.formatTable(rows, column -> column >= firstFigure).forEach(out::println);
     out.println();
@@ -129,24 +129,24 @@ public final class RecordingCommands extends BaseCommand {
     return cells;
   }
 
-  private List<String> row(RecordingSummary one, boolean hasDrills) {
+  private List<String> row(RecordingSummary summary, boolean hasDrills) {
     List<String> cells =
         new ArrayList<>(
             List.of(
-                PlainLine.of(one.name()),
-                formatStartTime(one.startedAt()),
-                ElapsedTimeFormatter.hours(one.lengthMicros()),
-                String.valueOf(one.nodes()),
-                String.valueOf(one.leaderChanges()),
-                String.valueOf(one.faults()),
-                String.valueOf(one.bookmarks()),
-                messages.format(RecordingSummary.formatSize(one.bytes())),
-                messages.format(one.state())
-                    + (one.title().isEmpty() ? "" : "  " + PlainLine.of(one.title()))));
+                PlainLine.of(summary.name()),
+                formatStartTime(summary.startedAt()),
+                ElapsedTimeFormatter.hours(summary.lengthMicros()),
+                String.valueOf(summary.nodes()),
+                String.valueOf(summary.leaderChanges()),
+                String.valueOf(summary.faults()),
+                String.valueOf(summary.bookmarks()),
+                messages.format(RecordingSummary.formatSize(summary.bytes())),
+                messages.format(summary.state())
+                    + (summary.title().isEmpty() ? "" : "  " + PlainLine.of(summary.title()))));
     if (hasDrills) {
-      BilingualText drill = one.drill();
+      BilingualText drill = summary.drill();
       cells.add(1, drill == null ? "–" : PlainLine.abbreviate(drill.in(messages.language())));
-      cells.add(2, one.trainees().isEmpty() ? "–" : one.trainees());
+      cells.add(2, summary.trainees().isEmpty() ? "–" : summary.trainees());
     }
     return cells;
   }

@@ -77,7 +77,7 @@ public final class RemoteCommands {
   @Command(description = "${classroom.join-command}")
   public static final class Join extends BaseCommand {
     @Parameters(paramLabel = "LINE|HOST", description = "${classroom.parameter-join}")
-    private String asked = "";
+    private String requested = "";
 
     @Option(
         names = "--lifeboat",
@@ -97,12 +97,12 @@ public final class RemoteCommands {
 
     @Override
     protected int run() throws UserErrorException {
-      if (JoinLine.isIntended(asked)) {
+      if (JoinLine.isIntended(requested)) {
         JoinLine line =
-            JoinLine.parse(asked).orElseThrow(() -> new UserErrorException(ClassMsg.BAD_LINE));
+            JoinLine.parse(requested).orElseThrow(() -> new UserErrorException(ClassMsg.BAD_LINE));
         return open(new ConsoleOptions.JoinClass(line), anySeed());
       }
-      String host = asked.strip();
+      String host = requested.strip();
       List<String> relay = new ArrayList<>(HostsFile.ssh(host, program, "relay"));
       // A window must not keep showing a cluster that it has lost contact with.
       relay.addAll(1, List.of("-o", "ServerAliveInterval=3"));

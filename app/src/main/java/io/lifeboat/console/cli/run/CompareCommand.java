@@ -52,7 +52,7 @@ public final class CompareCommand extends BaseCommand {
   private final List<ComparedRun> runs = new ArrayList<>();
 
   @Parameters(paramLabel = "SCENARIO", description = "${cli.parameter-scenario}")
-  private String asked = "";
+  private String requested = "";
 
   @Option(names = LEVELS, paramLabel = "LEVELS", description = "${cli.option-levels}")
   private @Nullable String levels;
@@ -89,7 +89,7 @@ public final class CompareCommand extends BaseCommand {
     programs.apply();
     Scenario scenario =
         ScenarioFinder.load(
-            ScenarioFinder.find(asked),
+            ScenarioFinder.find(requested),
             written -> ScenarioFinder.apply(written, hosting, null, null, null));
     List<Variant> variants = variants(scenario);
     ClusterConfig config =
@@ -101,7 +101,7 @@ public final class CompareCommand extends BaseCommand {
       PolicyCheck.printWarnings(source, source.fileName(), terminal.err(), messages);
     }
     ReportFile file =
-        ReportFile.of(reportName, OutputKind.JSON_REPORT, ScenarioFinder.files(asked), terminal);
+        ReportFile.of(reportName, OutputKind.JSON_REPORT, ScenarioFinder.files(requested), terminal);
     PrintWriter console = file.console();
     console.println(
         messages.get(

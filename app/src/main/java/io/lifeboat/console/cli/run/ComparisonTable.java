@@ -32,9 +32,9 @@ final class ComparisonTable {
   void print(ComparisonReport report) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(row("", report, run -> run.variant().name()));
-    ComparisonResults view = ComparisonResults.of(report);
-    for (ComparisonMetric figure : view.figures()) {
-      rows.add(row(messages.get(figure.message()), report, run -> number(figure.of(run))));
+    ComparisonResults results = ComparisonResults.of(report);
+    for (ComparisonMetric metric : results.figures()) {
+      rows.add(row(messages.get(metric.message()), report, run -> number(metric.of(run))));
     }
     rows.add(
         row(
@@ -43,8 +43,8 @@ final class ComparisonTable {
             run -> messages.get(RunTable.label(run.report().verdict()))));
     Columns.formatTable(rows).forEach(out::println);
     out.println();
-    ComparisonSummary.of(view).map(messages::format).ifPresent(out::println);
-    view.rings().stream()
+    ComparisonSummary.of(results).map(messages::format).ifPresent(out::println);
+    results.rings().stream()
         .map(RingTimeline::eligibilityRule)
         .distinct()
         .forEach(rule -> out.println(messages.get(rule)));

@@ -82,19 +82,19 @@ final class EventPrinter implements RunListener, AutoCloseable {
   }
 
   private void run() {
-    ConsoleReducer fold = ConsoleReducer.initial();
+    ConsoleReducer reducer = ConsoleReducer.initial();
     try {
       while (true) {
         boolean last = closing;
         FactRecord record = queue.poll(POLL_MS, TimeUnit.MILLISECONDS);
         long start = startMicros;
         if (record == null ? start != NOT_STARTED && queue.isEmpty() : record.atMicros() >= start) {
-          startup.summarize(fold.state()).forEach(this::printStartup);
+          startup.summarize(reducer.state()).forEach(this::printStartup);
         }
         if (record != null) {
-          ConsoleReducer next = fold.next(record);
-          print(record, fold, next);
-          fold = next;
+          ConsoleReducer next = reducer.next(record);
+          print(record, reducer, next);
+          reducer = next;
         } else if (last) {
           startup.release().forEach(this::printStartup);
           return;
@@ -128,9 +128,9 @@ final class EventPrinter implements RunListener, AutoCloseable {
         .forEach(this::print);
   }
 
-  private void print(ClusterEvent occurrence) {
-    if (!startup.hold(occurrence)) {
-      printLine(occurrence.atMicros(), occurrence.title());
+  private void print(ClusterEvent event) {
+    if (!startup.hold(event)) {
+      printLine(event.atMicros(), event.title());
     }
   }
 

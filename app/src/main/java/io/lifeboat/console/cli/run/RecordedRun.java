@@ -58,10 +58,10 @@ final class RecordedRun {
   }
 
   private ScenarioReport runAndPrintEvents(
-      ScenarioRunner runner, Scenario scenario, ClusterConfig config, FactListener also)
+      ScenarioRunner runner, Scenario scenario, ClusterConfig config, FactListener listener)
       throws InterruptedException {
     if (telling == Verbosity.NOTHING) {
-      return runner.run(scenario, config, also);
+      return runner.run(scenario, config, listener);
     }
     try (EventPrinter narrative =
         new EventPrinter(console, messages.forEngine(config.engine()), telling)) {
@@ -72,7 +72,7 @@ final class RecordedRun {
             @Override
             public void onFact(FactRecord record) {
               narrative.onFact(record);
-              also.onFact(record);
+              listener.onFact(record);
             }
 
             @Override

@@ -30,23 +30,23 @@ public final class ScenarioFinder {
   private ScenarioFinder() {}
 
   /** The file of this name, or else the scenario or the incident that comes with Lifeboat. */
-  static WrittenFile find(String asked) throws UserErrorException, BadScenarioException {
-    Optional<Path> file = file(asked);
+  static WrittenFile find(String requested) throws UserErrorException, BadScenarioException {
+    Optional<Path> file = file(requested);
     if (file.isPresent()) {
       try {
         return WrittenFile.read(file.get());
       } catch (IOException e) {
-        throw UserErrorException.ofFile(CliMsg.MISTAKE_SCENARIO_UNREADABLE, asked, e);
+        throw UserErrorException.ofFile(CliMsg.MISTAKE_SCENARIO_UNREADABLE, requested, e);
       }
     }
-    Optional<WrittenFile> shipped = WrittenFile.shipped(FileKind.SCENARIO, asked);
+    Optional<WrittenFile> shipped = WrittenFile.shipped(FileKind.SCENARIO, requested);
     if (shipped.isPresent()) {
       return shipped.get();
     }
-    Optional<String> near = PathArgument.suggestSimilar(asked, files());
+    Optional<String> near = PathArgument.suggestSimilar(requested, files());
     throw near.isPresent()
-        ? new UserErrorException(CliMsg.MISTAKE_NEAREST, asked, near.get())
-        : new UserErrorException(CliMsg.MISTAKE_NO_SUCH_SCENARIO, asked, files());
+        ? new UserErrorException(CliMsg.MISTAKE_NEAREST, requested, near.get())
+        : new UserErrorException(CliMsg.MISTAKE_NO_SUCH_SCENARIO, requested, files());
   }
 
   /** The scenario with the options applied, unless its cluster would refuse it. */
@@ -59,12 +59,12 @@ public final class ScenarioFinder {
   }
 
   /** The file that this scenario is read from; none for one that comes with Lifeboat. */
-  static List<Path> files(String asked) throws UserErrorException {
-    return file(asked).stream().toList();
+  static List<Path> files(String requested) throws UserErrorException {
+    return file(requested).stream().toList();
   }
 
-  private static Optional<Path> file(String asked) throws UserErrorException {
-    return PathArgument.find(asked, List.of(BuiltInScenarios.SUFFIX));
+  private static Optional<Path> file(String requested) throws UserErrorException {
+    return PathArgument.find(requested, List.of(BuiltInScenarios.SUFFIX));
   }
 
   private static List<String> files() {

@@ -25,7 +25,7 @@ abstract class BackupCommand extends BaseCommand {
   private final boolean wholly;
 
   @Parameters(paramLabel = "DIR", description = "${cli.parameter-backups}")
-  private String asked = "";
+  private String requested = "";
 
   BackupCommand(CommandContext context, boolean wholly) {
     super(context);
@@ -37,7 +37,7 @@ abstract class BackupCommand extends BaseCommand {
   protected int run() throws UserErrorException {
     int damaged = 0;
     try {
-      List<Path> backups = backups(asked);
+      List<Path> backups = backups(requested);
       for (Path backup : backups) {
         damaged += printBackup(backup) ? 0 : 1;
       }
@@ -47,7 +47,7 @@ abstract class BackupCommand extends BaseCommand {
             .println(messages.get(CliMsg.BACKUP_TOTAL, backups.size() - damaged, backups.size()));
       }
     } catch (IOException e) {
-      throw UserErrorException.cannotRead(asked, e);
+      throw UserErrorException.cannotRead(requested, e);
     }
     return damaged == 0 ? ExitCode.HOLDS : ExitCode.BROKEN;
   }
@@ -83,10 +83,10 @@ abstract class BackupCommand extends BaseCommand {
   /**
    * The folder itself if it is a backup. Otherwise the backups in it, or those of a data directory.
    */
-  static List<Path> backups(String asked) throws IOException, UserErrorException {
-    Path directory = PathArgument.of(asked);
+  static List<Path> backups(String requested) throws IOException, UserErrorException {
+    Path directory = PathArgument.of(requested);
     if (!Files.isDirectory(directory)) {
-      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, requested);
     }
     directory = directory.toRealPath();
     if (BackupFolder.isBackup(directory)) {
@@ -96,7 +96,7 @@ abstract class BackupCommand extends BaseCommand {
         Files.isDirectory(directory.resolve(BACKUPS)) ? directory.resolve(BACKUPS) : directory;
     List<Path> backups = BackupFolder.list(folder).stream().map(folder::resolve).toList();
     if (backups.isEmpty()) {
-      throw new UserErrorException(CliMsg.MISTAKE_NO_BACKUP, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_NO_BACKUP, requested);
     }
     return backups;
   }

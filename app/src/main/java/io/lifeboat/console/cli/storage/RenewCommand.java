@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(description = "${deployment.renew-about}")
 public final class RenewCommand extends BaseCommand {
   @Parameters(paramLabel = "DIR", description = "${deployment.parameter-data}")
-  private String asked = "";
+  private String requested = "";
 
   public RenewCommand(CommandContext context) {
     super(context);
@@ -33,19 +33,19 @@ public final class RenewCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException {
-    Path root = PathArgument.of(asked);
+    Path root = PathArgument.of(requested);
     try {
       if (DataDirectory.isInUse(root)) {
-        throw new UserErrorException(DeploymentMsg.RENEW_IN_USE, asked);
+        throw new UserErrorException(DeploymentMsg.RENEW_IN_USE, requested);
       }
       List<NodeId> owners = IdentityFiles.in(root).renewAll(Instant.now());
       if (owners.isEmpty()) {
-        throw new UserErrorException(DeploymentMsg.RENEW_NONE, asked);
+        throw new UserErrorException(DeploymentMsg.RENEW_NONE, requested);
       }
       terminal.out().println(messages.get(DeploymentMsg.RENEWED, owners));
       return ExitCode.HOLDS;
     } catch (IOException e) {
-      throw UserErrorException.ofFile(DeploymentMsg.RENEW_FAILED, asked, e);
+      throw UserErrorException.ofFile(DeploymentMsg.RENEW_FAILED, requested, e);
     }
   }
 }

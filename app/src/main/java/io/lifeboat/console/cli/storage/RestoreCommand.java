@@ -58,7 +58,7 @@ public final class RestoreCommand extends BaseCommand {
   private static final Logger log = LoggerFactory.getLogger(RestoreCommand.class);
 
   @Parameters(paramLabel = "BACKUP", description = "${cli.parameter-restore}")
-  private String asked = "";
+  private String requested = "";
 
   @Option(names = DATA, paramLabel = "DIR", description = "${cli.option-restore-data}")
   private @Nullable String data;
@@ -99,19 +99,19 @@ public final class RestoreCommand extends BaseCommand {
           .err()
           .println(
               messages.get(
-                  CliMsg.RESTORE_REFUSED, asked, e.file(), BackupCommand.describeDamage(e)));
+                  CliMsg.RESTORE_REFUSED, requested, e.file(), BackupCommand.describeDamage(e)));
       return ExitCode.BROKEN;
     } catch (IOException e) {
-      throw UserErrorException.cannotRead(asked, e);
+      throw UserErrorException.cannotRead(requested, e);
     }
   }
 
   /** For a folder with backups in it, the error names them: the choice is the user's. */
   private Path requireBackup() throws UserErrorException {
     try {
-      List<Path> found = BackupCommand.backups(asked);
+      List<Path> found = BackupCommand.backups(requested);
       Path newest = found.getLast();
-      if (Files.isSameFile(newest, PathArgument.of(asked))) {
+      if (Files.isSameFile(newest, PathArgument.of(requested))) {
         return newest;
       }
       String command =
@@ -122,11 +122,11 @@ public final class RestoreCommand extends BaseCommand {
       // A text is never abbreviated, so the command can be pasted.
       throw new UserErrorException(
           CliMsg.MISTAKE_BACKUPS_INSIDE,
-          asked,
+          requested,
           found.stream().map(each -> String.valueOf(each.getFileName())).toList(),
           Text.of(DeploymentMsg.PLAIN, command));
     } catch (IOException e) {
-      throw UserErrorException.cannotRead(asked, e);
+      throw UserErrorException.cannotRead(requested, e);
     }
   }
 
@@ -200,8 +200,8 @@ public final class RestoreCommand extends BaseCommand {
     };
   }
 
-  private int reportUnknownOutcome(String data, Object why) {
-    terminal.err().println(messages.get(CliMsg.RESTORE_NOT_KNOWN, data, why));
+  private int reportUnknownOutcome(String data, Object reason) {
+    terminal.err().println(messages.get(CliMsg.RESTORE_NOT_KNOWN, data, reason));
     return ExitCode.NOT_KNOWN;
   }
 }

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     footer = "${cli.scrub-footer}")
 public final class ScrubCommand extends BaseCommand {
   @Parameters(paramLabel = "DIR", description = "${cli.parameter-scrub}")
-  private String asked = "";
+  private String requested = "";
 
   @Option(names = "--json", arity = "0", description = "${cli.option-json}")
   private boolean json;
@@ -55,9 +55,9 @@ public final class ScrubCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException {
-    Path directory = PathArgument.of(asked);
+    Path directory = PathArgument.of(requested);
     if (!Files.isDirectory(directory)) {
-      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, requested);
     }
     try {
       Report report = scan(directory.toRealPath());
@@ -66,7 +66,7 @@ public final class ScrubCommand extends BaseCommand {
       }
       return report.sound() ? ExitCode.HOLDS : ExitCode.BROKEN;
     } catch (IOException e) {
-      throw UserErrorException.cannotRead(asked, e);
+      throw UserErrorException.cannotRead(requested, e);
     }
   }
 
@@ -79,7 +79,7 @@ public final class ScrubCommand extends BaseCommand {
             || (isNode && parent != null && DataDirectory.isInUse(parent));
     PrintWriter writer = json ? terminal.err() : terminal.out();
     if (inUse) {
-      writer.println(messages.get(CliMsg.SCRUB_IN_USE, asked));
+      writer.println(messages.get(CliMsg.SCRUB_IN_USE, requested));
     }
     List<Node> nodes = new ArrayList<>();
     ScanOptions options =
@@ -92,7 +92,7 @@ public final class ScrubCommand extends BaseCommand {
       nodes.add(new Node(name, files.scanFolder(folder, watched, inUse)));
     }
     if (nodes.stream().allMatch(node -> node.result().verdict() == ScanVerdict.NO_JOURNAL)) {
-      throw new UserErrorException(CliMsg.MISTAKE_NO_JOURNAL, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_NO_JOURNAL, requested);
     }
     if (!json) {
       ScrubTable table = new ScrubTable(writer, messages.forEngine(engine));
@@ -103,7 +103,7 @@ public final class ScrubCommand extends BaseCommand {
     if (nodes.size() > 1) {
       writer.println(messages.get(CliMsg.SCRUB_TOTAL, sound, nodes.size()));
     }
-    return new Report(asked, inUse, sound == nodes.size(), nodes);
+    return new Report(requested, inUse, sound == nodes.size(), nodes);
   }
 
   /** The folder itself if it belongs to a node, otherwise the node folders in it. */

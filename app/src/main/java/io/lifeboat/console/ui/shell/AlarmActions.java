@@ -29,26 +29,26 @@ final class AlarmActions implements AlarmOperator {
   private final I18n i18n;
   private final Predicate<AlarmAction> store;
   private final Consumer<String> reveal;
-  private final Consumer<String> say;
+  private final Consumer<String> showMessage;
 
   /**
    * Creates the actions.
    *
    * @param store submits an action and returns whether it was accepted
    * @param reveal opens a panel or tab by id
-   * @param say shows a line
+   * @param showMessage shows a line
    */
   AlarmActions(
       Display display,
       I18n i18n,
       Predicate<AlarmAction> store,
       Consumer<String> reveal,
-      Consumer<String> say) {
+      Consumer<String> showMessage) {
     this.display = display;
     this.i18n = i18n;
     this.store = store;
     this.reveal = reveal;
-    this.say = say;
+    this.showMessage = showMessage;
   }
 
   /** An action on an alarm also applies to the consequences grouped under it. */
@@ -60,7 +60,7 @@ final class AlarmActions implements AlarmOperator {
       taken &= store.test(each);
     }
     if (!taken) {
-      say.accept(i18n.text(AlarmBoardMsg.NOT_TAKEN));
+      showMessage.accept(i18n.text(AlarmBoardMsg.NOT_TAKEN));
     }
   }
 
@@ -116,12 +116,12 @@ final class AlarmActions implements AlarmOperator {
     return entries;
   }
 
-  private PaletteEntry shelveEntry(AlarmBoardMsg name, AlarmLine line, ShelvingPeriod time) {
-    return entry(name, line, new AlarmAction.Shelve(line.key(), time));
+  private PaletteEntry shelveEntry(AlarmBoardMsg name, AlarmLine line, ShelvingPeriod period) {
+    return entry(name, line, new AlarmAction.Shelve(line.key(), period));
   }
 
   private PaletteEntry entry(AlarmBoardMsg name, AlarmLine line, AlarmAction action) {
-    Text words = Text.of(AlarmBoardMsg.ACTION_ON, Text.of(name), line.title());
-    return PaletteEntry.of(i18n.text(words), "", () -> submit(action));
+    Text text = Text.of(AlarmBoardMsg.ACTION_ON, Text.of(name), line.title());
+    return PaletteEntry.of(i18n.text(text), "", () -> submit(action));
   }
 }

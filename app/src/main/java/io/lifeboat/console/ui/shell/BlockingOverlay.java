@@ -38,10 +38,10 @@ final class BlockingOverlay extends StackPane {
   /**
    * @param opaque whether to hide the window's content, because it would mislead
    */
-  void setMessage(MessageKey words, boolean opaque) {
+  void setMessage(MessageKey message, boolean opaque) {
     label
         .textProperty()
-        .bind(i18n.bind(words).concat(note.map(text -> text.isEmpty() ? "" : "\n\n" + text)));
+        .bind(i18n.bind(message).concat(note.map(text -> text.isEmpty() ? "" : "\n\n" + text)));
     pseudoClassStateChanged(OPAQUE, opaque);
   }
 

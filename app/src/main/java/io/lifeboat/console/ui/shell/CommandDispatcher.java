@@ -47,8 +47,8 @@ final class CommandDispatcher {
       Display display,
       Actions actions,
       I18n i18n,
-      Appearance look,
-      WorkspaceLayout arrangement,
+      Appearance appearance,
+      WorkspaceLayout workspace,
       ConsolePanels panels,
       Overlays overlays,
       AlarmActions alarms,
@@ -92,7 +92,7 @@ final class CommandDispatcher {
         stageKeys,
         this::savePicture,
         parts.i18n,
-        parts.look);
+        parts.appearance);
   }
 
   void setSpeaker(SpeakerWindow window) {
@@ -157,16 +157,16 @@ final class CommandDispatcher {
           stage.setFullScreen(!stage.isFullScreen());
         }
       }
-      case LARGER -> parts.look.increaseTextSize();
-      case SMALLER -> parts.look.decreaseTextSize();
-      case NORMAL_SIZE -> parts.look.resetTextSize();
-      case THEME -> parts.look.switchTheme();
+      case LARGER -> parts.appearance.increaseTextSize();
+      case SMALLER -> parts.appearance.decreaseTextSize();
+      case NORMAL_SIZE -> parts.appearance.resetTextSize();
+      case THEME -> parts.appearance.switchTheme();
       case LANGUAGE -> parts.i18n.switchLanguage();
       case REDUCE_MOTION -> toggle(parts.display.reduceMotionProperty());
       case ABSOLUTE_TIME -> toggle(parts.display.absoluteTimeProperty());
       case RECORDINGS -> parts.user.openRecordings();
-      case TOGGLE_SIDE -> parts.arrangement.toggleSide();
-      case TOGGLE_BOTTOM -> parts.arrangement.toggleDock();
+      case TOGGLE_SIDE -> parts.workspace.toggleSide();
+      case TOGGLE_BOTTOM -> parts.workspace.toggleDock();
     }
   }
 
@@ -238,7 +238,7 @@ final class CommandDispatcher {
       parts.display.presentingProperty().set(false);
     } else if (WindowKeyHandler.isTyping(parts.scene)) {
       boolean ring = parts.panels.registry().isOnScreen(ConsolePanels.CLUSTER);
-      (ring ? parts.panels.overview() : parts.arrangement.pane()).requestFocus();
+      (ring ? parts.panels.overview() : parts.workspace.pane()).requestFocus();
     } else if (!parts.panels.closeDetail()) {
       if (parts.overlays.message().isVisible()) {
         parts.overlays.message().clear();

@@ -75,12 +75,12 @@ final class ConsolePanels {
   private final TabGroup dock;
   private final TabGroup dataTabs;
   private final TabGroup degradationTabs;
-  private final RingView overview;
+  private final RingView ring;
   private final EventLogView events;
   private final ClientsPanel clients;
   private final Lazy<TimelineChart> timeline;
   private final Lazy<AlarmListView> alarmList;
-  private final PolicyController policyDesk;
+  private final PolicyController policyController;
   private final PageEntries pages;
   private @Nullable HttpBar http;
   private ProcessesOffer processes = new ProcessesOffer(DeploymentMsg.HOSTS_NOT_YOURS, null);
@@ -95,41 +95,41 @@ final class ConsolePanels {
       Display display,
       Actions actions,
       I18n i18n,
-      Appearance look,
+      Appearance appearance,
       AlarmActions alarms,
-      PolicyController policyDesk,
-      ComparisonController comparisonDesk,
+      PolicyController policyController,
+      ComparisonController comparisons,
       FilePicker files,
       Consumer<FaultForm> setUpFault,
       ClusterPage.Handlers handlers) {
     this.display = display;
     this.i18n = i18n;
-    this.policyDesk = policyDesk;
+    this.policyController = policyController;
     this.panels = panels;
     centre = panels.registerDeck(WindowLayout.PAGES, new Deck());
     centre.setId("page");
     dock = panels.registerDeck(WindowLayout.DOCK, new TabGroup(WindowLayout.DOCK));
 
-    overview = new RingView(display, actions, i18n, look.theme().palette());
-    overview.setOnOpenFaultForm(setUpFault);
+    ring = new RingView(display, actions, i18n, appearance.theme().palette());
+    ring.setOnOpenFaultForm(setUpFault);
     cluster =
         new ClusterPage(
-            overview, display, actions, i18n, handlers, () -> panels.select("replicas"));
-    TabbedPage data = DataPage.create(display, actions, i18n, look);
+            ring, display, actions, i18n, handlers, () -> panels.select("replicas"));
+    TabbedPage data = DataPage.create(display, actions, i18n, appearance);
     dataTabs = panels.registerDeck(DATA, data.tabs());
     for (DataTab tab : DataTab.values()) {
       tab.names().forEach(name -> panels.addPlace(name, DATA, () -> dataTabs.select(tab.id())));
     }
     Lazy<LinksPane> links = new Lazy<>(() -> new LinksPane(display, actions, i18n, setUpFault));
-    Lazy<PolicyPanel> policies = new Lazy<>(() -> new PolicyPanel(policyDesk, i18n, files));
+    Lazy<PolicyPanel> policies = new Lazy<>(() -> new PolicyPanel(policyController, i18n, files));
     TabbedPage degradation =
-        DegradationPage.create(display, actions, i18n, look, policies, this::openEvent);
+        DegradationPage.create(display, actions, i18n, appearance, policies, this::openEvent);
     degradationTabs = panels.registerDeck(DEGRADATION, degradation.tabs());
     for (DegradationTab tab : DegradationTab.values()) {
       panels.addPlace(tab.id(), DEGRADATION, () -> degradationTabs.select(tab.id()));
     }
     Lazy<ComparisonPanel> comparison =
-        new Lazy<>(() -> new ComparisonPanel(comparisonDesk, i18n, look, files));
+        new Lazy<>(() -> new ComparisonPanel(comparisons, i18n, appearance, files));
     panels.add(centre, CLUSTER, UiMsg.PANEL_CLUSTER, cluster, (s, now) -> cluster.show(s));
     panels.add(centre, DATA, DetectionPanelMsg.PANEL, dataTabs, (s, now) -> data.show(s));
 
@@ -152,16 +152,16 @@ final class ConsolePanels {
     panels.add(
         centre, "security", DeploymentMsg.SECURITY, security, (s, now) -> security.get().show(s));
 
-    clients = new ClientsPanel(i18n, look);
+    clients = new ClientsPanel(i18n, appearance);
     panels.add(dock, CLIENTS, ClientsMsg.PANEL, clients, clients::show);
     panels.addPlace("trends", CLIENTS, () -> {}); // its name in 1.0.0
-    timeline = new Lazy<>(() -> new TimelineChart(display, i18n, look, this::openEvent));
+    timeline = new Lazy<>(() -> new TimelineChart(display, i18n, appearance, this::openEvent));
     panels.add(
         dock, TIMELINE, TimelineMsg.PANEL_TIMELINE, timeline, (s, now) -> timeline.get().show(s));
 
     events = new EventLogView(display, i18n);
     Lazy<FailoverView> failovers =
-        new Lazy<>(() -> new FailoverView(i18n, look, this::openFailover));
+        new Lazy<>(() -> new FailoverView(i18n, appearance, this::openFailover));
     alarmList = new Lazy<>(() -> new AlarmListView(display, alarms, i18n));
     Lazy<SafetyPanel> safety =
         new Lazy<>(() -> new SafetyPanel(display, actions, i18n, this::openEvent));
@@ -178,7 +178,7 @@ final class ConsolePanels {
     panels.add(dock, WindowLayout.LINKS, UiMsg.PANEL_LINKS, links, (s, now) -> links.get().show(s));
     // The matrix explains the ring, so it opens below it.
     panels.addPlace(WindowLayout.LINKS, WindowLayout.LINKS, () -> centre.select(CLUSTER));
-    overview.setOnOpenLinks(
+    ring.setOnOpenLinks(
         chosen -> {
           panels.select(WindowLayout.LINKS);
           links.get().select(chosen);
@@ -220,7 +220,7 @@ final class ConsolePanels {
   }
 
   RingView overview() {
-    return overview;
+    return ring;
   }
 
   EventLogView events() {
@@ -250,7 +250,7 @@ final class ConsolePanels {
     if (http != null) {
       http.show();
     }
-    policyDesk.recordActivePolicy();
+    policyController.recordActivePolicy();
     clients.setFastRefresh(eventful);
     panels.show(shown, nowNanos, skipsCostly ? COSTLY : Set.of());
   }

@@ -85,7 +85,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignO;
 public final class ConsoleWindow {
   private final I18n i18n;
   private final WindowBody body;
-  private final Appearance look;
+  private final Appearance appearance;
   private final Display display;
   private final Actions actions;
   private final MessageLine message = new MessageLine();
@@ -96,8 +96,8 @@ public final class ConsoleWindow {
   private final ReplayCoordinator replay;
   private final ConsolePanels panels;
   private final SideTabs side;
-  private final WorkspaceLayout arrangement;
-  private final WindowRoleController user;
+  private final WorkspaceLayout workspace;
+  private final WindowRoleController roleController;
   private final Overlays overlays;
   private final StageMenu stageMenu;
   private final CommandDispatcher commands;
@@ -112,13 +112,13 @@ public final class ConsoleWindow {
       CommandService commandService,
       Predicate<AlarmAction> alarms,
       I18n i18n,
-      Appearance look,
+      Appearance appearance,
       Display display,
-      PolicyController policyDesk,
+      PolicyController policyController,
       FilePicker files,
-      ComparisonController comparisonDesk) {
+      ComparisonController comparisons) {
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     this.display = display;
     actions = new Actions(commandService, display::latest);
     actions.setOnRefused(this::onCommandRefused);
@@ -126,7 +126,7 @@ public final class ConsoleWindow {
     VBox foot = new VBox();
     replay =
         new ReplayCoordinator(
-            scene, foot, display, i18n, look, this::showMessage, this::isFocusElsewhere);
+            scene, foot, display, i18n, appearance, this::showMessage, this::isFocusElsewhere);
     AlarmActions alarmActions =
         new AlarmActions(
             display,
@@ -143,8 +143,8 @@ public final class ConsoleWindow {
             alarmActions::submit,
             this::canLockFaults,
             text -> showMessage(i18n.text(text)));
-    Panels all = new Panels(i18n, look, deck -> workspaceLayout().reveal(deck));
-    side = new SideTabs(all, display, actions, i18n, look, this::showMessage, healing);
+    Panels all = new Panels(i18n, appearance, deck -> workspaceLayout().reveal(deck));
+    side = new SideTabs(all, display, actions, i18n, appearance, this::showMessage, healing);
     ClusterPage.Handlers handlers =
         new ClusterPage.Handlers(
             side::showForm,
@@ -157,26 +157,26 @@ public final class ConsoleWindow {
             display,
             actions,
             i18n,
-            look,
+            appearance,
             alarmActions,
-            policyDesk,
-            comparisonDesk,
+            policyController,
+            comparisons,
             files,
             side::openFaultForm,
             handlers);
-    arrangement = new WorkspaceLayout(panels.centre(), side.pane(), panels.dock());
+    workspace = new WorkspaceLayout(panels.centre(), side.pane(), panels.dock());
     panels.centre().selectedProperty().subscribe(() -> alarmBanner.closeAdvice());
     NavigationRail rail = new NavigationRail(panels.centre(), i18n, this::run);
     body =
         new WindowBody(
-            new WindowBody.Parts(rail, status, alarmBanner.advice(), arrangement, foot, footer),
+            new WindowBody.Parts(rail, status, alarmBanner.advice(), workspace, foot, footer),
             all,
             display,
-            look);
-    presentation = new Presentation(scene, display, i18n, look, body, actions, this::showMessage);
-    user =
+            appearance);
+    presentation = new Presentation(scene, display, i18n, appearance, body, actions, this::showMessage);
+    roleController =
         new WindowRoleController(
-            i18n, look, panels, side, status, display, body, this::showMessage);
+            i18n, appearance, panels, side, status, display, body, this::showMessage);
     overlays =
         new Overlays(
             scene,
@@ -199,8 +199,8 @@ public final class ConsoleWindow {
                 display,
                 actions,
                 i18n,
-                look,
-                arrangement,
+                appearance,
+                workspace,
                 panels,
                 overlays,
                 alarmActions,
@@ -210,10 +210,10 @@ public final class ConsoleWindow {
                 presentation,
                 stageMenu,
                 new PictureSaver(root, body, covers, this::drawNow, files, i18n),
-                user));
+                roleController));
     frames =
         new FrameLoop(
-            () -> user.hidesCluster() ? ConsoleReducer.initial().state() : states.get(),
+            () -> roleController.hidesCluster() ? ConsoleReducer.initial().state() : states.get(),
             scene,
             display,
             panels,
@@ -246,12 +246,12 @@ public final class ConsoleWindow {
         healing,
         List.of(
             panels.registry()::paletteEntries,
-            () -> user.role().canInjectFaults() ? faults.entries() : List.of(),
+            () -> roleController.role().canInjectFaults() ? faults.entries() : List.of(),
             panels::pageEntries,
             () -> stageMenu.entries(),
             this::clusterEntries,
             replay::entries,
-            user::entries,
+            roleController::entries,
             alarmActions::entries));
   }
 
@@ -260,9 +260,9 @@ public final class ConsoleWindow {
         "toggle-dock",
         MaterialDesignD.DOCK_BOTTOM,
         UiMsg.CMD_TOGGLE_BOTTOM,
-        arrangement::toggleDock);
+        workspace::toggleDock);
     footer.addTool(
-        "toggle-side", MaterialDesignD.DOCK_RIGHT, UiMsg.CMD_TOGGLE_SIDE, arrangement::toggleSide);
+        "toggle-side", MaterialDesignD.DOCK_RIGHT, UiMsg.CMD_TOGGLE_SIDE, workspace::toggleSide);
     footer.addTool(
         "detach-page",
         MaterialDesignO.OPEN_IN_NEW,
@@ -271,27 +271,27 @@ public final class ConsoleWindow {
   }
 
   private void bindAppearance() {
-    Themes.apply(scene, look.theme(), look.textScale());
+    Themes.apply(scene, appearance.theme(), appearance.textScale());
     Carets.stopBlinkingWhenUnfocused(scene);
-    look.themeProperty()
+    appearance.themeProperty()
         .addListener(
             (o, was, is) -> {
               panels.overview().setPalette(is.palette());
               restyle();
             });
-    look.textScaleProperty().addListener((o, was, is) -> restyle());
+    appearance.textScaleProperty().addListener((o, was, is) -> restyle());
     StyleSheetReloader.onChange(this::restyle);
     i18n.languageProperty()
         .addListener(
             (o, was, is) -> {
               panels.overview().refresh();
               footer.show(display.shown());
-              stage.setTitle(user.title());
+              stage.setTitle(roleController.title());
             });
   }
 
   private void restyle() {
-    Themes.apply(scene, look.theme(), look.textScale());
+    Themes.apply(scene, appearance.theme(), appearance.textScale());
     panels.registry().restyle();
     panels.overview().refresh();
   }
@@ -304,7 +304,7 @@ public final class ConsoleWindow {
    * @param controller plays the recording
    */
   public void setRecording(RecordingReplay controller, RecordingOrigin origin) {
-    user.setRecording(origin);
+    roleController.setRecording(origin);
     replay.setRecording(controller);
   }
 
@@ -328,22 +328,22 @@ public final class ConsoleWindow {
    *
    * @param trainee whether this is a trainee's window, where the tasks replace the Faults tab
    */
-  public void setDrills(DrillController desk, boolean trainee) {
-    offerDrills(user.setDrills(desk, trainee ? WindowRole.TRAINEE : user.role()));
+  public void setDrills(DrillController drills, boolean trainee) {
+    offerDrills(roleController.setDrills(drills, trainee ? WindowRole.TRAINEE : roleController.role()));
   }
 
   /** Makes this the trainee's window in an instructor-led exercise. */
-  public void setInstructorLed(DrillController desk) {
-    offerDrills(user.setInstructorLed(desk));
+  public void setInstructorLed(DrillController drills) {
+    offerDrills(roleController.setInstructorLed(drills));
   }
 
   /** Makes this the window of an instructor. */
-  public void setInstructor(InstructorController desk, DrillController drillDesk) {
-    offerDrills(user.setInstructor(desk, drillDesk));
+  public void setInstructor(InstructorController instructor, DrillController drills) {
+    offerDrills(roleController.setInstructor(instructor, drills));
   }
 
-  private void offerDrills(DrillUiCoordinator place) {
-    overlays.tour().setOnDrill(place::startFirstDrill);
+  private void offerDrills(DrillUiCoordinator coordinator) {
+    overlays.tour().setOnDrill(coordinator::startFirstDrill);
   }
 
   /**
@@ -369,7 +369,7 @@ public final class ConsoleWindow {
                 now.run().engine(),
                 now.members().voters().size(),
                 processes
-                    || (now.run().surroundings().placement() != Placement.THREADS
+                    || (now.run().deployment().placement() != Placement.THREADS
                         && !now.run().engine().isExternal()),
                 now.electionTimeoutMs()),
             start,
@@ -434,25 +434,25 @@ public final class ConsoleWindow {
 
   /** Adds the page of recordings, which is created when it is first shown. */
   public void setRecordings(Supplier<RecordingsView> list) {
-    user.setRecordings(list);
+    roleController.setRecordings(list);
   }
 
   /** Adds the Class page, which is created when it is first shown, and the class's banner. */
   public void setClassroom(Supplier<ClassPage> page, ClassBanner banner) {
-    user.setClassroom(page, banner);
+    roleController.setClassroom(page, banner);
     overlays.repeatOnCover(banner.text());
   }
 
   /** Asks a question that concerns the whole window. It is visible in a presentation too. */
-  public void confirm(Text words, MessageKey verb, Runnable action) {
+  public void confirm(Text text, MessageKey verb, Runnable action) {
     Confirmation question = new Confirmation("window", i18n);
     body.setTop(question);
-    question.ask(words, verb, action);
+    question.ask(text, verb, action);
   }
 
   /** Adds the Incidents page. Both actions replace the cluster in the window. */
   public void setIncidents(Consumer<Drill> play, Consumer<Demo> demonstrate) {
-    user.setIncidents(play, demonstrate);
+    roleController.setIncidents(play, demonstrate);
   }
 
   public void openPage(Page page) {
@@ -461,7 +461,7 @@ public final class ConsoleWindow {
 
   /** Whether faults can be locked, which only instructors and presenters may do. */
   private boolean canLockFaults() {
-    return user.role() == WindowRole.INSTRUCTOR || display.presentingProperty().get();
+    return roleController.role() == WindowRole.INSTRUCTOR || display.presentingProperty().get();
   }
 
   // On the screen
@@ -475,7 +475,7 @@ public final class ConsoleWindow {
       root.setPrefSize(before.getWidth(), before.getHeight());
     }
     stage.setScene(scene);
-    stage.setTitle(user.title());
+    stage.setTitle(roleController.title());
     stage.setMinWidth(1000);
     stage.setMinHeight(640);
     Screens.fit(stage);
@@ -483,7 +483,7 @@ public final class ConsoleWindow {
     stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
     stage.setFullScreenExitHint("");
     // The user's role decides which page is open. It must not change after the first frame.
-    user.show();
+    roleController.show();
     stage.show();
     // A stage that is already showing lays out a new scene later. Until then the ring is not in it.
     root.applyCss();
@@ -504,7 +504,7 @@ public final class ConsoleWindow {
 
   /** The user's layout of this window. */
   public WindowLayout layout() {
-    return new WindowLayout(arrangement, panels.registry(), side.moreActionsShown());
+    return new WindowLayout(workspace, panels.registry(), side.moreActionsShown());
   }
 
   /** What the user has selected. */
@@ -596,7 +596,7 @@ public final class ConsoleWindow {
     overlays.tour().show(display.latest());
     overlays.palette().showLock(display.latest().areFaultsLocked());
     side.show(shown);
-    user.show();
+    roleController.show();
     panels.show(shown, now, frames.hasRecentEvent(now), frames.shouldSkipCostlyPanels());
     message.tick(now);
   }
@@ -621,8 +621,8 @@ public final class ConsoleWindow {
   }
 
   /** Opens the panel that a tour step describes. */
-  private void openForTour(Tour now) {
-    switch (now.step()) {
+  private void openForTour(Tour current) {
+    switch (current.step()) {
       case DAMAGE, KILL, ELECTED, REPLAY, VOTES, OVERLOAD -> open(ConsolePanels.CLUSTER);
       case RESTART -> {
         presentation.returnToLive();
@@ -668,6 +668,6 @@ public final class ConsoleWindow {
   }
 
   private WorkspaceLayout workspaceLayout() {
-    return arrangement;
+    return workspace;
   }
 }

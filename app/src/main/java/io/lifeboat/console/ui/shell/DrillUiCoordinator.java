@@ -30,7 +30,7 @@ final class DrillUiCoordinator {
   static final String PANEL = "drills";
   static final String TAB = "drill";
 
-  private final DrillController desk;
+  private final DrillController drills;
   private final Panels panels;
   private final I18n i18n;
   private final WindowRole role;
@@ -46,29 +46,29 @@ final class DrillUiCoordinator {
    * @param role the user's role
    */
   DrillUiCoordinator(
-      DrillController desk,
+      DrillController drills,
       Panels panels,
       Deck centre,
       I18n i18n,
-      Appearance look,
+      Appearance appearance,
       WindowRole role) {
-    this.desk = desk;
+    this.drills = drills;
     this.panels = panels;
     this.role = role;
     this.i18n = i18n;
     // The desk outlives the window, so an old panel must not receive the next drill's updates.
-    desk.setOnChange(() -> {});
+    drills.setOnChange(() -> {});
     // The palette and the tour can start a drill before the panel has been opened.
     if (role == WindowRole.OPERATOR) {
-      desk.refresh();
+      drills.refresh();
     }
-    pane = new Lazy<>(() -> pane(desk, role, i18n, look));
-    cover = new Lazy<>(() -> new TerminalOnlyPage(desk, i18n));
+    pane = new Lazy<>(() -> pane(drills, role, i18n, appearance));
+    cover = new Lazy<>(() -> new TerminalOnlyPage(drills, i18n));
     panels.add(centre, PANEL, DrillMsg.PANEL, pane, (s, now) -> pane.get().show());
   }
 
-  private static DrillPane pane(DrillController desk, WindowRole role, I18n i18n, Appearance look) {
-    DrillPane made = new DrillPane(desk, i18n, look);
+  private static DrillPane pane(DrillController drills, WindowRole role, I18n i18n, Appearance appearance) {
+    DrillPane made = new DrillPane(drills, i18n, appearance);
     switch (role) {
       case LED -> made.setInstructorLed(InstructorMsg.WAITING);
       case INSTRUCTOR -> made.makeReadOnly();
@@ -80,7 +80,7 @@ final class DrillUiCoordinator {
   /** Adds the trainee's tasks to the side, and returns the frame that belongs above every page. */
   Node addTasks(Deck side, Display display) {
     boolean led = role == WindowRole.LED;
-    DrillPanel tasks = new DrillPanel(desk, i18n);
+    DrillPanel tasks = new DrillPanel(drills, i18n);
     if (led) {
       tasks.setPlaceholder(InstructorMsg.WAITING);
     }
@@ -103,15 +103,15 @@ final class DrillUiCoordinator {
           FxThread.later(tasks::focusDiagnosis);
         };
     DrillFrame made =
-        new DrillFrame(desk, i18n, open, () -> hidesCluster() || panels.isOnScreen(TAB), !led);
+        new DrillFrame(drills, i18n, open, () -> hidesCluster() || panels.isOnScreen(TAB), !led);
     frame = made;
     return made;
   }
 
   /** Whether the window must show nothing of the cluster. */
   boolean hidesCluster() {
-    DrillStatus view = frame == null ? null : desk.view();
-    return view != null && view.workplace() == Workplace.TERMINAL_ONLY;
+    DrillStatus status = frame == null ? null : drills.status();
+    return status != null && status.workplace() == Workplace.TERMINAL_ONLY;
   }
 
   /** The page that replaces all others while the cluster is hidden; null at other times. */
@@ -132,18 +132,18 @@ final class DrillUiCoordinator {
       all.add(
           new PaletteEntry(
               i18n.text(OnCallMsg.TITLE),
-              i18n.text(desk.isRunning() ? DrillMsg.START_RUNNING : OnCallMsg.MEANS),
+              i18n.text(drills.isRunning() ? DrillMsg.START_RUNNING : OnCallMsg.MEANS),
               "",
-              !desk.isRunning(),
-              () -> OnCall.start(desk)));
-      for (DrillController.ListEntry offer : desk.entries()) {
+              !drills.isRunning(),
+              () -> OnCall.start(drills)));
+      for (DrillController.ListEntry offer : drills.entries()) {
         all.add(
             new PaletteEntry(
                 i18n.text(DrillMsg.START_NAMED, offer.drill().title().in(i18n.language())),
-                desk.isRunning() ? i18n.text(DrillMsg.START_RUNNING) : "",
+                drills.isRunning() ? i18n.text(DrillMsg.START_RUNNING) : "",
                 "",
-                !desk.isRunning(),
-                () -> desk.start(offer.drill(), DrillController.randomSeed())));
+                !drills.isRunning(),
+                () -> drills.start(offer.drill(), DrillController.randomSeed())));
       }
     }
     if (role == WindowRole.TRAINEE && frame != null) {
@@ -151,18 +151,18 @@ final class DrillUiCoordinator {
           PaletteEntry.of(
               i18n.text(DrillMsg.LEAVE), i18n.text(DrillMsg.LEAVE_MEANS), frame::askToLeave));
     }
-    if (focusDiagnosis != null && desk.isRunning() && !hidesCluster()) {
+    if (focusDiagnosis != null && drills.isRunning() && !hidesCluster()) {
       all.add(
           PaletteEntry.of(
               i18n.text(DrillMsg.DIAGNOSIS), i18n.text(DrillMsg.DIAGNOSIS_FOCUS), focusDiagnosis));
     }
-    desk.pausableClock().map(this::pauseEntry).ifPresent(all::add);
-    if (desk.canLead()) {
+    drills.pausableClock().map(this::pauseEntry).ifPresent(all::add);
+    if (drills.canLead()) {
       all.add(
           PaletteEntry.of(
               i18n.text(InstructorMsg.LEAD),
               i18n.text(InstructorMsg.LEAD_MEANS),
-              desk::startExercise));
+              drills::startExercise));
     }
     return all;
   }
@@ -176,11 +176,11 @@ final class DrillUiCoordinator {
 
   /** Starts the first drill, or shows the catalogue if none has loaded yet. */
   void startFirstDrill() {
-    desk.refresh();
-    desk.entries().stream()
+    drills.refresh();
+    drills.entries().stream()
         .findFirst()
         .ifPresentOrElse(
-            offer -> desk.start(offer.drill(), DrillController.randomSeed()),
+            offer -> drills.start(offer.drill(), DrillController.randomSeed()),
             () -> open(DrillPane.Page.CATALOGUE));
   }
 
@@ -206,7 +206,7 @@ final class DrillUiCoordinator {
       return;
     }
     frame.show();
-    if (desk.debrief() != null && !debriefed) {
+    if (drills.debrief() != null && !debriefed) {
       debriefed = true;
       open(DrillPane.Page.DEBRIEF);
     }

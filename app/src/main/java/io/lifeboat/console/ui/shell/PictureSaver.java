@@ -64,7 +64,7 @@ final class PictureSaver {
    *
    * @param owner the window over which the file dialog opens
    */
-  void save(Window owner, Consumer<String> say) {
+  void save(Window owner, Consumer<String> showMessage) {
     int[] pixels = take();
     String name = NAME.format(LocalDateTime.now(ZoneId.systemDefault())) + PngFile.SUFFIX;
     files
@@ -76,7 +76,7 @@ final class PictureSaver {
                     .start(
                         () -> {
                           Text outcome = write(file, pixels);
-                          FxThread.later(() -> say.accept(i18n.text(outcome)));
+                          FxThread.later(() -> showMessage.accept(i18n.text(outcome)));
                         }));
   }
 

@@ -24,8 +24,8 @@ final class ReplayCoordinator {
   private final Pane foot;
   private final Display display;
   private final I18n i18n;
-  private final Appearance look;
-  private final Consumer<String> say;
+  private final Appearance appearance;
+  private final Consumer<String> showMessage;
   private final BooleanSupplier keysElsewhere;
   private @Nullable ReplayBar bar;
   private @Nullable ReplayKeyHandler keys;
@@ -42,15 +42,15 @@ final class ReplayCoordinator {
       Pane foot,
       Display display,
       I18n i18n,
-      Appearance look,
-      Consumer<String> say,
+      Appearance appearance,
+      Consumer<String> showMessage,
       BooleanSupplier keysElsewhere) {
     this.scene = scene;
     this.foot = foot;
     this.display = display;
     this.i18n = i18n;
-    this.look = look;
-    this.say = say;
+    this.appearance = appearance;
+    this.showMessage = showMessage;
     this.keysElsewhere = keysElsewhere;
   }
 
@@ -76,7 +76,7 @@ final class ReplayCoordinator {
   }
 
   private ReplayBar addReplayBar(ReplayController controller) {
-    ReplayBar added = new ReplayBar(i18n, look, controller, say);
+    ReplayBar added = new ReplayBar(i18n, appearance, controller, showMessage);
     bar = added;
     foot.getChildren().addFirst(added);
     keys = new ReplayKeyHandler(scene, added, keysElsewhere);
@@ -91,7 +91,7 @@ final class ReplayCoordinator {
   /** Whether the displayed alarms are historical. */
   boolean isShowingHistory() {
     if (recording) {
-      say.accept(i18n.text(ReplayMsg.ALARMS_OVER));
+      showMessage.accept(i18n.text(ReplayMsg.ALARMS_OVER));
     }
     return recording;
   }

@@ -45,10 +45,10 @@ final class SideTabs {
 
   private final Panels panels;
   private final I18n i18n;
-  private final Consumer<String> say;
+  private final Consumer<String> showMessage;
   private final TabGroup tabs;
-  private final NodePanel faceplate;
-  private final Lazy<FaultsPanel> nemesis;
+  private final NodePanel nodePanel;
+  private final Lazy<FaultsPanel> faults;
   private final Hyperlink openLog = new Hyperlink();
   private final LogTailsView logEnds;
   private final VBox pane;
@@ -56,24 +56,24 @@ final class SideTabs {
   /**
    * Creates the tabs.
    *
-   * @param say shows a line
+   * @param showMessage shows a line
    */
   SideTabs(
       Panels panels,
       Display display,
       Actions actions,
       I18n i18n,
-      Appearance look,
-      Consumer<String> say,
+      Appearance appearance,
+      Consumer<String> showMessage,
       HealingController healing) {
     this.panels = panels;
     this.i18n = i18n;
-    this.say = say;
-    faceplate =
+    this.showMessage = showMessage;
+    nodePanel =
         new NodePanel(
             display, actions, i18n, DurationChooser.create("face-duration", display, i18n));
-    faceplate.setOnOpenFaultForm(node -> openFaultForm(FaultForm.withTargetNode(node)));
-    nemesis = new Lazy<>(() -> new FaultsPanel(display, actions, healing, i18n));
+    nodePanel.setOnOpenFaultForm(node -> openFaultForm(FaultForm.withTargetNode(node)));
+    faults = new Lazy<>(() -> new FaultsPanel(display, actions, healing, i18n));
     Lazy<WorkloadView> workload =
         new Lazy<>(
             () -> {
@@ -86,9 +86,9 @@ final class SideTabs {
         tabs,
         NODE,
         UiMsg.PANEL_NODE,
-        LiveScrollPane.vertical(faceplate),
-        (s, now) -> faceplate.show(s));
-    panels.add(tabs, FAULTS, UiMsg.PANEL_FAULTS, nemesis, (s, now) -> nemesis.get().show(s));
+        LiveScrollPane.vertical(nodePanel),
+        (s, now) -> nodePanel.show(s));
+    panels.add(tabs, FAULTS, UiMsg.PANEL_FAULTS, faults, (s, now) -> faults.get().show(s));
     panels.add(
         tabs,
         LOAD,
@@ -98,7 +98,7 @@ final class SideTabs {
     tabs.setMinSize(0, 0);
     tabs.setPrefHeight(0);
     VBox.setVgrow(tabs, Priority.ALWAYS);
-    logEnds = new LogTailsView("log-ends", i18n, look);
+    logEnds = new LogTailsView("log-ends", i18n, appearance);
     logs = createLogsSection();
     pane = new VBox(tabs, logs);
     pane.setId("side");
@@ -127,7 +127,7 @@ final class SideTabs {
 
   /** Whether the advanced actions are shown. */
   BooleanProperty moreActionsShown() {
-    return faceplate.moreShownProperty();
+    return nodePanel.moreShownProperty();
   }
 
   void show(ConsoleState shown) {
@@ -148,7 +148,7 @@ final class SideTabs {
     if (panels.has(FAULTS)) {
       panels.select(FAULTS);
     } else {
-      say.accept(i18n.text(DrillMsg.FAULTS_NOT_YOURS));
+      showMessage.accept(i18n.text(DrillMsg.FAULTS_NOT_YOURS));
     }
     return panels.has(FAULTS);
   }
@@ -156,21 +156,21 @@ final class SideTabs {
   /** Opens and focuses the fault form with these contents. */
   void openFaultForm(FaultForm form) {
     if (openFaults()) {
-      nemesis.get().openForm(form);
+      faults.get().openForm(form);
     }
   }
 
   /** Opens the fault form as the user left it. */
   void showForm() {
     if (openFaults()) {
-      nemesis.get().showForm();
+      faults.get().showForm();
     }
   }
 
   /** Shows the list of active faults. */
   void showLedger() {
     if (openFaults()) {
-      nemesis.get().showLedger();
+      faults.get().showLedger();
     }
   }
 }

@@ -34,7 +34,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
   private static final PseudoClass FROZEN = PseudoClass.getPseudoClass("frozen");
 
   private final Panels panels;
-  private final WorkspaceLayout arrangement;
+  private final WorkspaceLayout workspace;
   private final NavigationRail rail;
   private final VBox head;
   private final StackPane page;
@@ -55,19 +55,19 @@ final class WindowBody extends BorderPane implements PresentationHost {
       NavigationRail rail,
       StatusBand band,
       Node advice,
-      WorkspaceLayout arrangement,
+      WorkspaceLayout workspace,
       VBox foot,
       FooterView footer) {}
 
-  WindowBody(Parts parts, Panels panels, Display display, Appearance look) {
+  WindowBody(Parts parts, Panels panels, Display display, Appearance appearance) {
     this.panels = panels;
     this.parts = parts;
-    arrangement = parts.arrangement;
+    workspace = parts.workspace;
     rail = parts.rail;
     setId("console");
     getStyleClass().add("console");
     head = new VBox(parts.band);
-    page = new StackPane(arrangement.pane(), parts.advice);
+    page = new StackPane(workspace.pane(), parts.advice);
     page.setMinSize(0, 0);
     stage = new BorderPane(page);
     stage.setMinSize(0, 0);
@@ -79,14 +79,14 @@ final class WindowBody extends BorderPane implements PresentationHost {
     chrome = List.of(parts.rail, head, parts.footer);
     Runnable fit =
         () -> {
-          double ems = getWidth() / Themes.textPx(look.textScale());
-          boolean narrow = getWidth() < NARROW_EMS * Themes.textPx(look.normalTextScale());
+          double ems = getWidth() / Themes.textPx(appearance.textScale());
+          boolean narrow = getWidth() < NARROW_EMS * Themes.textPx(appearance.normalTextScale());
           pseudoClassStateChanged(WIDE, ems >= WIDE_EMS);
           parts.rail.setNarrow(narrow);
           parts.band.setNarrow(narrow);
         };
     widthProperty().subscribe(fit);
-    look.textScaleProperty().subscribe(fit);
+    appearance.textScaleProperty().subscribe(fit);
     display.frozenProperty().subscribe(frozen -> pseudoClassStateChanged(FROZEN, frozen));
   }
 
@@ -111,7 +111,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
     if (!Objects.equals(next, cover)) {
       cover = next;
       page.getChildren()
-          .setAll(next == null ? List.of(arrangement.pane(), parts.advice) : List.of(next));
+          .setAll(next == null ? List.of(workspace.pane(), parts.advice) : List.of(next));
       Stream.of(rail, parts.band, parts.foot).forEach(part -> Labels.setShown(part, next == null));
     }
   }
@@ -120,10 +120,10 @@ final class WindowBody extends BorderPane implements PresentationHost {
   Runnable hideTools() {
     List<Node> shown = Stream.<Node>of(rail, parts.footer).filter(Node::isVisible).toList();
     shown.forEach(tool -> Labels.setShown(tool, false));
-    arrangement.setPresenting(true);
+    workspace.setPresenting(true);
     return () -> {
       shown.forEach(tool -> Labels.setShown(tool, true));
-      arrangement.setPresenting(isPresenting);
+      workspace.setPresenting(isPresenting);
     };
   }
 
@@ -135,7 +135,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
   @Override
   public void setPresenting(boolean on) {
     isPresenting = on;
-    arrangement.setPresenting(on);
+    workspace.setPresenting(on);
     stage.setCenter(page);
     for (Node part : chrome) {
       Labels.setShown(part, !on);

@@ -39,13 +39,13 @@ final class WindowRoleController {
   private static final String INSTRUCTOR = "instructor";
 
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final ConsolePanels panels;
   private final SideTabs side;
   private final StatusBand status;
   private final Display display;
   private final WindowBody body;
-  private final Consumer<String> say;
+  private final Consumer<String> showMessage;
   private WindowRole role = WindowRole.OPERATOR;
   private Supplier<String> title = () -> "Lifeboat";
   private MessageKey withoutRecordings = ReplayMsg.NOT_RECORDED;
@@ -56,25 +56,25 @@ final class WindowRoleController {
   /**
    * Starts in the operator's role.
    *
-   * @param say shows a line
+   * @param showMessage shows a line
    */
   WindowRoleController(
       I18n i18n,
-      Appearance look,
+      Appearance appearance,
       ConsolePanels panels,
       SideTabs side,
       StatusBand status,
       Display display,
       WindowBody body,
-      Consumer<String> say) {
+      Consumer<String> showMessage) {
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     this.panels = panels;
     this.side = side;
     this.status = status;
     this.display = display;
     this.body = body;
-    this.say = say;
+    this.showMessage = showMessage;
   }
 
   WindowRole role() {
@@ -119,7 +119,7 @@ final class WindowRoleController {
     if (panels.registry().has(Page.RECORDINGS.id())) {
       panels.registry().select(Page.RECORDINGS.id());
     } else {
-      say.accept(i18n.text(withoutRecordings));
+      showMessage.accept(i18n.text(withoutRecordings));
     }
   }
 
@@ -153,45 +153,45 @@ final class WindowRoleController {
    *
    * @param who the role of the window's user from now on
    */
-  DrillUiCoordinator setDrills(DrillController desk, WindowRole who) {
+  DrillUiCoordinator setDrills(DrillController drillController, WindowRole who) {
     role = who;
-    DrillUiCoordinator place =
-        new DrillUiCoordinator(desk, panels.registry(), panels.centre(), i18n, look, who);
-    drills = place;
+    DrillUiCoordinator coordinator =
+        new DrillUiCoordinator(drillController, panels.registry(), panels.centre(), i18n, appearance, who);
+    drills = coordinator;
     if (who != WindowRole.OPERATOR) {
       panels.setProcessesOffer(DeploymentMsg.HOSTS_IN_DRILL, null);
     }
     if (who == WindowRole.TRAINEE || who == WindowRole.LED) {
-      body.showAbovePage(place.addTasks(side.tabs(), display));
+      body.showAbovePage(coordinator.addTasks(side.tabs(), display));
       panels.cluster().hideStrip();
       panels.registry().remove(SideTabs.FAULTS);
       panels.registry().remove(Page.RECORDINGS.id());
       withoutRecordings = DrillMsg.RECORDINGS_LATER;
     }
-    return place;
+    return coordinator;
   }
 
   /** Switches to the role of a trainee in an instructor-led exercise. */
-  DrillUiCoordinator setInstructorLed(DrillController desk) {
+  DrillUiCoordinator setInstructorLed(DrillController drills) {
     title = () -> i18n.text(InstructorMsg.TITLE_TRAINEE);
     status.showRoleBadge(
         "trainee-mark", InstructorMsg.MARK_TRAINEE, MaterialDesignA.ACCOUNT_SCHOOL_OUTLINE);
-    return setDrills(desk, WindowRole.LED);
+    return setDrills(drills, WindowRole.LED);
   }
 
   /** Switches to the role of an instructor who leads an exercise. */
-  DrillUiCoordinator setInstructor(InstructorController desk, DrillController drillDesk) {
-    DrillUiCoordinator place = setDrills(drillDesk, WindowRole.INSTRUCTOR);
+  DrillUiCoordinator setInstructor(InstructorController instructor, DrillController drills) {
+    DrillUiCoordinator coordinator = setDrills(drills, WindowRole.INSTRUCTOR);
     title = () -> i18n.text(InstructorMsg.TITLE);
     status.showRoleBadge("instructor-mark", InstructorMsg.MARK, MaterialDesignE.EYE_OUTLINE);
     InstructorPanel panel =
         new InstructorPanel(
-            desk, drillDesk, i18n, () -> place.open(DrillPane.Page.CATALOGUE), place::edit);
+            instructor, drills, i18n, () -> coordinator.open(DrillPane.Page.CATALOGUE), coordinator::edit);
     panels
         .registry()
         .add(side.tabs(), INSTRUCTOR, InstructorMsg.TAB, panel, (s, now) -> panel.show());
     side.tabs().select(INSTRUCTOR);
-    return place;
+    return coordinator;
   }
 
   boolean hidesCluster() {

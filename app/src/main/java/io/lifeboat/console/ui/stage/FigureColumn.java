@@ -22,19 +22,19 @@ final class FigureColumn extends VBox {
   private final StageFigure lost;
   private final LogTailsView logs;
 
-  FigureColumn(I18n i18n, Appearance look) {
+  FigureColumn(I18n i18n, Appearance appearance) {
     setId("stage-figures");
     unserved = new StageFigure("stage-unserved", i18n);
     written = new StageFigure("stage-written", i18n);
     lost = new StageFigure("stage-lost", i18n);
-    logs = new LogTailsView("stage-logs", i18n, look);
+    logs = new LogTailsView("stage-logs", i18n, appearance);
     getChildren().addAll(unserved, written, lost, logs);
     setMinHeight(0);
     heightProperty()
         .subscribe(
             height ->
                 pseudoClassStateChanged(
-                    LOW, height.doubleValue() < LOW_EMS * Themes.textPx(look.textScale())));
+                    LOW, height.doubleValue() < LOW_EMS * Themes.textPx(appearance.textScale())));
   }
 
   void show(DemoMetrics figures, ConsoleState state) {

@@ -34,10 +34,10 @@ import org.jspecify.annotations.Nullable;
 public final class Presentation {
   private final Display display;
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final PresentationHost host;
   private final Actions actions;
-  private final Consumer<String> say;
+  private final Consumer<String> showMessage;
   private final CaptionBar caption = new CaptionBar();
   private final CaptionNavigator events = new CaptionNavigator();
   private final StagePictures pictures;
@@ -59,17 +59,17 @@ public final class Presentation {
       Scene scene,
       Display display,
       I18n i18n,
-      Appearance look,
+      Appearance appearance,
       PresentationHost host,
       Actions actions,
-      Consumer<String> say) {
+      Consumer<String> showMessage) {
     this.display = display;
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     this.host = host;
     this.actions = actions;
-    this.say = say;
-    pictures = new StagePictures(host, actions, i18n, look);
+    this.showMessage = showMessage;
+    pictures = new StagePictures(host, actions, i18n, appearance);
     title = new TitleCard(i18n);
     card = new ClosingCard(i18n);
     black.setId("black-stage");
@@ -117,7 +117,7 @@ public final class Presentation {
     if (isFree) {
       black.setVisible(false);
     } else {
-      say.accept(i18n.text(PresentMsg.DEMO_NO_PART));
+      showMessage.accept(i18n.text(PresentMsg.DEMO_NO_PART));
     }
     return isFree;
   }
@@ -132,7 +132,7 @@ public final class Presentation {
   }
 
   private void setPresenting(boolean on) {
-    look.setPresenting(on);
+    appearance.setPresenting(on);
     host.setPresenting(on);
     laser.enabledProperty().set(false);
     asksAudience = false;
@@ -153,7 +153,7 @@ public final class Presentation {
     if (isActive()) {
       laser.enabledProperty().set(!laser.enabledProperty().get());
     } else {
-      say.accept(i18n.text(PresentMsg.LASER_OFF));
+      showMessage.accept(i18n.text(PresentMsg.LASER_OFF));
     }
   }
 
@@ -213,7 +213,7 @@ public final class Presentation {
   /** Asks which node to kill. The next one that is clicked or named by its key is killed. */
   public void askAudience() {
     if (!isActive()) {
-      say.accept(i18n.text(PresentMsg.AUDIENCE_OFF));
+      showMessage.accept(i18n.text(PresentMsg.AUDIENCE_OFF));
     } else if (requireFreeStage()) {
       replay.stop();
       events.returnToLive();
@@ -243,7 +243,7 @@ public final class Presentation {
     if (replay.start(facts)) {
       showRing();
     } else {
-      say.accept(i18n.text(FrameMsg.REPLAY_NONE));
+      showMessage.accept(i18n.text(FrameMsg.REPLAY_NONE));
     }
   }
 

@@ -32,12 +32,12 @@ final class StagePictures {
   private final Lazy<SwitchedTraffic> traffic;
   private StagePicture picture = StagePicture.RING;
 
-  StagePictures(PresentationHost host, Actions actions, I18n i18n, Appearance look) {
+  StagePictures(PresentationHost host, Actions actions, I18n i18n, Appearance appearance) {
     this.host = host;
-    figures = new Lazy<>(() -> new FigureColumn(i18n, look));
+    figures = new Lazy<>(() -> new FigureColumn(i18n, appearance));
     slots = new Lazy<>(() -> nextToRing(new SlotsPanel(i18n)));
     replicas = new Lazy<>(() -> fitText(new ReplicasPicture(actions, i18n)));
-    traffic = new Lazy<>(() -> fitText(new SwitchedTraffic(actions, i18n, look)));
+    traffic = new Lazy<>(() -> fitText(new SwitchedTraffic(actions, i18n, appearance)));
   }
 
   private SlotsPanel nextToRing(SlotsPanel panel) {

@@ -107,13 +107,13 @@ class FileCheckTest {
           DEMONSTRATION | leads.' | leads.', 'until': 'degraded' | warning: this part waits for "degraded"
           DEMONSTRATION | leads.' | leads.', 'again': 'votes' | warning: "again" replays
           """)
-  void findsWhatWouldFailOrHaveNoEffect(FileKind kind, String right, String wrong, String words)
+  void findsWhatWouldFailOrHaveNoEffect(FileKind kind, String right, String wrong, String message)
       throws BadScenarioException {
     String text = template(kind).replace(right.replace('\'', '"'), wrong.replace('\'', '"'));
 
     assertThat(check(kind, text))
         .singleElement()
-        .satisfies(line -> assertThat(line.replaceFirst("f:\\d+:\\d+: ", "")).startsWith(words));
+        .satisfies(line -> assertThat(line.replaceFirst("f:\\d+:\\d+: ", "")).startsWith(message));
   }
 
   @Test
@@ -132,7 +132,7 @@ class FileCheckTest {
     assertThat(check(FileKind.DRILL, drill))
         .zipSatisfy(
             List.of("cannot end this fault", "every malfunction", "every malfunction"),
-            (line, words) -> assertThat(line).contains("warning", words));
+            (line, text) -> assertThat(line).contains("warning", text));
   }
 
   @Test

@@ -141,18 +141,18 @@ class ClassResumeTest {
   void openClassMovesToAnotherAddressWithItsHold() {
     JoinLine line = server.line();
     server.close();
-    try (InstructorClassController teaching =
+    try (InstructorClassController instructor =
         new InstructorClassController(parent, (file, name) -> {}, Runnable::run, Runnable::run)) {
-      assertThat(teaching.viewInterrupted()).isTrue();
-      assertThat(teaching.isOpen()).as("nothing listens unasked").isFalse();
-      teaching.resume(InetAddress.getLoopbackAddress());
-      teaching.shown().roster().hold(true);
+      assertThat(instructor.viewInterrupted()).isTrue();
+      assertThat(instructor.isOpen()).as("nothing listens unasked").isFalse();
+      instructor.resume(InetAddress.getLoopbackAddress());
+      instructor.shown().roster().hold(true);
 
-      teaching.resume(InetAddress.ofLiteral("127.0.0.2"));
+      instructor.resume(InetAddress.ofLiteral("127.0.0.2"));
 
-      assertThat(teaching.shown().line()).isEqualTo(line.at("127.0.0.2", line.port()));
-      assertThat(teaching.statusMessage().key()).isEqualTo(ClassMsg.MOVED);
-      assertThat(teaching.shown().roster().isHeld()).isTrue();
+      assertThat(instructor.shown().line()).isEqualTo(line.at("127.0.0.2", line.port()));
+      assertThat(instructor.statusMessage().key()).isEqualTo(ClassMsg.MOVED);
+      assertThat(instructor.shown().roster().isHeld()).isTrue();
     }
   }
 

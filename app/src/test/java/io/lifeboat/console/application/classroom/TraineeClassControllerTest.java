@@ -151,7 +151,7 @@ class TraineeClassControllerTest {
   }
 
   private DrillStatus.Phase phase() {
-    return sessions.getLast().view().phase();
+    return sessions.getLast().status().phase();
   }
 
   @Test
@@ -294,7 +294,7 @@ class TraineeClassControllerTest {
     server.roster().endDrills();
 
     untilRowSays("ended early");
-    assertThat(row().progress().of()).isEqualTo(sessions.getFirst().view().score().of());
+    assertThat(row().progress().of()).isEqualTo(sessions.getFirst().status().score().of());
     assertThat(trainee.isJoined()).isTrue();
   }
 

@@ -446,9 +446,9 @@ class CommandPreviewTest {
   private static List<Case> degradation() {
     List<Case> cases = new ArrayList<>();
     Facts facts = Facts.healthy(3);
-    for (DegradeSwitch name : DegradeSwitch.values()) {
-      cases.add(of("n1 leads 3", facts, turn(name, SwitchPosition.FORCED_ON, null)));
-      cases.add(of("n1 leads 3", facts, turn(name, SwitchPosition.FORCED_OFF, 300_000L)));
+    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
+      cases.add(of("n1 leads 3", facts, turn(degradeSwitch, SwitchPosition.FORCED_ON, null)));
+      cases.add(of("n1 leads 3", facts, turn(degradeSwitch, SwitchPosition.FORCED_OFF, 300_000L)));
     }
     cases.add(of("n1 leads 3", facts, turn(DegradeSwitch.READ_ONLY, SwitchPosition.AUTO, null)));
     for (ServiceLevel level : ServiceLevel.values()) {
@@ -483,8 +483,8 @@ class CommandPreviewTest {
   }
 
   private static ForceSwitch turn(
-      DegradeSwitch name, SwitchPosition position, @Nullable Long durationMs) {
-    return new ForceSwitch(name, position, "Ada", "", durationMs, false);
+      DegradeSwitch degradeSwitch, SwitchPosition position, @Nullable Long durationMs) {
+    return new ForceSwitch(degradeSwitch, position, "Ada", "", durationMs, false);
   }
 
   private static Fact running(String id, FaultKind kind) {

@@ -25,11 +25,11 @@ class TraineesPictureTest {
   private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
 
   private static ConsoleState picture(Facts facts) {
-    ConsoleReducer fold = ConsoleReducer.ofTrainee();
+    ConsoleReducer reducer = ConsoleReducer.ofTrainee();
     for (FactRecord record : facts.records()) {
-      fold = fold.next(record);
+      reducer = reducer.next(record);
     }
-    return fold.state();
+    return reducer.state();
   }
 
   /** Half a second later, a leader says whom it hears, and its followers say they hear it. */

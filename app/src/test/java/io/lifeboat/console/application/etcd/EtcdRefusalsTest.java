@@ -91,7 +91,7 @@ class EtcdRefusalsTest {
   }
 
   private MemberSettings settings(NodeId node) {
-    return store.latest().run().surroundings().external().settingsOf(node).orElseThrow();
+    return store.latest().run().deployment().external().settingsOf(node).orElseThrow();
   }
 
   /** etcdctl cannot raise an alarm. */
@@ -114,7 +114,7 @@ class EtcdRefusalsTest {
   }
 
   /** Waits until refusals have had the time to open the breaker, and returns the alarm's title. */
-  private String assertRefuses(AlarmKind kind, Explanation why, String headline) {
+  private String assertRefuses(AlarmKind kind, Explanation reason, String headline) {
     long since =
         awaitState(state -> holding(state).anyMatch(line -> line.key().kind() == kind)).nowMicros();
     ConsoleState state =
@@ -128,7 +128,7 @@ class EtcdRefusalsTest {
         .doesNotContain(AlarmKind.BREAKER_OPEN, AlarmKind.SERVICE_UNAVAILABLE);
     assertThat(run(WRITE))
         .isInstanceOfSatisfying(
-            Outcome.Fail.class, fail -> assertThat(fail.explanation().template()).isEqualTo(why));
+            Outcome.Fail.class, fail -> assertThat(fail.explanation().template()).isEqualTo(reason));
     return ENGLISH.format(
         holding(state).filter(line -> line.key().kind() == kind).findFirst().orElseThrow().title());
   }

@@ -100,11 +100,11 @@ class HttpGatewayTest {
   @ParameterizedTest
   @CsvSource({"UNAVAILABLE, 503", "TOO_LARGE, 413", "FORBIDDEN, 403", ", 504"})
   void failureHasStatusAndReason(Cause cause, int status) throws Exception {
-    Phrase why = Explanation.CLUSTER_NOT_RUNNING.of();
-    answer = cause == null ? new ClientAnswer.NotKnown(why) : new ClientAnswer.Refused(cause, why);
+    Phrase reason = Explanation.CLUSTER_NOT_RUNNING.of();
+    answer = cause == null ? new ClientAnswer.NotKnown(reason) : new ClientAnswer.Refused(cause, reason);
     Reply reply = curl("/kv/a -X PUT -d 1");
     assertThat(reply.status()).isEqualTo(status);
-    assertThat(reply.body()).contains(why.toString());
+    assertThat(reply.body()).contains(reason.toString());
     assertThat(reply.head().contains("retry-after: 1")).isEqualTo(status == 503);
   }
 

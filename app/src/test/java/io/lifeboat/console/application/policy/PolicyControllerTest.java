@@ -157,8 +157,8 @@ class PolicyControllerTest {
 
   @Test
   void pythonStartupDoesNotBlockEditor() {
-    PolicyController desk = desk();
-    PolicyEditor editor = desk.editor();
+    PolicyController policies = desk();
+    PolicyEditor editor = policies.editor();
     editor.open(Draft.empty(PolicyLanguage.PYTHON), null);
     work();
     assertThat(editor.state()).isEqualTo(CheckState.PYTHON_STARTS);
@@ -205,52 +205,52 @@ class PolicyControllerTest {
 
   @Test
   void savesDraftThenOpensPendingOne() throws Exception {
-    PolicyController desk = desk();
-    desk.editor().onTextEdited(SHED_ALL);
-    desk.editor().open(Draft.empty(PolicyLanguage.LUA), null);
-    desk.files().save(folder.resolve("mine.lua"));
+    PolicyController policies = desk();
+    policies.editor().onTextEdited(SHED_ALL);
+    policies.editor().open(Draft.empty(PolicyLanguage.LUA), null);
+    policies.files().save(folder.resolve("mine.lua"));
     work();
     assertThat(Files.readString(folder.resolve("mine.lua"))).isEqualTo(SHED_ALL);
-    assertThat(desk.editor().draft()).isEqualTo(Draft.empty(PolicyLanguage.LUA));
-    desk.files().open(folder.resolve("none.lua"));
+    assertThat(policies.editor().draft()).isEqualTo(Draft.empty(PolicyLanguage.LUA));
+    policies.files().open(folder.resolve("none.lua"));
     work();
-    assertThat(desk.files().refusal()).isNotNull();
-    desk.files().open(folder.resolve("mine.lua"));
+    assertThat(policies.files().refusal()).isNotNull();
+    policies.files().open(folder.resolve("mine.lua"));
     work();
-    assertThat(desk.files().refusal()).isNull();
-    assertThat(desk.editor().draft().name()).isEqualTo("mine");
+    assertThat(policies.files().refusal()).isNull();
+    assertThat(policies.editor().draft().name()).isEqualTo("mine");
   }
 
   @Test
   void dryRunComparesDraftWithActivePolicy() {
-    PolicyController desk = desk();
+    PolicyController policies = desk();
     active = Optional.of(activeOf(Draft.builtIn("availability-first", PolicyLanguage.LUA)));
-    desk.refresh();
+    policies.refresh();
     work();
-    PolicyComparison found = desk.dryRun().comparison();
+    PolicyComparison found = policies.dryRun().comparison();
     assertThat(found.mine().treatment(WRITE)).isEqualTo(Treatment.READ_ONLY);
     assertThat(found.differences()).isNotEmpty();
-    assertThat(desk.dryRun().isPossible(DryRunController.Choice.NOW)).isFalse();
+    assertThat(policies.dryRun().isPossible(DryRunController.Choice.NOW)).isFalse();
 
     now = Optional.of(HealthSample.HEALTHY.health());
-    desk.dryRun().choose(DryRunController.Choice.NOW);
+    policies.dryRun().choose(DryRunController.Choice.NOW);
     work();
-    assertThat(desk.dryRun().comparison().mine().treatment(WRITE)).isEqualTo(Treatment.FULL);
-    desk.editor().onTextEdited("broken");
-    assertThat(desk.dryRun().comparison()).isNull();
+    assertThat(policies.dryRun().comparison().mine().treatment(WRITE)).isEqualTo(Treatment.FULL);
+    policies.editor().onTextEdited("broken");
+    assertThat(policies.dryRun().comparison()).isNull();
   }
 
   @Test
   void dryRunStepsThroughRecordedMeasurements() {
-    PolicyController desk = desk();
+    PolicyController policies = desk();
     for (int i = 0; i < 700; i++) {
       HealthSample sample =
           i == 300 || i == 500 ? HealthSample.WITHOUT_QUORUM : HealthSample.HEALTHY;
       recorded.add(new HealthSnapshot(i, sample.health()));
     }
-    desk.refresh();
+    policies.refresh();
     work();
-    DryRunController dryRun = desk.dryRun();
+    DryRunController dryRun = policies.dryRun();
     dryRun.choose(DryRunController.Choice.RECORDED);
     work();
     assertThat(dryRun.ticks()).isEmpty();
@@ -281,14 +281,14 @@ class PolicyControllerTest {
                 PolicyFault.of(source, 2, PolicyFault.Kind.TIME, "stopped"));
           }
         };
-    PolicyEvaluator bench = new PolicyEvaluator(slow, () -> nanos);
+    PolicyEvaluator evaluator = new PolicyEvaluator(slow, () -> nanos);
     for (int i = 0; i < 10; i++) {
       Health health = HealthSample.values()[i % HealthSample.values().length].health();
       recorded.add(new HealthSnapshot(i, health));
     }
     Draft draft = Draft.empty(PolicyLanguage.LUA);
     List<RecordedTick> ticks =
-        bench.compare(new PolicyEvaluator.BatchRequest(draft, draft, recorded));
+        evaluator.compare(new PolicyEvaluator.BatchRequest(draft, draft, recorded));
     assertThat(ticks).hasSize(3);
     assertThat(ticks.getFirst().comparison().mine().fault().line()).isEqualTo(2);
     assertThat(ticks.getFirst().comparison().hasDifferences()).isFalse();
@@ -296,19 +296,19 @@ class PolicyControllerTest {
 
   @Test
   void describesEveryHealthField() {
-    String words = HealthFormatter.of(HealthSample.WITHOUT_LEADER.health());
+    String text = HealthFormatter.of(HealthSample.WITHOUT_LEADER.health());
     for (RecordComponent field : Health.class.getRecordComponents()) {
-      assertThat(words).contains(field.getName());
+      assertThat(text).contains(field.getName());
     }
-    assertThat(words).contains("errorRate 0.4 ").contains("p99Millis 900 ");
+    assertThat(text).contains("errorRate 0.4 ").contains("p99Millis 900 ");
   }
 
   @Test
   void activationWaitsForDifferencePreview() {
-    PolicyController desk = desk();
+    PolicyController policies = desk();
     active = Optional.of(activeOf(Draft.builtIn("conservative", PolicyLanguage.LUA)));
     now = Optional.of(HealthSample.OVERLOADED.health());
-    ActivationController activation = desk.activation();
+    ActivationController activation = policies.activation();
     Draft wanted = Draft.builtIn("cost-first", PolicyLanguage.LUA);
     activation.open(wanted);
     activation.confirm();
@@ -338,16 +338,16 @@ class PolicyControllerTest {
   void persistsActivatedPolicyVersions() {
     Draft first = Draft.builtIn("conservative", PolicyLanguage.LUA);
     Draft second = Draft.builtIn("cost-first", PolicyLanguage.LUA);
-    PolicyController desk = desk();
+    PolicyController policies = desk();
     active = Optional.of(activeOf(first));
-    desk.recordActivePolicy();
+    policies.recordActivePolicy();
     work();
-    desk.recordActivePolicy();
+    policies.recordActivePolicy();
     active = Optional.of(activeOf(second));
-    desk.recordActivePolicy();
-    desk.recordActivePolicy();
+    policies.recordActivePolicy();
+    policies.recordActivePolicy();
     work();
-    assertThat(desk.versions().versions())
+    assertThat(policies.versions().versions())
         .extracting(PolicyVersion::draft)
         .containsExactly(second, first);
 
@@ -355,16 +355,16 @@ class PolicyControllerTest {
     next.recordActivePolicy();
     work();
     next.recordActivePolicy();
-    assertThat(next.versions().versions()).isEqualTo(desk.versions().versions());
+    assertThat(next.versions().versions()).isEqualTo(policies.versions().versions());
   }
 
   @Test
   void restoresUnsavedDraftAfterRestart() throws Exception {
-    PolicyController desk = desk();
-    desk.refresh();
+    PolicyController policies = desk();
+    policies.refresh();
     work();
-    desk.editor().onTextEdited(SHED_ALL);
-    desk.saveDraft();
+    policies.editor().onTextEdited(SHED_ALL);
+    policies.saveDraft();
     work();
     PolicyController next = desk();
     next.refresh();

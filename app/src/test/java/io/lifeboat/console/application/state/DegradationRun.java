@@ -121,9 +121,9 @@ public final class DegradationRun {
     return facts;
   }
 
-  private static Fact turned(DegradeSwitch name, boolean computed, boolean on) {
+  private static Fact turned(DegradeSwitch degradeSwitch, boolean computed, boolean on) {
     return new Fact.DegradeSwitchChanged(
-        name, SwitchPosition.AUTO, computed, on, false, null, null, null, null);
+        degradeSwitch, SwitchPosition.AUTO, computed, on, false, null, null, null, null);
   }
 
   private static Fact forced(boolean on, boolean local, long durationMs) {

@@ -32,18 +32,18 @@ public final class Degradations {
   private Degradations() {}
 
   /** What a forced switch does is what was asked; the policy wants none. */
-  public static Fact turned(DegradeSwitch name, SwitchPosition position) {
+  public static Fact turned(DegradeSwitch degradeSwitch, SwitchPosition position) {
     boolean on = position == SwitchPosition.FORCED_ON;
     boolean auto = position == SwitchPosition.AUTO;
     return new Fact.DegradeSwitchChanged(
-        name, position, false, on, false, auto ? null : "Ada", null, null, null);
+        degradeSwitch, position, false, on, false, auto ? null : "Ada", null, null, null);
   }
 
   /** Forced on for a time, from this moment of the run on. */
-  public static Fact forced(DegradeSwitch name, long atMicros, long durationMs) {
+  public static Fact forced(DegradeSwitch degradeSwitch, long atMicros, long durationMs) {
     long since = EPOCH + atMicros / 1_000;
     return new Fact.DegradeSwitchChanged(
-        name,
+        degradeSwitch,
         SwitchPosition.FORCED_ON,
         false,
         true,

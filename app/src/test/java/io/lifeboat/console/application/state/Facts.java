@@ -186,11 +186,11 @@ public final class Facts {
   }
 
   public ConsoleReducer fold() {
-    ConsoleReducer fold = ConsoleReducer.initial();
+    ConsoleReducer reducer = ConsoleReducer.initial();
     for (FactRecord record : records) {
-      fold = fold.next(record);
+      reducer = reducer.next(record);
     }
-    return fold;
+    return reducer;
   }
 
   public ConsoleState state() {

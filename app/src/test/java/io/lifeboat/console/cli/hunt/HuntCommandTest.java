@@ -106,10 +106,10 @@ class HuntCommandTest {
         "--off auto-repair|--off must be one of vote-guard",
         "--off vote-guard --algorithm paxos|paxos has no guard “vote-guard”"
       })
-  void reportsUsageErrorInOneLine(String arguments, String words) {
+  void reportsUsageErrorInOneLine(String arguments, String text) {
     assertThat(hunt((arguments + " --lang en").split(" ", -1))).isEqualTo(2);
 
-    assertThat(err.toString()).contains(words).hasLineCount(1);
+    assertThat(err.toString()).contains(text).hasLineCount(1);
     assertThat(out.toString()).isEmpty();
   }
 

@@ -154,10 +154,10 @@ class PolicyCommandTest extends ConsoleCommandTest {
     assertMistake("nosuch", "must end in .lua or .py");
   }
 
-  private void assertMistake(String file, String words) {
+  private void assertMistake(String file, String text) {
     err.getBuffer().setLength(0);
     assertThat(execute("policy", "check", file, "--lang", "en")).isEqualTo(2);
-    assertThat(err.toString()).contains(words).hasLineCount(1);
+    assertThat(err.toString()).contains(text).hasLineCount(1);
     assertThat(out.toString()).isEmpty();
   }
 

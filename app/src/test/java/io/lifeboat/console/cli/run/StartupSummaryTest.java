@@ -15,8 +15,8 @@ class StartupSummaryTest {
 
   private final StartupSummary summary = new StartupSummary(true);
 
-  private boolean holds(Category category, Severity weight) {
-    return summary.hold(new ClusterEvent(1, 0, category, weight, TITLE, TITLE, Set.of(), null));
+  private boolean holds(Category category, Severity severity) {
+    return summary.hold(new ClusterEvent(1, 0, category, severity, TITLE, TITLE, Set.of(), null));
   }
 
   @Test

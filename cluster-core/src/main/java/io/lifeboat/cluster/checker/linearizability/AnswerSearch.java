@@ -62,13 +62,13 @@ final class AnswerSearch {
         expand(unexpanded);
       }
       unexpanded = next.poll();
-      SearchState one = unexpanded;
-      if (one == null) {
+      SearchState state = unexpanded;
+      if (state == null) {
         return null;
       }
       budget.spend();
-      if (one.isDone(ending)) {
-        return one.without(ending);
+      if (state.isDone(ending)) {
+        return state.without(ending);
       }
     }
   }
@@ -78,20 +78,20 @@ final class AnswerSearch {
     return ahead.isEmpty() ? Objects.requireNonNull(open[ending]) : ahead.getLast().read();
   }
 
-  private void expand(SearchState one) {
-    if (one.isDone(ending) && !mayStillChange(one, ending)) {
+  private void expand(SearchState state) {
+    if (state.isDone(ending) && !mayStillChange(state, ending)) {
       return;
     }
     // The last item pushed is explored first: the operation that ends, or the write that it read.
-    applyUnansweredWrites(one);
+    applyUnansweredWrites(state);
     for (int slot = 0; slot < open.length; slot++) {
       if (!explainsDirectly(slot)) {
-        applyOpenOperation(one, slot);
+        applyOpenOperation(state, slot);
       }
     }
     for (int slot = 0; slot < open.length; slot++) {
       if (explainsDirectly(slot)) {
-        applyOpenOperation(one, slot);
+        applyOpenOperation(state, slot);
       }
     }
   }
@@ -110,9 +110,9 @@ final class AnswerSearch {
   }
 
   /** Whether an unused write of this value is answered before this time. */
-  private boolean isWrittenSooner(@Nullable String value, long end, SearchState now) {
+  private boolean isWrittenSooner(@Nullable String value, long end, SearchState state) {
     for (int slot = 0; slot < open.length; slot++) {
-      if (!now.used().has(slot)
+      if (!state.used().has(slot)
           && isWriteOf(slot, value)
           && KeyHistory.endMicros(Objects.requireNonNull(open[slot])) < end) {
         return true;
@@ -124,31 +124,31 @@ final class AnswerSearch {
   /**
    * Whether an operation that ends now could still take effect in a way that others can observe.
    */
-  private boolean mayStillChange(SearchState now, int slot) {
+  private boolean mayStillChange(SearchState state, int slot) {
     ClientOperation operation = open[slot];
-    return !now.used().has(slot) && operation != null && !ObservedWrites.isObserver(operation);
+    return !state.used().has(slot) && operation != null && !ObservedWrites.isObserver(operation);
   }
 
   /** Adds a configuration to search from. */
-  void visit(SearchState one) {
-    Slots free = one.free();
+  void visit(SearchState state) {
+    Slots free = state.free();
     for (int slot = 0; slot < open.length; slot++) {
       ClientOperation operation = open[slot];
-      if (operation != null && !one.isDone(slot) && isNoOp(operation, one)) {
+      if (operation != null && !state.isDone(slot) && isNoOp(operation, state)) {
         free = free.with(slot);
       }
     }
-    SearchState freed = free.equals(one.free()) ? one : one.withFree(free);
+    SearchState freed = free.equals(state.free()) ? state : state.withFree(free);
     if (mayBeRead(freed) && seen.add(freed)) {
       next.push(freed);
     }
   }
 
-  private boolean mayBeRead(SearchState now) {
+  private boolean mayBeRead(SearchState state) {
     for (PendingRead read : ahead) {
       int slot = read.slot();
-      boolean done = slot >= 0 && now.isDone(slot);
-      if (!done && now.known() && !ExpectedText.isPrefixOf(now.value(), read)) {
+      boolean done = slot >= 0 && state.isDone(slot);
+      if (!done && state.known() && !ExpectedText.isPrefixOf(state.value(), read)) {
         return false;
       }
     }
@@ -156,73 +156,73 @@ final class AnswerSearch {
   }
 
   /** Whether the operation is possible here and leaves the key unchanged. */
-  private static boolean isNoOp(ClientOperation operation, SearchState now) {
+  private static boolean isNoOp(ClientOperation operation, SearchState state) {
     return switch (operation.action()) {
-      case READ -> now.hasValue(operation.result());
+      case READ -> state.hasValue(operation.result());
       case COMPARE_AND_SET ->
           operation.ending() == OperationEnding.FAILED
-              ? !now.hasValue(operation.expected())
-              : now.hasValue(operation.expected())
+              ? !state.hasValue(operation.expected())
+              : state.hasValue(operation.expected())
                   && Objects.equals(operation.expected(), operation.argument());
-      case WRITE, DELETE -> now.hasValue(writtenValue(operation));
+      case WRITE, DELETE -> state.hasValue(writtenValue(operation));
       case APPEND -> false;
     };
   }
 
-  private void applyOpenOperation(SearchState now, int slot) {
+  private void applyOpenOperation(SearchState state, int slot) {
     ClientOperation operation = open[slot];
-    if (operation == null || now.used().has(slot)) {
+    if (operation == null || state.used().has(slot)) {
       return;
     }
     switch (operation.action()) {
       case READ -> {
-        if (!now.known() && !now.isDone(slot)) {
-          visit(now.withValue(operation.result()));
+        if (!state.known() && !state.isDone(slot)) {
+          visit(state.withValue(operation.result()));
         }
       }
       case COMPARE_AND_SET -> {
         if (operation.ending() == OperationEnding.OK
-            && !now.isDone(slot)
-            && (!now.known() || now.hasValue(operation.expected()))) {
-          visit(now.withValue(operation.argument()).withUsed(slot));
+            && !state.isDone(slot)
+            && (!state.known() || state.hasValue(operation.expected()))) {
+          visit(state.withValue(operation.argument()).withUsed(slot));
         }
       }
       case APPEND -> {
-        SearchState longer = afterAppend(now, operation.argument());
-        if (slot == ending || mayBeSeenLater(longer.value(), now)) {
+        SearchState longer = afterAppend(state, operation.argument());
+        if (slot == ending || mayBeSeenLater(longer.value(), state)) {
           visit(longer.withUsed(slot));
         }
       }
       case WRITE, DELETE -> {
         String value = writtenValue(operation);
         if (slot == ending
-            || (isObservable(value, now)
-                && !isWrittenSooner(value, KeyHistory.endMicros(operation), now))) {
-          visit(afterOverwrite(now.withValue(texts.canonical(value)).withUsed(slot)));
+            || (isObservable(value, state)
+                && !isWrittenSooner(value, KeyHistory.endMicros(operation), state))) {
+          visit(afterOverwrite(state.withValue(texts.canonical(value)).withUsed(slot)));
         }
       }
     }
   }
 
-  private void applyUnansweredWrites(SearchState now) {
+  private void applyUnansweredWrites(SearchState state) {
     for (int number = 0; number < unanswered.distinctCount(); number++) {
       Effect effect = unanswered.effect(number);
       boolean possible =
           switch (effect.action()) {
             case COMPARE_AND_SET ->
-                (!now.known() || now.hasValue(effect.expected()))
-                    && !now.hasValue(effect.argument());
+                (!state.known() || state.hasValue(effect.expected()))
+                    && !state.hasValue(effect.argument());
             case WRITE ->
-                isObservable(effect.argument(), now)
-                    && !isWrittenSooner(effect.argument(), Long.MAX_VALUE, now);
-            case APPEND -> mayBeSeenLater(afterAppend(now, effect.argument()).value(), now);
+                isObservable(effect.argument(), state)
+                    && !isWrittenSooner(effect.argument(), Long.MAX_VALUE, state);
+            case APPEND -> mayBeSeenLater(afterAppend(state, effect.argument()).value(), state);
             case READ, DELETE -> false;
           };
-      if (possible && unanswered.isAvailable(number, now, unansweredSoFar)) {
+      if (possible && unanswered.isAvailable(number, state, unansweredSoFar)) {
         SearchState used =
             effect.action() == ClientAction.APPEND
-                ? afterAppend(now, effect.argument())
-                : now.withValue(effect.argument());
+                ? afterAppend(state, effect.argument())
+                : state.withValue(effect.argument());
         used = unanswered.spend(number, used);
         visit(effect.action() == ClientAction.WRITE ? afterOverwrite(used) : used);
       }
@@ -230,19 +230,19 @@ final class AnswerSearch {
   }
 
   /** Whether an open operation could see this value if it were written now. */
-  private boolean isObservable(@Nullable String value, SearchState now) {
+  private boolean isObservable(@Nullable String value, SearchState state) {
     if (texts.areAllTextsKnown()) {
-      return mayBeSeenLater(value, now);
+      return mayBeSeenLater(value, state);
     }
     // Writing the same value again matters only because it covers other writes.
-    if (now.hasValue(value) && !hasUncoveredWrite(now)) {
+    if (state.hasValue(value) && !hasUncoveredWrite(state)) {
       return false;
     }
     for (int slot = 0; slot < open.length; slot++) {
       ClientOperation operation = open[slot];
       // A covered append may still take effect.
       if (operation == null
-          || (ObservedWrites.isObserver(operation) ? now.isDone(slot) : now.used().has(slot))) {
+          || (ObservedWrites.isObserver(operation) ? state.isDone(slot) : state.used().has(slot))) {
         continue;
       }
       boolean sees =
@@ -261,10 +261,10 @@ final class AnswerSearch {
     return unanswered.canChange(value);
   }
 
-  private boolean hasUncoveredWrite(SearchState now) {
+  private boolean hasUncoveredWrite(SearchState state) {
     for (int slot = 0; slot < open.length; slot++) {
       ClientOperation operation = open[slot];
-      if (operation != null && !ObservedWrites.isObserver(operation) && !now.isDone(slot)) {
+      if (operation != null && !ObservedWrites.isObserver(operation) && !state.isDone(slot)) {
         return true;
       }
     }
@@ -272,14 +272,14 @@ final class AnswerSearch {
   }
 
   /** Whether appends may extend this text to one that an open read, or the ending append, needs. */
-  private boolean mayBeSeenLater(@Nullable String text, SearchState now) {
+  private boolean mayBeSeenLater(@Nullable String text, SearchState state) {
     if (text == null || !texts.areAllTextsKnown()) {
       return true;
     }
     for (int slot = 0; slot < open.length; slot++) {
       ClientOperation operation = open[slot];
       if (operation != null
-          && !now.isDone(slot)
+          && !state.isDone(slot)
           && operation.action() == ClientAction.READ
           && Objects.toString(operation.result(), "").startsWith(text)) {
         return true;
@@ -293,21 +293,21 @@ final class AnswerSearch {
   /**
    * After a plain write, every open write or append may have taken effect unnoticed just before it.
    */
-  private SearchState afterOverwrite(SearchState now) {
-    Slots free = now.free();
+  private SearchState afterOverwrite(SearchState state) {
+    Slots free = state.free();
     for (int slot = 0; slot < open.length; slot++) {
       ClientOperation operation = open[slot];
-      if (operation != null && !ObservedWrites.isObserver(operation) && !now.used().has(slot)) {
+      if (operation != null && !ObservedWrites.isObserver(operation) && !state.used().has(slot)) {
         free = free.with(slot);
       }
     }
-    return now.withFree(free);
+    return state.withFree(free);
   }
 
-  private SearchState afterAppend(SearchState now, @Nullable String text) {
+  private SearchState afterAppend(SearchState state, @Nullable String text) {
     String more = text == null ? "" : text;
-    return now.known()
-        ? now.withValue(texts.canonical(now.value() == null ? more : now.value() + more))
-        : now;
+    return state.known()
+        ? state.withValue(texts.canonical(state.value() == null ? more : state.value() + more))
+        : state;
   }
 }

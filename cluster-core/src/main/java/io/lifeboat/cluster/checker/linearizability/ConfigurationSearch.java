@@ -65,9 +65,9 @@ final class ConfigurationSearch {
    * enough, so all configurations are followed only when a depth-first search finds none.
    */
   static @Nullable ClientOperation firstUnexplained(
-      List<ClientOperation> history, StartingValue start, SearchBudget budget)
+      List<ClientOperation> history, StartingValue startingValue, SearchBudget budget)
       throws ExceededException {
-    SearchState first = SearchState.initial(start);
+    SearchState first = SearchState.initial(startingValue);
     ConfigurationSearch quick = ofHistory(history, budget);
     if (quick.hasLegalOrder(first)) {
       return null;
@@ -95,8 +95,8 @@ final class ConfigurationSearch {
       AnswerSearch answer = nextAnswer();
       configurations.forEach(answer::visit);
       PrunedConfigurationSet explained = new PrunedConfigurationSet();
-      for (SearchState one = answer.next(budget); one != null; one = answer.next(budget)) {
-        explained.add(one);
+      for (SearchState state = answer.next(budget); state != null; state = answer.next(budget)) {
+        explained.add(state);
       }
       configurations = explained.all();
       if (configurations.isEmpty()) {

@@ -22,12 +22,12 @@ final class ConflictFinder {
   private static final int LONG_HISTORY = 500;
 
   private final String key;
-  private final StartingValue start;
+  private final StartingValue startingValue;
   private final long deadline = System.nanoTime() + MAX_NANOS;
 
-  ConflictFinder(String key, StartingValue start) {
+  ConflictFinder(String key, StartingValue startingValue) {
     this.key = key;
-    this.start = start;
+    this.startingValue = startingValue;
   }
 
   /** Whether these operations alone have no legal order; false when that is not known. */
@@ -38,7 +38,7 @@ final class ConflictFinder {
   /** Explains why a part of the history of a key has no legal order. */
   HistoryConflict explain(List<ClientOperation> broken) {
     List<ClientOperation> smallest = shrink(findViolatingSuffix(broken));
-    List<ClientOperation> order = LegalOrderSearch.findLongest(smallest, start);
+    List<ClientOperation> order = LegalOrderSearch.findLongest(smallest, startingValue);
     return ConflictClassifier.classify(key, smallest, order, culprit(smallest, order));
   }
 
@@ -118,7 +118,7 @@ final class ConflictFinder {
   private @Nullable ClientOperation findUnexplained(List<ClientOperation> history) {
     try {
       return ConfigurationSearch.firstUnexplained(
-          history, start, new SearchBudget(MAX_CONFIGURATIONS, deadline, System::nanoTime));
+          history, startingValue, new SearchBudget(MAX_CONFIGURATIONS, deadline, System::nanoTime));
     } catch (ExceededException e) {
       return null; // The rest is not known to be broken, so this group of operations stays.
     }

@@ -16,8 +16,8 @@ final class KeyChecker {
   private Collection<SearchState> possible;
   private UnansweredEffects unanswered = new UnansweredEffects();
 
-  KeyChecker(StartingValue start) {
-    this.possible = List.of(SearchState.initial(start));
+  KeyChecker(StartingValue startingValue) {
+    this.possible = List.of(SearchState.initial(startingValue));
   }
 
   /**
@@ -52,14 +52,14 @@ final class KeyChecker {
 
   /** Like {@link #checkSegment}, but for a complete history, where one legal order is enough. */
   static @Nullable List<ClientOperation> checkHistory(
-      List<ClientOperation> history, StartingValue start, SearchBudget budget)
+      List<ClientOperation> history, StartingValue startingValue, SearchBudget budget)
       throws ExceededException {
-    List<SearchState> first = List.of(SearchState.initial(start));
+    List<SearchState> first = List.of(SearchState.initial(startingValue));
     UnansweredEffects none = new UnansweredEffects();
     if (UniqueWriteChecker.isApplicable(history, first, none)) {
       return UniqueWriteChecker.check(history, first, none, budget).contradiction();
     }
-    ClientOperation unexplained = ConfigurationSearch.firstUnexplained(history, start, budget);
+    ClientOperation unexplained = ConfigurationSearch.firstUnexplained(history, startingValue, budget);
     return unexplained == null ? null : historyUpTo(unexplained, history);
   }
 
@@ -93,10 +93,10 @@ final class KeyChecker {
    */
   private void dropSpentEffects() {
     if (possible.size() == 1) {
-      SearchState one = possible.iterator().next();
-      if (!one.spent().equals(SpentEffects.NONE)) {
-        unanswered = unanswered.without(one.spent());
-        possible = List.of(one.withSpent(SpentEffects.NONE));
+      SearchState state = possible.iterator().next();
+      if (!state.spent().equals(SpentEffects.NONE)) {
+        unanswered = unanswered.without(state.spent());
+        possible = List.of(state.withSpent(SpentEffects.NONE));
       }
     }
   }

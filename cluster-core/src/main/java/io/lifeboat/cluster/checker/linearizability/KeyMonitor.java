@@ -28,11 +28,11 @@ final class KeyMonitor {
   private @Nullable HistoryConflict conflict;
   private @Nullable ReachedLimit limit;
 
-  KeyMonitor(String key, CheckLimits limits, StartingValue start) {
+  KeyMonitor(String key, CheckLimits limits, StartingValue startingValue) {
     this.key = key;
     this.limits = limits;
-    this.recentStart = start;
-    this.judge = new KeyChecker(start);
+    this.recentStart = startingValue;
+    this.judge = new KeyChecker(startingValue);
   }
 
   void add(ClientOperation operation) {

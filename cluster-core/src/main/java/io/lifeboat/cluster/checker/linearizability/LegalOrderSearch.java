@@ -26,9 +26,9 @@ final class LegalOrderSearch {
     this.operations = operations;
   }
 
-  static List<ClientOperation> findLongest(List<ClientOperation> operations, StartingValue start) {
+  static List<ClientOperation> findLongest(List<ClientOperation> operations, StartingValue startingValue) {
     LegalOrderSearch search = new LegalOrderSearch(operations);
-    search.extend(new State(Slots.NONE, start == StartingValue.ABSENT, null));
+    search.extend(new State(Slots.NONE, startingValue == StartingValue.ABSENT, null));
     return search.longest;
   }
 

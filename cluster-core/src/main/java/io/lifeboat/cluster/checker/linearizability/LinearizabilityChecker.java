@@ -23,7 +23,7 @@ public final class LinearizabilityChecker {
    * that ended before another was called comes before it.
    */
   public static LinearizabilityResult check(
-      List<ClientOperation> history, CheckLimits limits, StartingValue start) {
+      List<ClientOperation> history, CheckLimits limits, StartingValue startingValue) {
     Map<String, List<ClientOperation>> keys = new LinkedHashMap<>();
     for (ClientOperation operation : history) {
       keys.computeIfAbsent(operation.key(), key -> new ArrayList<>()).add(operation);
@@ -34,9 +34,9 @@ public final class LinearizabilityChecker {
       List<ClientOperation> operations = KeyHistory.of(key.getValue());
       SearchBudget budget = new SearchBudget(limits.configurations(), deadline, System::nanoTime);
       try {
-        List<ClientOperation> broken = KeyChecker.checkHistory(operations, start, budget);
+        List<ClientOperation> broken = KeyChecker.checkHistory(operations, startingValue, budget);
         if (broken != null) {
-          HistoryConflict conflict = new ConflictFinder(key.getKey(), start).explain(broken);
+          HistoryConflict conflict = new ConflictFinder(key.getKey(), startingValue).explain(broken);
           return result(Verdict.BROKEN, history, keys.size(), conflict, null);
         }
       } catch (ExceededException e) {

@@ -28,16 +28,16 @@ public final class LinearizabilityMonitor {
   private static final int MAX_RECENT = 100;
 
   private final CheckLimits limits;
-  private final StartingValue start;
+  private final StartingValue startingValue;
   private final Map<String, KeyMonitor> keys = new HashMap<>();
   private final Set<KeyMonitor> changed = new HashSet<>();
   private long operations;
   private @Nullable HistoryConflict conflict;
   private @Nullable ReachedLimit limit;
 
-  public LinearizabilityMonitor(CheckLimits limits, StartingValue start) {
+  public LinearizabilityMonitor(CheckLimits limits, StartingValue startingValue) {
     this.limits = limits;
-    this.start = start;
+    this.startingValue = startingValue;
   }
 
   /**
@@ -54,7 +54,7 @@ public final class LinearizabilityMonitor {
     for (ClientOperation operation : ended) {
       KeyMonitor key = keys.get(operation.key());
       if (key == null && keys.size() < MAX_KEYS) {
-        key = new KeyMonitor(operation.key(), limits, start);
+        key = new KeyMonitor(operation.key(), limits, startingValue);
         keys.put(operation.key(), key);
       }
       if (key == null) {

@@ -15,16 +15,16 @@ final class PrunedConfigurationSet {
   private int size;
 
   /** Adds a configuration; false when another one already allows everything that it allows. */
-  boolean add(SearchState one) {
-    List<SearchState> alike = byCore.computeIfAbsent(one.core(), core -> new ArrayList<>(1));
+  boolean add(SearchState state) {
+    List<SearchState> alike = byCore.computeIfAbsent(state.core(), core -> new ArrayList<>(1));
     for (SearchState other : alike) {
-      if (other.subsumes(one)) {
+      if (other.subsumes(state)) {
         return false;
       }
     }
     size -= alike.size();
-    alike.removeIf(one::subsumes);
-    alike.add(one);
+    alike.removeIf(state::subsumes);
+    alike.add(state);
     size += alike.size();
     return true;
   }

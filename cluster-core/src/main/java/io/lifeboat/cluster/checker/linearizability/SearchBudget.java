@@ -23,14 +23,14 @@ final class SearchBudget {
     }
   }
 
-  private final LongSupplier nanos;
+  private final LongSupplier nanoTime;
   private final long deadlineNanos;
   private long left;
 
-  SearchBudget(long configurations, long deadlineNanos, LongSupplier nanos) {
+  SearchBudget(long configurations, long deadlineNanos, LongSupplier nanoTime) {
     this.left = configurations;
     this.deadlineNanos = deadlineNanos;
-    this.nanos = nanos;
+    this.nanoTime = nanoTime;
   }
 
   /** Counts one examined configuration. */
@@ -44,7 +44,7 @@ final class SearchBudget {
   }
 
   void checkTime() throws ExceededException {
-    if (nanos.getAsLong() - deadlineNanos >= 0) {
+    if (nanoTime.getAsLong() - deadlineNanos >= 0) {
       throw new ExceededException(Bound.TIME);
     }
   }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 record SearchState(
     boolean known, @Nullable String value, Slots used, Slots free, SpentEffects spent) {
 
-  static SearchState initial(StartingValue start) {
-    boolean known = start == StartingValue.ABSENT;
+  static SearchState initial(StartingValue startingValue) {
+    boolean known = startingValue == StartingValue.ABSENT;
     return new SearchState(known, null, Slots.NONE, Slots.NONE, SpentEffects.NONE);
   }
 

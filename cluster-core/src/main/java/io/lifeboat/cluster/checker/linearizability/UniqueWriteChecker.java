@@ -84,7 +84,7 @@ final class UniqueWriteChecker {
   /** Whether it is certain which write each read of the segment saw. */
   static boolean isApplicable(
       List<ClientOperation> segment, Collection<SearchState> start, UnansweredEffects unanswered) {
-    if (!unanswered.areUniqueWrites() || start.stream().anyMatch(one -> !one.known())) {
+    if (!unanswered.areUniqueWrites() || start.stream().anyMatch(candidate -> !candidate.known())) {
       return false;
     }
     Set<@Nullable String> written = new HashSet<>();
@@ -117,8 +117,8 @@ final class UniqueWriteChecker {
       SearchBudget budget)
       throws ExceededException {
     UniqueWriteChecker judged = new UniqueWriteChecker(segment, earlier, budget);
-    for (SearchState one : start) {
-      judged.checkFrom(one);
+    for (SearchState state : start) {
+      judged.checkFrom(state);
     }
     return judged;
   }
@@ -148,7 +148,7 @@ final class UniqueWriteChecker {
         values.put(operation.argument(), new Value(operation.argument(), operation));
       }
     }
-    SearchState now = start;
+    SearchState state = start;
     for (ClientOperation read : segment) {
       budget.spend();
       if (read.action() != ClientAction.READ) {
@@ -156,11 +156,11 @@ final class UniqueWriteChecker {
       }
       Value value = values.get(read.result());
       if (value == null) {
-        if (!earlier.mayWrite(read.result(), now)) {
+        if (!earlier.mayWrite(read.result(), state)) {
           contradiction = List.of(read);
           return;
         }
-        now = now.withSpentEffect(earlier.indexOfWrite(read.result()));
+        state = state.withSpentEffect(earlier.indexOfWrite(read.result()));
         value = new Value(read.result(), null);
         values.put(read.result(), value);
       }
@@ -175,7 +175,7 @@ final class UniqueWriteChecker {
     order.removeIf(value -> !value.hasTakenEffect());
     order.sort(Comparator.comparingLong(value -> value.firstEnd));
     if (isLegal(order)) {
-      addFinalStates(order, now);
+      addFinalStates(order, state);
     }
   }
 
@@ -215,7 +215,7 @@ final class UniqueWriteChecker {
   }
 
   /** Adds every value that may be the last one, because no other value has to follow it. */
-  private void addFinalStates(List<Value> order, SearchState now) {
+  private void addFinalStates(List<Value> order, SearchState state) {
     long latest = Long.MIN_VALUE;
     long second = Long.MIN_VALUE;
     for (Value value : order) {
@@ -227,7 +227,7 @@ final class UniqueWriteChecker {
     }
     for (Value value : order) {
       if (value.firstEnd >= (value.lastCall == latest ? second : latest)) {
-        after.add(now.withValue(value.text));
+        after.add(state.withValue(value.text));
       }
     }
   }

@@ -115,21 +115,21 @@ final class DegradationReporter {
   private void publishSwitches(DecisionTable byPolicy, DecisionTable next, long nowMillis) {
     Set<DegradeSwitch> computed = DegradeSwitches.activeSwitches(byPolicy);
     Set<DegradeSwitch> on = DegradeSwitches.activeSwitches(next);
-    for (DegradeSwitch name : DegradeSwitch.values()) {
-      Setting<SwitchOverride> setting = settings.switches.setting(name);
+    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
+      Setting<SwitchOverride> setting = settings.switches.setting(degradeSwitch);
       SwitchOverride force = setting.effectiveValue(nowMillis);
       Fact fact =
           new Fact.DegradeSwitchChanged(
-              name,
+              degradeSwitch,
               force != null ? force.position() : SwitchPosition.AUTO,
-              computed.contains(name),
-              on.contains(name),
+              computed.contains(degradeSwitch),
+              on.contains(degradeSwitch),
               setting.isLocal(),
               force != null ? force.by() : null,
               force != null ? force.reason() : null,
               force != null ? Long.valueOf(force.sinceMillis()) : null,
               force != null ? force.untilMillis() : null);
-      if (!fact.equals(switches.put(name, fact))) {
+      if (!fact.equals(switches.put(degradeSwitch, fact))) {
         context.publish(fact, cause);
       }
     }

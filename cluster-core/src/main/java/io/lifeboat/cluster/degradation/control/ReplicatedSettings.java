@@ -49,34 +49,34 @@ public final class ReplicatedSettings {
 
   private final Supplier<List<Replica>> replicas;
   private final Gateway.Sessions sessions;
-  private final LongSupplier micros;
+  private final LongSupplier nowMicros;
   private final Consumer<Runnable> thread;
   private final List<Entry<?>> entries = new ArrayList<>();
   private boolean writing;
   private long lastTryMicros = -AGAIN_MS * 1_000;
 
   /**
-   * @param micros a monotonic clock, in microseconds
+   * @param nowMicros a monotonic clock, in microseconds
    * @param thread runs a task on the conductor's thread
    */
   public ReplicatedSettings(
       Supplier<List<Replica>> replicas,
       Gateway.Sessions sessions,
-      LongSupplier micros,
+      LongSupplier nowMicros,
       Consumer<Runnable> thread) {
     this.replicas = replicas;
     this.sessions = sessions;
-    this.micros = micros;
+    this.nowMicros = nowMicros;
     this.thread = thread;
-    for (DegradeSwitch name : DegradeSwitch.values()) {
-      entries.add(new Entry<>(key(name), SwitchOverride.class, switches.setting(name)));
+    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
+      entries.add(new Entry<>(key(degradeSwitch), SwitchOverride.class, switches.setting(degradeSwitch)));
     }
     entries.add(new Entry<>(PREFIX + "level", ChosenLevel.class, level));
     entries.add(new Entry<>(PREFIX + "policy", ActivePolicy.class, policy));
   }
 
-  private static String key(DegradeSwitch name) {
-    return PREFIX + "switch/" + name.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  private static String key(DegradeSwitch degradeSwitch) {
+    return PREFIX + "switch/" + degradeSwitch.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** One setting with its key. */
@@ -223,7 +223,7 @@ public final class ReplicatedSettings {
 
   /** Replicates local settings one at a time. Call it while there is a leader. */
   void reconcile() {
-    long now = micros.getAsLong();
+    long now = nowMicros.getAsLong();
     if (writing || now - lastTryMicros < AGAIN_MS * 1_000) {
       return;
     }

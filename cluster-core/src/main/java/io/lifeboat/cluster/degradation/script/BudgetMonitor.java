@@ -40,7 +40,7 @@ final class BudgetMonitor {
     }
     Optional<String> tooLong = since.time().exceededLimit();
     if (tooLong.isPresent()) {
-      return tooLong.map(words -> new ExceededLimit(PolicyFault.Kind.TIME, words));
+      return tooLong.map(text -> new ExceededLimit(PolicyFault.Kind.TIME, text));
     }
     return AllocatedBytes.of(since.thread()) - since.bytes() > budget.bytes()
         ? Optional.of(

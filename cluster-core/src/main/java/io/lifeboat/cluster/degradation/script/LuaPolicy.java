@@ -122,9 +122,9 @@ final class LuaPolicy implements Policy {
       PolicySource source,
       int line,
       PolicyFault.Kind kind,
-      String words,
+      String text,
       @Nullable Throwable cause) {
-    return new PolicyFaultException(PolicyFault.of(source, line, kind, words), cause);
+    return new PolicyFaultException(PolicyFault.of(source, line, kind, text), cause);
   }
 
   @Override

@@ -305,8 +305,8 @@ final class PythonHost implements AutoCloseable {
   }
 
   private static PolicyFaultException fault(
-      PolicySource source, PolicyFault.Kind kind, String words, @Nullable Throwable cause) {
-    return new PolicyFaultException(PolicyFault.of(source, 0, kind, words), cause);
+      PolicySource source, PolicyFault.Kind kind, String text, @Nullable Throwable cause) {
+    return new PolicyFaultException(PolicyFault.of(source, 0, kind, text), cause);
   }
 
   @Override

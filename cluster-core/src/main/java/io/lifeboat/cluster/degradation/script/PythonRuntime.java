@@ -163,7 +163,7 @@ public final class PythonRuntime {
     quarantined.add(source.sha256());
   }
 
-  private static PolicyFaultException engineFault(PolicySource source, String words) {
-    return new PolicyFaultException(PolicyFault.of(source, 0, PolicyFault.Kind.ENGINE, words));
+  private static PolicyFaultException engineFault(PolicySource source, String text) {
+    return new PolicyFaultException(PolicyFault.of(source, 0, PolicyFault.Kind.ENGINE, text));
   }
 }

@@ -14,12 +14,12 @@ final class PythonValues {
   /** Reads (line, kind, message). */
   static PolicyFault fault(PolicySource source, Value tuple) {
     PolicyFault.Kind kind = PolicyFault.Kind.valueOf(tuple.getArrayElement(1).asString());
-    String words = tuple.getArrayElement(2).asString();
+    String text = tuple.getArrayElement(2).asString();
     return PolicyFault.of(
         source,
         tuple.getArrayElement(0).asInt(),
         kind,
-        kind == PolicyFault.Kind.BAD_VERDICT ? VerdictParser.invalidVerdictMessage(words) : words);
+        kind == PolicyFault.Kind.BAD_VERDICT ? VerdictParser.invalidVerdictMessage(text) : text);
   }
 
   /** Reads (line, kind, message, column), where column 0 is not known. */

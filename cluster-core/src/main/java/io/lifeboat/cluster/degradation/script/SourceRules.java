@@ -51,8 +51,8 @@ final class SourceRules {
   }
 
   private static PolicyFaultException rejection(
-      PolicySource source, int line, int column, String why) {
+      PolicySource source, int line, int column, String reason) {
     return new PolicyFaultException(
-        PolicyFault.of(source, line, PolicyFault.Kind.REJECTED, why), column, null);
+        PolicyFault.of(source, line, PolicyFault.Kind.REJECTED, reason), column, null);
   }
 }

@@ -33,20 +33,20 @@ final class AppendGuard {
   private final IndexedLog log;
   private final LogMonitor terms;
   private final CleanTruncation truncation;
-  private final AcknowledgedState mark;
+  private final AcknowledgedState acknowledged;
   private final Runnable beforeRemoval;
 
   AppendGuard(
       GuardedContext context,
       LogMonitor terms,
       CleanTruncation truncation,
-      AcknowledgedState mark,
+      AcknowledgedState acknowledged,
       Runnable beforeRemoval) {
     this.context = context;
     this.log = context.getLog();
     this.terms = terms;
     this.truncation = truncation;
-    this.mark = mark;
+    this.acknowledged = acknowledged;
     this.beforeRemoval = beforeRemoval;
   }
 
@@ -178,7 +178,7 @@ final class AppendGuard {
   private void truncateAfter(long kept) {
     long last = log.writer().getLastIndex();
     if (kept < last && kept >= context.getCommitIndex()) {
-      mark.recordTruncation(kept);
+      acknowledged.recordTruncation(kept);
       try {
         truncation.truncate(kept);
       } catch (IOException e) {

@@ -26,17 +26,17 @@ final class AtomicMetaStore extends MetaStore {
   private static final int LEAST_BYTES = 128;
 
   private final Serializer serializer;
-  private final AcknowledgedState mark;
+  private final AcknowledgedState acknowledged;
   private final RandomAccessFile termFile;
   private final RandomAccessFile configurationFile;
   private long term;
   private @Nullable MemberId vote;
 
-  AtomicMetaStore(RaftStorage storage, AcknowledgedState mark) throws IOException {
+  AtomicMetaStore(RaftStorage storage, AcknowledgedState acknowledged) throws IOException {
     Serializer shared = Serializer.using(storage.namespace());
     super(storage, shared);
     this.serializer = shared;
-    this.mark = mark;
+    this.acknowledged = acknowledged;
     this.term = loadTerm();
     this.vote = loadVote();
     this.termFile = open(storage, ".meta");
@@ -69,13 +69,13 @@ final class AtomicMetaStore extends MetaStore {
     }
     term = nextTerm;
     vote = nextVote;
-    mark.beginTermChange();
+    acknowledged.beginTermChange();
     write(termFile, bytes);
     updateMark();
   }
 
   private void updateMark() {
-    mark.recordTermAndVote(term, vote == null ? null : new NodeId(vote.id()));
+    acknowledged.recordTermAndVote(term, vote == null ? null : new NodeId(vote.id()));
   }
 
   @Override

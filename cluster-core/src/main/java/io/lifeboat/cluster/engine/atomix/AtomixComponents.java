@@ -159,8 +159,8 @@ final class AtomixComponents {
 
   private ReadGate readGate(ClusterConfig config, LeaderReplica replica) {
     Duration limit = Duration.ofMillis(config.electionTimeoutMs());
-    Duration patience = Duration.ofMillis(Math.max(5, config.heartbeatMs() / 4));
-    return new ReadGate(replica, new LeadershipConfirmation(self, replica, patience, limit), limit);
+    Duration timeout = Duration.ofMillis(Math.max(5, config.heartbeatMs() / 4));
+    return new ReadGate(replica, new LeadershipConfirmation(self, replica, timeout, limit), limit);
   }
 
   /**

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfigurationGuard implements LogListener {
   private final RaftContext context;
-  private final MetaStore disk;
+  private final MetaStore metaStore;
   private final BooleanSupplier on;
 
   /** The configurations in the log after the committed one, the oldest first. */
@@ -38,11 +38,11 @@ final class ConfigurationGuard implements LogListener {
   private @Nullable Configuration committed;
   private Runnable changeListener = () -> {};
 
-  ConfigurationGuard(RaftContext context, MetaStore disk, BooleanSupplier on) {
+  ConfigurationGuard(RaftContext context, MetaStore metaStore, BooleanSupplier on) {
     this.context = context;
-    this.disk = disk;
+    this.metaStore = metaStore;
     this.on = on;
-    this.committed = disk.loadConfiguration();
+    this.committed = metaStore.loadConfiguration();
   }
 
   @Override
@@ -139,7 +139,7 @@ final class ConfigurationGuard implements LogListener {
 
   private void commit(Configuration configuration) {
     if (configuration.index() > committedIndex()) {
-      disk.storeConfiguration(configuration);
+      metaStore.storeConfiguration(configuration);
       committed = configuration;
       uncommitted.removeIf(each -> each.index() <= configuration.index());
     }

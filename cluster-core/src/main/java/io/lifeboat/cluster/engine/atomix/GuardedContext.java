@@ -43,7 +43,7 @@ final class GuardedContext extends RaftContext {
   private final Predicate<SwitchName> isOn;
   private final DiskMonitor monitor;
   private final LogMonitor terms;
-  private final AcknowledgedState mark;
+  private final AcknowledgedState acknowledged;
   private final @Nullable GuardedThread thread;
   private boolean replaying;
 
@@ -63,7 +63,7 @@ final class GuardedContext extends RaftContext {
       RaftServerProtocol protocol,
       ReplicaProbe probe,
       LogMonitor watch,
-      AcknowledgedState mark,
+      AcknowledgedState acknowledged,
       DiskMonitor monitor,
       Predicate<SwitchName> isOn)
       throws IOException {
@@ -97,12 +97,12 @@ final class GuardedContext extends RaftContext {
     this.reader = getLog().openReader(1);
     this.isOn = isOn;
     this.terms = watch;
-    this.mark = mark;
-    MetaStore disk = new AtomicMetaStore(storage, mark);
-    EngineFields.replaceMetaStore(this, disk);
+    this.acknowledged = acknowledged;
+    MetaStore metaStore = new AtomicMetaStore(storage, acknowledged);
+    EngineFields.replaceMetaStore(this, metaStore);
     this.configurations =
-        new ConfigurationGuard(this, disk, () -> isOn.test(SwitchName.CONFIGURATION_GUARD));
-    this.metaStore = new GuardedMetaStore(storage, disk, configurations);
+        new ConfigurationGuard(this, metaStore, () -> isOn.test(SwitchName.CONFIGURATION_GUARD));
+    this.metaStore = new GuardedMetaStore(storage, metaStore, configurations);
     getLog().replayAndSubscribe(configurations, watch);
     setElectionTimeout(Duration.ofMillis(config.electionTimeoutMs()));
     setHeartbeatInterval(Duration.ofMillis(config.heartbeatMs()));
@@ -189,7 +189,7 @@ final class GuardedContext extends RaftContext {
   public long setCommitIndex(long index) {
     configurations.beforeCommit(index);
     if (index > getCommitIndex()) {
-      mark.recordCommit(new AcknowledgedState.Commit(index, terms.termAt(index)));
+      acknowledged.recordCommit(new AcknowledgedState.Commit(index, terms.termAt(index)));
     }
     return super.setCommitIndex(index);
   }
@@ -200,7 +200,7 @@ final class GuardedContext extends RaftContext {
    * §5.3).
    */
   void replayCommitted() {
-    AcknowledgedState.Commit known = mark.lastCommit();
+    AcknowledgedState.Commit known = acknowledged.lastCommit();
     long index = known.index();
     if (index > getCommitIndex()
         && known.term() > 0

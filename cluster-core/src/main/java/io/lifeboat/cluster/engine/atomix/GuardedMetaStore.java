@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  * ConfigurationGuard}. The engine reaches term and vote in another way.
  */
 final class GuardedMetaStore extends MetaStore {
-  private final MetaStore disk;
+  private final MetaStore metaStore;
   private final ConfigurationGuard guard;
 
-  GuardedMetaStore(RaftStorage storage, MetaStore disk, ConfigurationGuard guard) {
+  GuardedMetaStore(RaftStorage storage, MetaStore metaStore, ConfigurationGuard guard) {
     super(storage, Serializer.using(storage.namespace()));
     close(); // the files that the constructor has opened a second time
-    this.disk = disk;
+    this.metaStore = metaStore;
     this.guard = guard;
   }
 
@@ -28,6 +28,6 @@ final class GuardedMetaStore extends MetaStore {
 
   @Override
   public synchronized @Nullable Configuration loadConfiguration() {
-    return disk.loadConfiguration();
+    return metaStore.loadConfiguration();
   }
 }

@@ -109,20 +109,20 @@ final class LatestSnapshotStore extends SnapshotStore {
    *
    * @return null when the snapshot is damaged
    */
-  @Nullable InstallRequest prepareInstallRequest(InstallRequest part) {
+  @Nullable InstallRequest prepareInstallRequest(InstallRequest request) {
     LoadedSnapshot snapshot = newest;
-    if (snapshot == null || (part.chunkOffset() == 0 && !snapshot.image().isIntact())) {
+    if (snapshot == null || (request.chunkOffset() == 0 && !snapshot.image().isIntact())) {
       return null;
     }
     return new InstallRequest(
-        part.term(),
-        part.leader(),
-        part.snapshotIndex(),
-        part.snapshotTimestamp(),
-        part.snapshotVersion(),
-        part.chunkOffset(),
-        part.complete() ? snapshot.image().withTrailer(part.data()) : part.data(),
-        part.complete());
+        request.term(),
+        request.leader(),
+        request.snapshotIndex(),
+        request.snapshotTimestamp(),
+        request.snapshotVersion(),
+        request.chunkOffset(),
+        request.complete() ? snapshot.image().withTrailer(request.data()) : request.data(),
+        request.complete());
   }
 
   /** Returns when no file is written any longer. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class LeadershipConfirmation {
   private final NodeId self;
   private final Voters voters;
-  private final Duration patience;
+  private final Duration timeout;
   private final Duration limit;
   private final List<NodeId> answeredLast = new ArrayList<>();
   private List<CompletableFuture<Void>> waiting = new ArrayList<>();
@@ -46,13 +46,13 @@ final class LeadershipConfirmation {
   }
 
   /**
-   * @param patience the time after which an answer is late
+   * @param timeout the time after which an answer is late
    * @param limit the time after which a round has failed
    */
-  LeadershipConfirmation(NodeId self, Voters voters, Duration patience, Duration limit) {
+  LeadershipConfirmation(NodeId self, Voters voters, Duration timeout, Duration limit) {
     this.self = self;
     this.voters = voters;
-    this.patience = patience;
+    this.timeout = timeout;
     this.limit = limit;
   }
 
@@ -137,7 +137,7 @@ final class LeadershipConfirmation {
         finish(this, true);
         return;
       }
-      scheduleRetry(patience);
+      scheduleRetry(timeout);
       List<NodeId> others = unconfirmedVoters();
       others.subList(0, Math.min(missing, others.size())).forEach(this::requestConfirmation);
     }

@@ -96,8 +96,8 @@ final class LeadershipTransfer {
     return result;
   }
 
-  private static void refuse(CompletableFuture<?> result, Phrase why) {
-    result.completeExceptionally(new RefusedByNodeException(why));
+  private static void refuse(CompletableFuture<?> result, Phrase reason) {
+    result.completeExceptionally(new RefusedByNodeException(reason));
   }
 
   private final class Attempt<T> {

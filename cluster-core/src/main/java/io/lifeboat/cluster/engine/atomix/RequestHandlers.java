@@ -59,17 +59,17 @@ record RequestHandlers(AtomixComponents node) {
     return response;
   }
 
-  CompletableFuture<InstallResponse> onInstall(InstallRequest part) {
+  CompletableFuture<InstallResponse> onInstall(InstallRequest request) {
     // Reported before it is saved, so that no crash leaves a copy that is not known as one.
-    if (part.complete()) {
-      NodeId sender = new NodeId(part.leader().id());
+    if (request.complete()) {
+      NodeId sender = new NodeId(request.leader().id());
       node.facts.offer(
-          node.self.value(), new Fact.StateReceived(node.self, sender, part.snapshotIndex()));
+          node.self.value(), new Fact.StateReceived(node.self, sender, request.snapshotIndex()));
     }
     return node.thread
-        .call(() -> node.receiver.receive(part))
+        .call(() -> node.receiver.receive(request))
         .whenComplete(this::logFailure)
-        .thenApply(response -> observeLeader(part.leader(), part.term(), response));
+        .thenApply(response -> observeLeader(request.leader(), request.term(), response));
   }
 
   CompletableFuture<ConfigureResponse> onConfigure(ConfigureRequest request) {

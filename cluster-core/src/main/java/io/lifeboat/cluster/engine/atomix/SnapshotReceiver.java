@@ -41,39 +41,39 @@ final class SnapshotReceiver {
     this.snapshots = context.getSnapshotStore();
   }
 
-  CompletableFuture<InstallResponse> receive(InstallRequest part) {
+  CompletableFuture<InstallResponse> receive(InstallRequest request) {
     // For the engine each part is a heartbeat: it checks the term and resets its election timer.
     return context
         .getRaftRole()
-        .onAppend(AppendGuard.heartbeat(part.term(), part.leader(), 0))
-        .thenCompose(heard -> heard.succeeded() ? collect(part) : errorResponse());
+        .onAppend(AppendGuard.heartbeat(request.term(), request.leader(), 0))
+        .thenCompose(heard -> heard.succeeded() ? collect(request) : errorResponse());
   }
 
-  private CompletableFuture<InstallResponse> collect(InstallRequest part) {
-    if (part.snapshotIndex() <= snapshots.index()) {
+  private CompletableFuture<InstallResponse> collect(InstallRequest request) {
+    if (request.snapshotIndex() <= snapshots.index()) {
       return CompletableFuture.completedFuture(okResponse());
     }
     if (transfer == null
-        || transfer.term != part.term()
-        || transfer.index != part.snapshotIndex()) {
-      transfer = new Transfer(part);
+        || transfer.term != request.term()
+        || transfer.index != request.snapshotIndex()) {
+      transfer = new Transfer(request);
     }
-    if (part.chunkOffset() > transfer.parts) {
+    if (request.chunkOffset() > transfer.parts) {
       return errorResponse();
     }
-    if (part.chunkOffset() == transfer.parts) {
-      transfer.bytes.writeBytes(part.data());
+    if (request.chunkOffset() == transfer.parts) {
+      transfer.bytes.writeBytes(request.data());
       transfer.parts++;
     }
-    if (!part.complete()) {
+    if (!request.complete()) {
       return CompletableFuture.completedFuture(okResponse());
     }
     SnapshotImage image =
         SnapshotImage.fromReceived(
-            part.snapshotIndex(), part.snapshotTimestamp(), transfer.bytes.toByteArray());
+            request.snapshotIndex(), request.snapshotTimestamp(), transfer.bytes.toByteArray());
     transfer = null;
     if (!image.isIntact()) {
-      LOG.warn("{} rejected a damaged snapshot from {}", context.getName(), part.leader());
+      LOG.warn("{} rejected a damaged snapshot from {}", context.getName(), request.leader());
       return errorResponse();
     }
     return snapshots

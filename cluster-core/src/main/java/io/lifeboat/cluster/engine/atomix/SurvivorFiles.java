@@ -39,8 +39,8 @@ final class SurvivorFiles {
     Path meta = directory.resolve(node + ".meta");
     long term = Math.max(leastTerm, ByteBuffer.wrap(Files.readAllBytes(meta)).getLong());
     DurableFile.replace(meta, ByteBuffer.allocate(META_BYTES).putLong(term).array());
-    try (AcknowledgedState mark = AcknowledgedState.open(node, directory)) {
-      mark.recordTermAndVote(term, null);
+    try (AcknowledgedState acknowledged = AcknowledgedState.open(node, directory)) {
+      acknowledged.recordTermAndVote(term, null);
     }
     Instant now = Instant.now();
     List<RaftMember> members = new ArrayList<>();

@@ -55,8 +55,8 @@ final class EtcdApi implements AutoCloseable {
       return error;
     }
 
-    boolean says(String words) {
-      return text.contains(words);
+    boolean says(String message) {
+      return text.contains(message);
     }
 
     /** Whether the request may have had an effect all the same, as after a timeout. */

@@ -381,7 +381,7 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
     return refuse(Explanation.ETCD_OWN_PROCESS);
   }
 
-  private static <T> CompletableFuture<T> refuse(Explanation why) {
-    return CompletableFuture.failedFuture(new RefusedByNodeException(why.of()));
+  private static <T> CompletableFuture<T> refuse(Explanation reason) {
+    return CompletableFuture.failedFuture(new RefusedByNodeException(reason.of()));
   }
 }

@@ -4,16 +4,16 @@ import java.util.TreeMap;
 
 /** The acceptor (PMS §2.2). It persists promises and votes before it answers. */
 class Acceptor {
-  private final PaxosDurableState memory;
+  private final PaxosDurableState durableState;
   private final Outbox outbox;
 
-  Acceptor(PaxosDurableState memory, Outbox outbox) {
-    this.memory = memory;
+  Acceptor(PaxosDurableState durableState, Outbox outbox) {
+    this.durableState = durableState;
     this.outbox = outbox;
   }
 
   Ballot promisedBallot() {
-    return memory.promisedBallot();
+    return durableState.promisedBallot();
   }
 
   /**
@@ -21,10 +21,10 @@ class Acceptor {
    * promised.
    */
   boolean promise(Ballot ballot) {
-    if (ballot.isBelow(memory.promisedBallot())) {
+    if (ballot.isBelow(durableState.promisedBallot())) {
       return false;
     }
-    if (memory.promisedBallot().isBelow(ballot)) {
+    if (durableState.promisedBallot().isBelow(ballot)) {
       outbox.write(new DiskRecord.Promised(ballot));
     }
     return true;
@@ -40,22 +40,22 @@ class Acceptor {
     }
     // A decided slot needs no vote. A higher ballot can only propose the same decree (P2b), and a
     // lower one with another decree is rejected by the majority that decided it.
-    if (slot > memory.decidedSlot()) {
+    if (slot > durableState.decidedSlot()) {
       outbox.write(new DiskRecord.Voted(slot, ballot, decree));
     }
     return true;
   }
 
   long incarnation() {
-    return memory.incarnation();
+    return durableState.incarnation();
   }
 
   /** The answer to phase 1a. The proposer needs no votes for the slots that it knows. */
   PaxosMessage.Promise createPromise(PaxosMessage.Prepare request) {
     return new PaxosMessage.Promise(
         request.ballot(),
-        memory.decidedSlot(),
-        new TreeMap<>(memory.votes().tailMap(request.decided(), false)),
+        durableState.decidedSlot(),
+        new TreeMap<>(durableState.votes().tailMap(request.decided(), false)),
         request.incarnation());
   }
 
@@ -64,9 +64,9 @@ class Acceptor {
     return new PaxosMessage.RejoinResponse(
         request.incarnation(),
         request.round(),
-        memory.pendingWipe() == null,
-        memory.promisedBallot(),
-        memory.decidedSlot(),
-        new TreeMap<>(memory.votes()));
+        durableState.pendingWipe() == null,
+        durableState.promisedBallot(),
+        durableState.decidedSlot(),
+        new TreeMap<>(durableState.votes()));
   }
 }

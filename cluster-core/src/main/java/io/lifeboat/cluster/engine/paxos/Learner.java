@@ -12,29 +12,29 @@ final class Learner {
   private static final int BATCH = 256;
   private static final int BATCH_BYTES = 256 * 1024;
 
-  private final PaxosDurableState memory;
+  private final PaxosDurableState durableState;
   private final Outbox outbox;
   private long target;
   private @Nullable NodeId source;
   private boolean asked;
 
-  Learner(PaxosDurableState memory, Outbox outbox) {
-    this.memory = memory;
+  Learner(PaxosDurableState durableState, Outbox outbox) {
+    this.durableState = durableState;
     this.outbox = outbox;
   }
 
   /** The last slot up to which all decrees are known. */
   long decidedSlot() {
-    return memory.decidedSlot();
+    return durableState.decidedSlot();
   }
 
   /** Records the decided decree of a slot. Earlier slots may still be missing. */
   void learn(long slot, Decree decree) {
-    if (slot <= memory.decidedSlot()) {
+    if (slot <= durableState.decidedSlot()) {
       return;
     }
-    Vote vote = memory.votes().get(slot);
-    boolean isNext = slot == memory.decidedSlot() + 1;
+    Vote vote = durableState.votes().get(slot);
+    boolean isNext = slot == durableState.decidedSlot() + 1;
     if (!isNext || vote == null || !vote.decree().equals(decree)) {
       outbox.write(new DiskRecord.Learned(slot, decree));
     }
@@ -46,7 +46,7 @@ final class Learner {
   /** Marks this slot as decided, together with the known slots that directly follow it. */
   private void decideFrom(long slot) {
     long last = slot;
-    while (memory.decree(last + 1) != null) {
+    while (durableState.decree(last + 1) != null) {
       last++;
     }
     outbox.write(new DiskRecord.DecidedUpTo(last));
@@ -58,9 +58,9 @@ final class Learner {
    * accepted. Other decrees are fetched.
    */
   void onLeaderProgress(NodeId leader, Ballot ballot, long leaderDecided) {
-    while (memory.decidedSlot() < leaderDecided) {
-      long next = memory.decidedSlot() + 1;
-      Vote vote = memory.votes().get(next);
+    while (durableState.decidedSlot() < leaderDecided) {
+      long next = durableState.decidedSlot() + 1;
+      Vote vote = durableState.votes().get(next);
       if (vote == null || !vote.ballot().equals(ballot)) {
         catchUp(leader, leaderDecided);
         return;
@@ -71,7 +71,7 @@ final class Learner {
 
   /** Fetches decrees from a node that knows more of them. */
   void catchUp(NodeId from, long upTo) {
-    if (upTo > memory.decidedSlot()) {
+    if (upTo > durableState.decidedSlot()) {
       target = Math.max(target, upTo);
       source = from;
       fetch();
@@ -80,9 +80,9 @@ final class Learner {
 
   private void fetch() {
     NodeId from = source;
-    if (from != null && !asked && memory.decidedSlot() < target) {
+    if (from != null && !asked && durableState.decidedSlot() < target) {
       asked = true;
-      outbox.send(from, new PaxosMessage.Fetch(memory.decidedSlot()));
+      outbox.send(from, new PaxosMessage.Fetch(durableState.decidedSlot()));
     }
   }
 
@@ -101,7 +101,7 @@ final class Learner {
   }
 
   void onFetchResponse(PaxosMessage.State answer) {
-    if (answer.slot() > memory.decidedSlot()) {
+    if (answer.slot() > durableState.decidedSlot()) {
       outbox.write(new DiskRecord.Checkpoint(answer.slot(), answer.content()));
       decideFrom(answer.slot());
     }
@@ -110,13 +110,13 @@ final class Learner {
 
   /** Answers another learner. */
   void onFetchRequest(NodeId node, long after) {
-    if (after >= memory.decidedSlot()) {
+    if (after >= durableState.decidedSlot()) {
       return;
     }
     List<Decree> decrees = new ArrayList<>();
     int bytes = 0;
-    for (long slot = after + 1; slot <= memory.decidedSlot(); slot++) {
-      Decree decree = memory.decree(slot);
+    for (long slot = after + 1; slot <= durableState.decidedSlot(); slot++) {
+      Decree decree = durableState.decree(slot);
       if (decree == null) {
         outbox.sendState(node);
         return;

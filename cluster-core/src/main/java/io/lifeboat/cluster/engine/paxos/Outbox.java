@@ -8,7 +8,7 @@ import java.util.List;
 final class Outbox {
   private final NodeId self;
   private final List<NodeId> members;
-  private final PaxosDurableState memory;
+  private final PaxosDurableState durableState;
   private List<DiskRecord> records = new ArrayList<>();
   private List<Effects.Envelope> messages = new ArrayList<>();
   private List<NodeId> needState = new ArrayList<>();
@@ -16,14 +16,14 @@ final class Outbox {
   private List<Long> refusedReads = new ArrayList<>();
   private long handedOut;
 
-  Outbox(NodeId self, List<NodeId> members, PaxosDurableState memory) {
+  Outbox(NodeId self, List<NodeId> members, PaxosDurableState durableState) {
     this.self = self;
     this.members = members;
-    this.memory = memory;
+    this.durableState = durableState;
   }
 
   void write(DiskRecord next) {
-    memory.add(next);
+    durableState.add(next);
     if (next instanceof DiskRecord.DecidedUpTo
         && !records.isEmpty()
         && records.getLast() instanceof DiskRecord.DecidedUpTo) {
@@ -60,14 +60,14 @@ final class Outbox {
 
   /** Returns the effects collected since the last call. */
   Effects drain() {
-    DiskRecord.Checkpoint state = memory.takeCheckpoint();
+    DiskRecord.Checkpoint state = durableState.takeCheckpoint();
     if (state != null) {
       handedOut = state.slot();
     }
     List<Effects.Slot> decrees = new ArrayList<>();
-    while (handedOut < memory.decidedSlot()) {
+    while (handedOut < durableState.decidedSlot()) {
       handedOut++;
-      Decree decree = memory.decree(handedOut);
+      Decree decree = durableState.decree(handedOut);
       if (decree == null) {
         throw new IllegalStateException("the decree of slot " + handedOut + " was forgotten");
       }

@@ -31,8 +31,8 @@ public final class PaxosDisk implements AutoCloseable {
   private final Path file;
   private final NodeId node;
   private final boolean flush;
-  private final PaxosDurableState memory;
-  private final AcknowledgedState mark;
+  private final PaxosDurableState durableState;
+  private final AcknowledgedState acknowledged;
   private FileChannel channel;
   private long last;
   private long size;
@@ -41,13 +41,13 @@ public final class PaxosDisk implements AutoCloseable {
     this.file = directory.resolve(FILE);
     this.node = node;
     this.flush = flush;
-    this.memory = read.memory();
+    this.durableState = read.memory();
     this.last = read.lastRecordNumber();
     this.size = read.gaps().isEmpty() ? read.size() : read.gaps().getFirst().offset();
-    this.mark = AcknowledgedState.open(node, directory);
+    this.acknowledged = AcknowledgedState.open(node, directory);
     this.channel = FileChannel.open(file, StandardOpenOption.WRITE);
     channel.truncate(size).position(size);
-    mark.recordAppended(last);
+    acknowledged.recordAppended(last);
   }
 
   /**
@@ -108,16 +108,16 @@ public final class PaxosDisk implements AutoCloseable {
   /** Replaces the file of a stopped node. The numbers of the records continue after its mark. */
   private static void rewrite(Path directory, NodeId node, List<DiskRecord> records)
       throws IOException {
-    try (AcknowledgedState mark = AcknowledgedState.open(node, directory)) {
-      long before = mark.state().acknowledged();
+    try (AcknowledgedState acknowledged = AcknowledgedState.open(node, directory)) {
+      long before = acknowledged.state().acknowledged();
       DurableFile.replace(directory.resolve(FILE), PaxosFile.encode(node, before + 1, records));
-      mark.recordAppended(before + records.size());
+      acknowledged.recordAppended(before + records.size());
     }
   }
 
   /** The state recovered when the file was opened. */
   PaxosDurableState memory() {
-    return memory;
+    return durableState;
   }
 
   long size() {
@@ -138,7 +138,7 @@ public final class PaxosDisk implements AutoCloseable {
       channel.force(false);
     }
     last += records.size();
-    mark.recordAppended(last);
+    acknowledged.recordAppended(last);
   }
 
   /** Atomically replaces all records with an equivalent set. */
@@ -153,12 +153,12 @@ public final class PaxosDisk implements AutoCloseable {
       channel.position(size);
     }
     last += records.size();
-    mark.recordAppended(last);
+    acknowledged.recordAppended(last);
   }
 
   @Override
   public void close() throws IOException {
-    mark.close();
+    acknowledged.close();
     channel.close();
   }
 }

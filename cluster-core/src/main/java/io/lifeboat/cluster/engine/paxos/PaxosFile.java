@@ -39,7 +39,7 @@ final class PaxosFile {
   private final boolean isFirstFormat;
   private final List<RecordLocation> records = new ArrayList<>();
   private final List<Gap> gaps = new ArrayList<>();
-  private final PaxosDurableState memory = new PaxosDurableState();
+  private final PaxosDurableState durableState = new PaxosDurableState();
   private @Nullable NodeId owner;
   private long last;
   private long writtenWithHeader;
@@ -174,7 +174,7 @@ final class PaxosFile {
     try {
       content = PaxosCodec.readRecord(Arrays.copyOfRange(bytes.array(), frame.content(), end));
       if (gaps.isEmpty()) {
-        memory.add(content);
+        durableState.add(content);
       }
     } catch (UncheckedIOException | IllegalStateException impossible) {
       return false;
@@ -248,7 +248,7 @@ final class PaxosFile {
 
   /** The state that the readable records describe. */
   PaxosDurableState memory() {
-    return memory;
+    return durableState;
   }
 
   /** The number of the last intact record. */

@@ -395,14 +395,14 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
     void handle(Decree operation, CompletableFuture<byte[]> answer);
   }
 
-  private void handleCommand(Decree command, CompletableFuture<byte[]> answer) {
-    Bytes before = store.cachedResponse(command);
+  private void handleCommand(Decree decree, CompletableFuture<byte[]> answer) {
+    Bytes before = store.cachedResponse(decree);
     if (before != null) {
       answer.complete(ClientResponse.of(before));
     } else if (node.role() != Role.LEADER) {
       answer.complete(ClientResponse.retry());
-    } else if (!clients.add(command, answer) && !node.propose(command)) {
-      clients.remove(command);
+    } else if (!clients.add(decree, answer) && !node.propose(decree)) {
+      clients.remove(decree);
       answer.complete(ClientResponse.retry());
     }
   }

@@ -20,7 +20,7 @@ final class PaxosNode {
   private final List<NodeId> members;
   private final Timing timing;
   private final Random random;
-  private final PaxosDurableState memory;
+  private final PaxosDurableState durableState;
   private final Outbox outbox;
   private final Acceptor acceptor;
   private final Learner learner;
@@ -37,12 +37,12 @@ final class PaxosNode {
   private final Set<NodeId> consents = new HashSet<>();
 
   /**
-   * @param memory the state recovered from disk, or an empty one
+   * @param durableState the state recovered from disk, or an empty one
    * @param random randomises the election timeout
    */
   PaxosNode(
-      NodeId self, List<NodeId> members, Timing timing, PaxosDurableState memory, Random random) {
-    this(self, members, timing, memory, random, Acceptor::new, Takeover::new);
+      NodeId self, List<NodeId> members, Timing timing, PaxosDurableState durableState, Random random) {
+    this(self, members, timing, durableState, random, Acceptor::new, Takeover::new);
   }
 
   /** Lets tests inject bugs into the acceptor and into phase 1. */
@@ -50,7 +50,7 @@ final class PaxosNode {
       NodeId self,
       List<NodeId> members,
       Timing timing,
-      PaxosDurableState memory,
+      PaxosDurableState durableState,
       Random random,
       AcceptorFactory acceptors,
       Supplier<Takeover> takeovers) {
@@ -58,21 +58,21 @@ final class PaxosNode {
     this.members = List.copyOf(members);
     this.timing = timing;
     this.random = random;
-    this.memory = memory;
-    this.outbox = new Outbox(self, this.members, memory);
-    this.acceptor = acceptors.create(memory, outbox);
-    this.learner = new Learner(memory, outbox);
+    this.durableState = durableState;
+    this.outbox = new Outbox(self, this.members, durableState);
+    this.acceptor = acceptors.create(durableState, outbox);
+    this.learner = new Learner(durableState, outbox);
     this.proposer = new Proposer(self, this.members, timing, acceptor, learner, outbox, takeovers);
     this.patience = randomElectionTimeout();
-    DiskRecord.Wiped wiped = memory.pendingWipe();
+    DiskRecord.Wiped wiped = durableState.pendingWipe();
     if (wiped != null) {
-      rejoin = new Rejoin(self, this.members, wiped, memory, learner, outbox);
+      rejoin = new Rejoin(self, this.members, wiped, durableState, learner, outbox);
     }
   }
 
   /** Makes a node's acceptor. */
   interface AcceptorFactory {
-    Acceptor create(PaxosDurableState memory, Outbox outbox);
+    Acceptor create(PaxosDurableState durableState, Outbox outbox);
   }
 
   private int randomElectionTimeout() {
@@ -120,9 +120,9 @@ final class PaxosNode {
 
   /** The last slot for which it knows a decree or has voted. */
   long lastSlot() {
-    return memory.votes().isEmpty()
-        ? memory.decidedSlot()
-        : Math.max(memory.decidedSlot(), memory.votes().lastKey());
+    return durableState.votes().isEmpty()
+        ? durableState.decidedSlot()
+        : Math.max(durableState.decidedSlot(), durableState.votes().lastKey());
   }
 
   @Nullable PhaseOneResult phaseOneResult() {
@@ -134,7 +134,7 @@ final class PaxosNode {
   }
 
   PaxosDurableState memory() {
-    return memory;
+    return durableState;
   }
 
   // Requests

@@ -29,7 +29,7 @@ final class Rejoin {
   private static final int EVERY_MEMBER = 1;
   private static final int ENOUGH_VOTERS = 2;
 
-  private final PaxosDurableState memory;
+  private final PaxosDurableState durableState;
   private final Learner learner;
   private final Outbox outbox;
   private final int votersNeeded;
@@ -43,10 +43,10 @@ final class Rejoin {
       NodeId self,
       List<NodeId> members,
       DiskRecord.Wiped wiped,
-      PaxosDurableState memory,
+      PaxosDurableState durableState,
       Learner learner,
       Outbox outbox) {
-    this.memory = memory;
+    this.durableState = durableState;
     this.learner = learner;
     this.outbox = outbox;
     this.votersNeeded = Quorum.blockingSize(members.size());
@@ -61,11 +61,11 @@ final class Rejoin {
   void sendRequests() {
     outbox.broadcast(
         new PaxosMessage.RejoinRequest(
-            memory.incarnation(), awaited.isEmpty() ? ENOUGH_VOTERS : EVERY_MEMBER));
+            durableState.incarnation(), awaited.isEmpty() ? ENOUGH_VOTERS : EVERY_MEMBER));
   }
 
   void onResponse(NodeId from, PaxosMessage.RejoinResponse answer) {
-    if (answer.incarnation() != memory.incarnation()) {
+    if (answer.incarnation() != durableState.incarnation()) {
       return;
     }
     learner.catchUp(from, answer.decided());
@@ -88,15 +88,15 @@ final class Rejoin {
 
   /** Stores the promise and the votes if all is known. Returns whether the node may vote now. */
   boolean tryFinish() {
-    if (voters.size() < votersNeeded || memory.decidedSlot() < decided) {
+    if (voters.size() < votersNeeded || durableState.decidedSlot() < decided) {
       return false;
     }
     votes
-        .tailMap(memory.decidedSlot(), false)
+        .tailMap(durableState.decidedSlot(), false)
         .forEach(
             (slot, vote) -> outbox.write(new DiskRecord.Voted(slot, vote.ballot(), vote.decree())));
     outbox.write(new DiskRecord.Promised(promised));
-    outbox.write(new DiskRecord.Rejoined(memory.incarnation()));
+    outbox.write(new DiskRecord.Rejoined(durableState.incarnation()));
     return true;
   }
 }

@@ -55,9 +55,9 @@ final class SessionStore {
   }
 
   /** The cached response, if this is the client's last applied command. */
-  @Nullable Bytes cachedResponse(Decree command) {
-    LastCommand last = sessions.get(command.client());
-    return last != null && last.number() == command.number() ? last.answer() : null;
+  @Nullable Bytes cachedResponse(Decree decree) {
+    LastCommand last = sessions.get(decree.client());
+    return last != null && last.number() == decree.number() ? last.answer() : null;
   }
 
   /** Answers an operation that only reads. */

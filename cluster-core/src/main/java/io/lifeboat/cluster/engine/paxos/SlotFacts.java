@@ -55,12 +55,12 @@ final class SlotFacts {
         SlotRow.of(self, first, node.lastSlot(), slot -> state(node.memory(), slot)));
   }
 
-  private static SlotState state(PaxosDurableState memory, long slot) {
-    Decree decree = memory.decree(slot);
+  private static SlotState state(PaxosDurableState durableState, long slot) {
+    Decree decree = durableState.decree(slot);
     if (decree != null) {
       return decree.isNoOp() ? SlotState.NO_OP : SlotState.DECIDED;
     }
-    return state(memory.decidedSlot(), memory.votes(), slot);
+    return state(durableState.decidedSlot(), durableState.votes(), slot);
   }
 
   private static SlotState state(long decided, Map<Long, Vote> votes, long slot) {

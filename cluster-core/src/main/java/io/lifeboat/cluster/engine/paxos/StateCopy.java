@@ -18,10 +18,10 @@ record StateCopy(NodeId donor, CompletableFuture<Void> done) {
   /**
    * Loads the state and applies the decrees after it. Returns false if those are no longer kept.
    */
-  static boolean load(PaxosMessage.State state, PaxosDurableState memory, SessionStore store) {
+  static boolean load(PaxosMessage.State state, PaxosDurableState durableState, SessionStore store) {
     List<Effects.Slot> later = new ArrayList<>();
-    for (long slot = state.slot() + 1; slot <= memory.decidedSlot(); slot++) {
-      Decree decree = memory.decree(slot);
+    for (long slot = state.slot() + 1; slot <= durableState.decidedSlot(); slot++) {
+      Decree decree = durableState.decree(slot);
       if (decree == null) {
         return false;
       }

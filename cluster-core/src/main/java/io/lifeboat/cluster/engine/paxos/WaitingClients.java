@@ -21,21 +21,21 @@ final class WaitingClients {
    *
    * @return whether it was already waiting for this command, which then need not be proposed again
    */
-  boolean add(Decree command, CompletableFuture<byte[]> answer) {
+  boolean add(Decree decree, CompletableFuture<byte[]> answer) {
     PendingCommand before =
-        commands.put(command.client(), new PendingCommand(command.number(), answer));
-    return before != null && before.number() == command.number();
+        commands.put(decree.client(), new PendingCommand(decree.number(), answer));
+    return before != null && before.number() == decree.number();
   }
 
-  void remove(Decree command) {
-    commands.remove(command.client());
+  void remove(Decree decree) {
+    commands.remove(decree.client());
   }
 
   /** Answers the client that waits for this applied command. */
-  void onApplied(Decree command, Bytes answer) {
-    PendingCommand waiting = commands.get(command.client());
-    if (waiting != null && waiting.number() == command.number()) {
-      commands.remove(command.client());
+  void onApplied(Decree decree, Bytes answer) {
+    PendingCommand waiting = commands.get(decree.client());
+    if (waiting != null && waiting.number() == decree.number()) {
+      commands.remove(decree.client());
       waiting.answer().complete(ClientResponse.of(answer));
     }
   }

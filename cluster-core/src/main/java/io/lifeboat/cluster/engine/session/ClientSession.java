@@ -137,9 +137,9 @@ final class ClientSession {
   }
 
   /** A leader that is too slow to open a session is not a missing leader. */
-  OperationResult resultWithoutAnswer(SessionPool.Request current) {
+  OperationResult resultWithoutAnswer(SessionPool.Request request) {
     boolean awaitsLeader = pool.leader != null && session == 0 && unansweredOpenings > 0;
-    return current.mayHaveArrived() || awaitsLeader
+    return request.mayHaveArrived() || awaitsLeader
         ? new OperationResult.NotKnown(Explanation.NO_ANSWER.of())
         : new OperationResult.Fail(OperationResult.Reason.NO_LEADER);
   }
@@ -171,9 +171,9 @@ final class ClientSession {
     }
   }
 
-  private long resendTimeoutMs(SessionPool.Request current) {
+  private long resendTimeoutMs(SessionPool.Request request) {
     int patience = PATIENCE[Math.min(unanswered, PATIENCE.length - 1)];
-    boolean onlyRepeated = session != 0 && current.operation.isWrite() && !isPossiblyStuck();
+    boolean onlyRepeated = session != 0 && request.operation.isWrite() && !isPossiblyStuck();
     return pool.attemptTimeoutMs * (onlyRepeated ? Math.max(2, patience) : patience);
   }
 
@@ -303,7 +303,7 @@ final class ClientSession {
   }
 
   private void onResponse(
-      SessionPool.Request current,
+      SessionPool.Request request,
       @Nullable OperationResponse response,
       @Nullable Throwable error,
       NodeId to,
@@ -311,7 +311,7 @@ final class ClientSession {
       long mine) {
     if (response == null) {
       if (SessionPool.isRefusal(error)) {
-        current.attemptsThatMayHaveArrived--;
+        request.attemptsThatMayHaveArrived--;
         retrySoon(mine);
       }
       return; // an unanswered attempt is repeated by its own timer
@@ -319,13 +319,13 @@ final class ClientSession {
     if (response.status() == RaftResponse.Status.OK) {
       // A former leader forwards the request, and the answer of the new one comes back.
       boolean isItsOwn = to.equals(pool.leader) && term == pool.leaderTerm;
-      boolean isWrite = current.operation.isWrite();
+      boolean isWrite = request.operation.isWrite();
       if (isWrite) {
         answeredSequence = sequence;
         answeredTerm = term;
       }
       answeredIndex = Math.max(answeredIndex, response.index());
-      current.complete(
+      request.complete(
           new OperationResult.Ok(
               KeyValueCodec.decodeResult(response.result()), to, isItsOwn ? term : 0));
       finish();
@@ -342,16 +342,16 @@ final class ClientSession {
       // A new leader that has not yet applied the opening of the session reports the same as one
       // whose session has expired. So this answer counts only after several attempts.
       if (++unknownSession >= UNKNOWN_SESSION_LIMIT) {
-        onSessionLost(current);
+        onSessionLost(request);
       } else {
         retrySoon(mine);
       }
-    } else if (current.operation.isWrite()
+    } else if (request.operation.isWrite()
         && (problem == RaftError.Type.PROTOCOL_ERROR
             || problem == RaftError.Type.APPLICATION_ERROR)) {
       // The command was applied earlier and the leader no longer has its result, or the engine
       // refused it.
-      current.complete(
+      request.complete(
           new OperationResult.NotKnown(Phrase.verbatim("the leader answered " + problem)));
       giveUp();
     } else {
@@ -359,12 +359,12 @@ final class ClientSession {
     }
   }
 
-  private void onSessionLost(SessionPool.Request current) {
-    boolean mayHaveHappened = current.operation.isWrite() && current.mayHaveArrived();
+  private void onSessionLost(SessionPool.Request request) {
+    boolean mayHaveHappened = request.operation.isWrite() && request.mayHaveArrived();
     session = 0;
     unknownSession = 0;
     if (mayHaveHappened) {
-      current.complete(new OperationResult.NotKnown(Explanation.SESSION_ENDED.of()));
+      request.complete(new OperationResult.NotKnown(Explanation.SESSION_ENDED.of()));
       finish();
     } else {
       send();

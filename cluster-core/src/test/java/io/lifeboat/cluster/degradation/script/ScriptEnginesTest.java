@@ -101,20 +101,20 @@ class ScriptEnginesTest {
     String sum =
         "h.quorumMargin + h.commitLag + h.applyLag + h.queueDepth + h.p99Millis + h.errorRate"
             + " + h.samples + h.staleMillis + h.diskFreeRatio + h.levelAgeMillis";
-    String words =
+    String text =
         "h.hasQuorum and h.leaderKnown and h.checksumOk and h.level == 'NORMAL'"
             + " and r.kind == 'WRITE' and r.priority == 'NORMAL'";
     String lua =
         "function decide(r, h) local a = "
             + sum
             + " local b = "
-            + words
+            + text
             + " return a > 12550.5 and a < 12550.7 and b and 'QUEUED' or 'SHED' end";
     String python =
         "def decide(r, h):\n    a = "
             + sum
             + "\n    b = "
-            + words
+            + text
             + "\n    return 'QUEUED' if a > 12550.5 and a < 12550.7 and b else 'SHED'\n";
     for (PolicySource source : List.of(Sources.lua(lua), Sources.python(python))) {
       try (Policy policy = engines.load(source)) {

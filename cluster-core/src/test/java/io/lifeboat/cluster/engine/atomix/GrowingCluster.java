@@ -49,7 +49,7 @@ final class GrowingCluster implements AutoCloseable {
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final Map<NodeId, AtomixNode> lives = new ConcurrentHashMap<>();
   private final Recorder facts = new Recorder();
-  private final EngineClient sessions;
+  private final EngineClient client;
   private final List<String> acknowledged = new CopyOnWriteArrayList<>();
   private volatile boolean writing;
 
@@ -68,7 +68,7 @@ final class GrowingCluster implements AutoCloseable {
             facts::nowMicros,
             1_000,
             config.seed());
-    this.sessions = new AtomixEngine().connect(network, tcp, 250);
+    this.client = new AtomixEngine().connect(network, tcp, 250);
     timer.scheduleAtFixedRate(
         () -> lives.values().forEach(AtomixNode::sample), 100, 100, TimeUnit.MILLISECONDS);
   }
@@ -78,7 +78,7 @@ final class GrowingCluster implements AutoCloseable {
     AtomixNode life =
         new AtomixNode(
             new NodeSetup(
-                node, config, network, tcp, directory, false, facts, sessions, _ -> true, _ -> {}),
+                node, config, network, tcp, directory, false, facts, client, _ -> true, _ -> {}),
             UnaryOperator.identity());
     lives.put(node, life);
     network.acceptConnections(node);
@@ -160,7 +160,7 @@ final class GrowingCluster implements AutoCloseable {
   }
 
   EngineClient sessions() {
-    return sessions;
+    return client;
   }
 
   /** Writes one key after the other until it is told to stop, and remembers what was answered. */
@@ -177,7 +177,7 @@ final class GrowingCluster implements AutoCloseable {
     }
     String key = "k" + number;
     var _ =
-        sessions
+        client
             .submit(new Operation.Put(key, key), 5_000)
             .thenAccept(
                 result -> {
@@ -193,7 +193,7 @@ final class GrowingCluster implements AutoCloseable {
     return keys.stream()
         .filter(
             key ->
-                !(sessions.submit(new Operation.Get(key), 5_000).join()
+                !(client.submit(new Operation.Get(key), 5_000).join()
                         instanceof OperationResult.Ok(var value, var _, var _)
                     && value != null))
         .toList();
@@ -244,7 +244,7 @@ final class GrowingCluster implements AutoCloseable {
   @Override
   public void close() {
     writing = false;
-    sessions.close();
+    client.close();
     lives.values().stream().map(AtomixNode::discard).toList().forEach(ended -> ended.join());
     timer.shutdownNow();
     var _ = tcp.close();

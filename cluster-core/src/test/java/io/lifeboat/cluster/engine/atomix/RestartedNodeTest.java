@@ -51,10 +51,10 @@ class RestartedNodeTest {
       assertThat(node.grantsVote("n3", 5, vote == 0 ? 1 : 10, 1)).isEqualTo(vote != 0);
       assertThat(scan().findings()).isEmpty();
     }
-    try (AcknowledgedState mark = AcknowledgedState.open(LoneFollower.NODE, directory)) {
-      mark.recordTermAndVote(markedTerm, markedVote == 0 ? null : NodeId.of(markedVote));
+    try (AcknowledgedState acknowledged = AcknowledgedState.open(LoneFollower.NODE, directory)) {
+      acknowledged.recordTermAndVote(markedTerm, markedVote == 0 ? null : NodeId.of(markedVote));
       if (announced) {
-        mark.beginTermChange();
+        acknowledged.beginTermChange();
       }
     }
 
@@ -105,8 +105,8 @@ class RestartedNodeTest {
     try (LoneFollower node = new LoneFollower(directory)) {
       node.accept(leader.append(0, 10));
     }
-    try (AcknowledgedState mark = AcknowledgedState.open(LoneFollower.NODE, directory)) {
-      mark.recordCommit(new AcknowledgedState.Commit(10, 2));
+    try (AcknowledgedState acknowledged = AcknowledgedState.open(LoneFollower.NODE, directory)) {
+      acknowledged.recordCommit(new AcknowledgedState.Commit(10, 2));
     }
     try (LoneFollower node = new LoneFollower(directory)) {
       assertThat(node.report().commitIndex()).isZero();

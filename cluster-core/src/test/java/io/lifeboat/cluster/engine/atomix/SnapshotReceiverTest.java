@@ -61,8 +61,8 @@ class SnapshotReceiverTest {
   @Test
   void duplicatePartsAreIgnored() throws IOException {
     try (LoneFollower follower = new LoneFollower(directory)) {
-      for (InstallRequest part : LoneFollower.parts(snapshot, 2)) {
-        assertThat(follower.installs(List.of(part, part))).isTrue();
+      for (InstallRequest request : LoneFollower.parts(snapshot, 2)) {
+        assertThat(follower.installs(List.of(request, request))).isTrue();
       }
 
       assertThat(follower.snapshot().content()).isEqualTo(snapshot.content());

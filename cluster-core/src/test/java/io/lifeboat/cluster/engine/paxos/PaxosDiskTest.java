@@ -67,12 +67,12 @@ class PaxosDiskTest {
   @Test
   void writtenRecordsSurviveCrash() throws IOException {
     write(RECORDS);
-    PaxosDurableState memory = reopened();
-    assertEquals(new Ballot(22), memory.promisedBallot());
-    assertEquals(2, memory.decidedSlot());
-    assertEquals(DECREE, memory.decree(1));
-    assertEquals(Decree.NOTHING, memory.decree(2));
-    assertEquals(new Vote(new Ballot(22), DECREE), memory.votes().get(3L));
+    PaxosDurableState durableState = reopened();
+    assertEquals(new Ballot(22), durableState.promisedBallot());
+    assertEquals(2, durableState.decidedSlot());
+    assertEquals(DECREE, durableState.decree(1));
+    assertEquals(Decree.NOTHING, durableState.decree(2));
+    assertEquals(new Vote(new Ballot(22), DECREE), durableState.votes().get(3L));
   }
 
   private ScanResult scan() throws IOException {
@@ -100,9 +100,9 @@ class PaxosDiskTest {
       for (int size : new int[] {length, next.length, 4_096}) {
         appendBytes(Arrays.copyOf(Arrays.copyOf(next, length), size));
         assertEquals(ScanVerdict.TORN_TAIL, scan().verdict());
-        PaxosDurableState memory = reopened();
-        assertEquals(new Ballot(11), memory.promisedBallot());
-        assertTrue(memory.votes().isEmpty());
+        PaxosDurableState durableState = reopened();
+        assertEquals(new Ballot(11), durableState.promisedBallot());
+        assertTrue(durableState.votes().isEmpty());
         assertEquals(before, Files.size(file));
       }
     }
@@ -274,16 +274,16 @@ class PaxosDiskTest {
     Bytes state = Bytes.of(new byte[] {9});
     try (PaxosDisk disk = PaxosDisk.open(directory, NODE, false, false)) {
       disk.append(RECORDS);
-      PaxosDurableState memory = DiskRecords.replay(RECORDS);
-      disk.replace(memory.toCompactedRecords(state));
+      PaxosDurableState durableState = DiskRecords.replay(RECORDS);
+      disk.replace(durableState.toCompactedRecords(state));
       disk.append(List.of(new DiskRecord.DecidedUpTo(3)));
     }
-    PaxosDurableState memory = reopened();
-    assertEquals(new Ballot(22), memory.promisedBallot());
-    assertEquals(3, memory.decidedSlot());
-    assertNull(memory.decree(1));
-    assertEquals(DECREE, memory.decree(3));
-    assertEquals(new DiskRecord.Checkpoint(2, state), memory.takeCheckpoint());
+    PaxosDurableState durableState = reopened();
+    assertEquals(new Ballot(22), durableState.promisedBallot());
+    assertEquals(3, durableState.decidedSlot());
+    assertNull(durableState.decree(1));
+    assertEquals(DECREE, durableState.decree(3));
+    assertEquals(new DiskRecord.Checkpoint(2, state), durableState.takeCheckpoint());
   }
 
   @Test

@@ -151,15 +151,15 @@ enum Plant {
 
   /** Counts only what it said in phase 1. */
   private static final class ForgetfulAcceptor extends Acceptor {
-    private final PaxosDurableState memory;
+    private final PaxosDurableState durableState;
     private final Outbox outbox;
     private Ballot promised;
 
-    ForgetfulAcceptor(PaxosDurableState memory, Outbox outbox) {
-      super(memory, outbox);
-      this.memory = memory;
+    ForgetfulAcceptor(PaxosDurableState durableState, Outbox outbox) {
+      super(durableState, outbox);
+      this.durableState = durableState;
       this.outbox = outbox;
-      this.promised = memory.promisedBallot();
+      this.promised = durableState.promisedBallot();
     }
 
     @Override
@@ -182,7 +182,7 @@ enum Plant {
       if (ballot.isBelow(promised)) {
         return false;
       }
-      if (slot > memory.decidedSlot()) {
+      if (slot > durableState.decidedSlot()) {
         outbox.write(new DiskRecord.Voted(slot, ballot, decree));
       }
       return true;

@@ -34,8 +34,8 @@ final class ScriptedCluster {
     }
   }
 
-  private static PaxosNode start(NodeId member, PaxosDurableState memory) {
-    return new PaxosNode(member, MEMBERS, TIMING, memory, new Random(member.number()));
+  private static PaxosNode start(NodeId member, PaxosDurableState durableState) {
+    return new PaxosNode(member, MEMBERS, TIMING, durableState, new Random(member.number()));
   }
 
   static Predicate<Message> among(Integer... numbers) {
@@ -74,8 +74,8 @@ final class ScriptedCluster {
     restart(number, DiskRecords.replay(List.of(new DiskRecord.Wiped(incarnation, absent))));
   }
 
-  void restart(int number, PaxosDurableState memory) {
-    nodes.set(number - 1, start(NodeId.of(number), memory));
+  void restart(int number, PaxosDurableState durableState) {
+    nodes.set(number - 1, start(NodeId.of(number), durableState));
     applied(number).clear();
     step(number);
   }

@@ -48,7 +48,7 @@ public final class AgeingBenchmark {
   private final Supplier<List<Failover>> failovers;
   private final Path data;
   private final Path recordings;
-  private final Sleeper pause;
+  private final Sleeper sleeper;
   private final AtomicLong writes = new AtomicLong();
 
   /**
@@ -72,12 +72,12 @@ public final class AgeingBenchmark {
       Supplier<List<Failover>> failovers,
       Path data,
       Path recordings,
-      Sleeper pause) {
+      Sleeper sleeper) {
     this.cluster = cluster;
     this.failovers = failovers;
     this.data = data;
     this.recordings = recordings;
-    this.pause = pause;
+    this.sleeper = sleeper;
     var _ =
         cluster.subscribe(
             record -> {
@@ -117,11 +117,11 @@ public final class AgeingBenchmark {
   private AgeingMeasurement measure() throws InterruptedException, TimeoutException {
     List<KillResult> kills = new ArrayList<>();
     for (int i = 0; i < KILLS; i++) {
-      pause.sleep(SETTLING);
+      sleeper.sleep(SETTLING);
       kills.add(killLeader());
     }
     double clusterRestartMs = restartAll();
-    pause.sleep(SETTLING);
+    sleeper.sleep(SETTLING);
     ManagementFactory.getMemoryMXBean().gc();
     return new AgeingMeasurement(
         writes.get(),
@@ -148,7 +148,7 @@ public final class AgeingBenchmark {
                     .filter(each -> each.firstClientSuccessMs() != null)
                     .findFirst());
     double servedMs = Objects.requireNonNull(failover.firstClientSuccessMs());
-    pause.sleep(SETTLING);
+    sleeper.sleep(SETTLING);
 
     long began = System.nanoTime();
     retryUntilOk(new OperatorCommand.StartNode(leader.node()));
@@ -170,7 +170,7 @@ public final class AgeingBenchmark {
         .map(node -> submit(new NemesisCommand.KillNode(node, 0)))
         .toList()
         .forEach(CompletableFuture::join);
-    pause.sleep(SETTLING);
+    sleeper.sleep(SETTLING);
 
     long began = System.nanoTime();
     nodes.stream()
@@ -211,7 +211,7 @@ public final class AgeingBenchmark {
       if (System.nanoTime() - deadline > 0) {
         throw new TimeoutException("the cluster made no progress");
       }
-      pause.sleep(POLL);
+      sleeper.sleep(POLL);
       now = value.get();
     }
     return now.get();

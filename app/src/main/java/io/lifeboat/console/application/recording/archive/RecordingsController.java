@@ -30,8 +30,8 @@ public final class RecordingsController {
   private static final Logger log = LoggerFactory.getLogger(RecordingsController.class);
 
   private final Recordings recordings;
-  private final Executor away;
-  private final Executor home;
+  private final Executor background;
+  private final Executor uiThread;
   private List<RecordingSummary> listed = List.of();
   private List<String> deleted = List.of();
   private Optional<Text> limitWarning = Optional.empty();
@@ -44,13 +44,13 @@ public final class RecordingsController {
   }
 
   /**
-   * @param away runs tasks with files
-   * @param home runs tasks on the window's thread
+   * @param background runs tasks with files
+   * @param uiThread runs tasks on the window's thread
    */
-  public RecordingsController(Recordings recordings, Executor away, Executor home) {
+  public RecordingsController(Recordings recordings, Executor background, Executor uiThread) {
     this.recordings = recordings;
-    this.away = away;
-    this.home = home;
+    this.background = background;
+    this.uiThread = uiThread;
   }
 
   public void setOnChange(Runnable listener) {
@@ -130,7 +130,7 @@ public final class RecordingsController {
   }
 
   private void runInBackground(RecordingTask work) {
-    away.execute(
+    background.execute(
         () -> {
           Text said;
           try {
@@ -150,20 +150,20 @@ public final class RecordingsController {
     List<RecordingSummary> now = List.of();
     List<String> gone = List.of();
     Optional<Text> over = Optional.empty();
-    Text words = said;
+    Text text = said;
     try {
       now = recordings.list();
       gone = recordings.deleted();
       over = recordings.limitWarning();
     } catch (IOException e) {
       log.warn("The recordings cannot be listed", e);
-      words = Text.of(RecordingMsg.FAILED, FileErrorText.of(e));
+      text = Text.of(RecordingMsg.FAILED, FileErrorText.of(e));
     }
     List<RecordingSummary> found = now;
     List<String> lost = gone;
     Optional<Text> warning = over;
-    Text last = words;
-    home.execute(
+    Text last = text;
+    uiThread.execute(
         () -> {
           listed = found;
           deleted = lost;

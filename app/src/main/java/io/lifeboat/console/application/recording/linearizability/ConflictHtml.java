@@ -16,7 +16,7 @@ public record ConflictHtml(
   public static ConflictHtml of(
       HistoryConflict conflict,
       List<ClientHistory.FaultBand> faults,
-      ConflictFormatter words,
+      ConflictFormatter formatter,
       Messages messages) {
     HtmlTable table =
         new HtmlTable(
@@ -32,14 +32,14 @@ public record ConflictHtml(
           "",
           operation.equals(conflict.culprit()) ? "✗" : order == 0 ? "" : String.valueOf(order),
           operation.client(),
-          words.label(operation),
-          words.formatTime(operation.calledMicros()),
-          words.formatEndTime(operation));
+          formatter.label(operation),
+          formatter.formatTime(operation.calledMicros()),
+          formatter.formatEndTime(operation));
     }
     return new ConflictHtml(
         Text.of(LinearizabilityMsg.KEY, conflict.key()),
-        words.describe(conflict),
-        ConflictSvg.of(ConflictLayout.of(conflict, faults, words, messages)),
+        formatter.describe(conflict),
+        ConflictSvg.of(ConflictLayout.of(conflict, faults, formatter, messages)),
         LinearizabilityMsg.LEGEND,
         table);
   }

@@ -56,9 +56,9 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
   public static ConflictLayout of(
       HistoryConflict conflict,
       List<FaultBand> faults,
-      ConflictFormatter words,
+      ConflictFormatter formatter,
       Messages messages) {
-    return new Builder(conflict, words, messages).build(faults);
+    return new Builder(conflict, formatter, messages).build(faults);
   }
 
   /** The width of the longest name of a client. */
@@ -76,14 +76,14 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
 
   private static final class Builder {
     private final HistoryConflict conflict;
-    private final ConflictFormatter words;
+    private final ConflictFormatter formatter;
     private final Messages messages;
     private final List<Long> moments;
     private final int[] columns;
 
-    Builder(HistoryConflict conflict, ConflictFormatter words, Messages messages) {
+    Builder(HistoryConflict conflict, ConflictFormatter formatter, Messages messages) {
       this.conflict = conflict;
-      this.words = words;
+      this.formatter = formatter;
       this.messages = messages;
       TreeSet<Long> times = new TreeSet<>();
       for (ClientOperation operation : conflict.operations()) {
@@ -115,7 +115,7 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
     private String label(ClientOperation operation) {
       int order = order(operation);
       String mark = operation.equals(conflict.culprit()) ? "✗ " : order > 0 ? order + ": " : "";
-      return mark + messages.format(words.label(operation));
+      return mark + messages.format(formatter.label(operation));
     }
 
     ConflictLayout build(List<FaultBand> faults) {
@@ -151,8 +151,8 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
     }
 
     private Bar bar(ClientOperation operation) {
-      String called = messages.format(words.formatTime(operation.calledMicros()));
-      String ended = messages.format(words.formatEndTime(operation));
+      String called = messages.format(formatter.formatTime(operation.calledMicros()));
+      String ended = messages.format(formatter.formatEndTime(operation));
       return new Bar(
           columns[moments.indexOf(operation.calledMicros())],
           columns[moments.indexOf(end(operation))],
@@ -192,7 +192,7 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
         if (moments.get(at) == Long.MAX_VALUE) {
           break;
         }
-        String time = messages.format(words.formatTime(moments.get(at)));
+        String time = messages.format(formatter.formatTime(moments.get(at)));
         if (columns[at] >= free && columns[at] + displayWidth(time) <= width + SHORTEST_LAST) {
           ticks.add(new Tick(columns[at], time));
           free = columns[at] + displayWidth(time) + GAP;

@@ -38,8 +38,8 @@ final class Checkpoints {
   }
 
   /** Keeps the state that is due. */
-  synchronized void add(ConsoleReducer fold) {
-    folds.add(fold);
+  synchronized void add(ConsoleReducer reducer) {
+    folds.add(reducer);
     if (folds.size() > MAX_CHECKPOINTS) {
       List<ConsoleReducer> kept = new ArrayList<>();
       for (int i = 0; i < folds.size(); i += 2) {

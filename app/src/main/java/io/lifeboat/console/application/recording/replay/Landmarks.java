@@ -59,16 +59,16 @@ final class Landmarks {
     reportedCount = now;
   }
 
-  private void onEvent(ClusterEvent occurrence, long latest) {
+  private void onEvent(ClusterEvent event, long latest) {
     int size = occurrences.size();
     long before = size == 0 ? 0 : occurrences.get(size - 1);
-    long at = Math.clamp(occurrence.atMicros(), before, Math.max(before, latest));
+    long at = Math.clamp(event.atMicros(), before, Math.max(before, latest));
     if (size == 0 || at > before) {
       occurrences.add(at);
     }
-    MessageKey key = occurrence.title().key();
+    MessageKey key = event.title().key();
     if (key == AlarmMsg.ALARM_RAISED) {
-      add(new Landmark(at, Kind.ALARM, occurrence.title()));
+      add(new Landmark(at, Kind.ALARM, event.title()));
     }
   }
 

@@ -52,7 +52,7 @@ public final class RecordedCluster implements Cluster {
   }
 
   @Override
-  public Submission submit(Command command, Actor by) {
+  public Submission submit(Command command, Actor actor) {
     return new Submission(
         new CommandId("r" + asked.incrementAndGet()),
         CompletableFuture.completedStage(

@@ -363,7 +363,7 @@ public final class RecordingIndex implements AutoCloseable {
   }
 
   private void reduce(ParsedChunk piece) throws IOException {
-    ConsoleReducer fold = reached.fold;
+    ConsoleReducer reducer = reached.fold;
     for (int i = 0; i < piece.lines.size(); i++) {
       HistoryLine line = piece.lines.get(i);
       order.check(line, count + 2L);
@@ -371,15 +371,15 @@ public final class RecordingIndex implements AutoCloseable {
         case HistoryLine.OfFact read -> lastMicros = Math.max(lastMicros, read.fact().atMicros());
         case HistoryLine.OfNote read -> shortOfSpace |= read.note().note().isLackOfSpace();
       }
-      fold = ReplayReducer.next(fold, line);
+      reducer = ReplayReducer.next(reducer, line);
       if (count % BLOCK == 0) {
         offsets.add(piece.offset + piece.starts.get(i));
         times.add(lastMicros);
       }
       count++;
-      landmarks.onLine(line, fold.state().record().occurrences(), lastMicros);
+      landmarks.onLine(line, reducer.state().record().occurrences(), lastMicros);
       if (checkpoints.isDue(count)) {
-        checkpoints.add(fold);
+        checkpoints.add(reducer);
       }
     }
     long upTo = piece.offset + piece.bytes.length;
@@ -388,7 +388,7 @@ public final class RecordingIndex implements AutoCloseable {
         new IndexSnapshot(
             new Progress(
                 count, lastMicros, upTo, size, false, History.End.OPEN, shortOfSpace, null),
-            fold);
+            reducer);
     HistoryDamagedException damage = piece.damage;
     if (damage != null) {
       throw tape.damaged(count + 2L, damage.damage().column(), damage.damage().phrase());

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplayCursor {
   private final RecordingIndex index;
   private int at;
-  private ConsoleReducer fold = ConsoleReducer.initial();
+  private ConsoleReducer reducer = ConsoleReducer.initial();
   private @Nullable Block block;
 
   /** Lines that were read, starting with this one. */
@@ -61,19 +61,19 @@ final class ReplayCursor {
     RecordingIndex.IndexSnapshot reached = index.snapshot();
     if (lines == reached.progress().lines()) {
       at = lines;
-      fold = reached.fold();
-      return fold;
+      reducer = reached.fold();
+      return reducer;
     }
     Checkpoint checkpoint = index.checkpointBefore(lines);
     if (at > lines || checkpoint.lines() > at) {
       at = checkpoint.lines();
-      fold = checkpoint.fold();
+      reducer = checkpoint.fold();
     }
     while (at < lines) {
-      fold = ReplayReducer.next(fold, line(at));
+      reducer = ReplayReducer.next(reducer, line(at));
       at++;
     }
-    return fold;
+    return reducer;
   }
 
   private HistoryLine line(int number) throws IOException {

@@ -358,8 +358,8 @@ public final class ReplayPlayer implements AutoCloseable {
   private void run() {
     try {
       for (long wanted = awaitNextPosition(); wanted >= 0; wanted = awaitNextPosition()) {
-        ConsoleReducer fold = cursor.goTo(wanted);
-        shown = new ReplayFrame(wanted, fold.state());
+        ConsoleReducer reducer = cursor.goTo(wanted);
+        shown = new ReplayFrame(wanted, reducer.state());
       }
     } catch (InterruptedException e) {
       log.debug("The player was closed", e);

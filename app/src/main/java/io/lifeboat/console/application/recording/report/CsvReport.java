@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
 final class CsvReport {
   private static final double MICROS_PER_MS = 1_000;
 
-  private final ReportFormatter words;
+  private final ReportFormatter formatter;
   private final List<Line> lines = new ArrayList<>();
 
   private record Line(
       long atMicros, String kind, String nodes, @Nullable Double tookMs, String text) {}
 
   private CsvReport(Messages messages) {
-    words = new ReportFormatter(messages);
+    formatter = new ReportFormatter(messages);
   }
 
   static String of(RunReport report, Messages messages, CsvSeparator separator) {
@@ -49,20 +49,20 @@ final class CsvReport {
   private List<Line> collectLines(RunReport report) {
     for (ClusterEvent one : report.occurrences()) {
       String nodes = String.join(" ", one.nodes().stream().map(Object::toString).sorted().toList());
-      add(one.atMicros(), kebabCase(one.category()), nodes, null, words.format(one.title()));
+      add(one.atMicros(), kebabCase(one.category()), nodes, null, formatter.format(one.title()));
     }
     for (Failover one : report.failovers()) {
       String lost = one.lost().toString();
-      add(one.startedAtMicros(), "failover", lost, one.firstClientSuccessMs(), words.leaders(one));
+      add(one.startedAtMicros(), "failover", lost, one.firstClientSuccessMs(), formatter.leaders(one));
     }
     for (RaisedAlarm one : report.alarms()) {
-      String text = words.format(one.title());
+      String text = formatter.format(one.title());
       add(one.raisedMicros(), "alarm-response", one.alarm().subject().id(), one.responseMs(), text);
     }
     for (Repair one : report.repairs()) {
       String kind = "repair-" + kebabCase(one.phase());
       Double tookMs = ReportFormatter.elapsedMs(one.startedMicros(), one.endedMicros());
-      add(one.endedMicros(), kind, one.node().toString(), tookMs, words.repair(one.kind()));
+      add(one.endedMicros(), kind, one.node().toString(), tookMs, formatter.repair(one.kind()));
     }
     if (report.drill() != null) {
       addDrill(report.drill());
@@ -78,7 +78,7 @@ final class CsvReport {
     long from = drill.debrief().fromMicros();
     long to = drill.debrief().toMicros();
     String title =
-        words.get(
+        formatter.get(
             ResultMsg.SCORE_HEAD, result.title(), score.drill(), String.valueOf(score.seed()));
     add(from, "drill", "", result.durationMicros() / MICROS_PER_MS, title);
     add(from, "drill-date", result.date());
@@ -86,22 +86,22 @@ final class CsvReport {
       add(from, "drill-trainee", PlainLine.of(name).strip());
     }
     for (DrillReport.Entry one : drill.timeline()) {
-      add(one.atMicros(), "drill-" + kebabCase(one.kind()), words.format(one.text()));
+      add(one.atMicros(), "drill-" + kebabCase(one.kind()), formatter.format(one.text()));
     }
-    add(to, "drill-end", words.format(DrillFormatter.endReason(score.end())));
+    add(to, "drill-end", formatter.format(DrillFormatter.endReason(score.end())));
     if (result.hasGaps()) {
-      add(to, "drill-gaps", words.get(ReportMsg.DEBRIEF_GAPS));
+      add(to, "drill-gaps", formatter.get(ReportMsg.DEBRIEF_GAPS));
     }
     for (DrillScore.Line line : score.lines()) {
       Text points = ReportFormatter.points(line.points(), line.of());
       Text rated = Text.of(ReportMsg.DEBRIEF_RATED, points, line.why());
       Text name = DrillFormatter.lineTitle(line);
-      add(to, "drill-score-line", words.get(DrillMsg.LESSON_LINE, name, rated));
+      add(to, "drill-score-line", formatter.get(DrillMsg.LESSON_LINE, name, rated));
     }
-    String total = words.get(DrillMsg.DEBRIEF_TOTAL, score.points(), score.of(), score.percent());
+    String total = formatter.get(DrillMsg.DEBRIEF_TOTAL, score.points(), score.of(), score.percent());
     add(to, score.attendance().isTeam() ? "drill-team-score" : "drill-score", total);
     for (Lesson lesson : Lesson.of(drill.debrief())) {
-      String text = words.get(DrillMsg.LESSON_LINE, lesson.heading(), words.describe(lesson));
+      String text = formatter.get(DrillMsg.LESSON_LINE, lesson.heading(), formatter.describe(lesson));
       add(to, "drill-lesson", text);
     }
   }

@@ -62,12 +62,12 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
   /** Empty when the recording has no drill that can be scored. */
   static Optional<DrillReport> read(Path file) throws IOException {
     RecordedScore recorded = RecordedScore.untilDrillEnds(file, record -> {});
-    DrillProgress course = recorded.scoredCourse().orElse(null);
-    if (course == null) {
+    DrillProgress progress = recorded.scoredCourse().orElse(null);
+    if (progress == null) {
       return Optional.empty();
     }
-    Debrief debrief = Debrief.of(recorded.fold(), course);
-    Timeline timeline = new Timeline(course);
+    Debrief debrief = Debrief.of(recorded.fold(), progress);
+    Timeline timeline = new Timeline(progress);
     joinEqualSpans(debrief.truth()).forEach(span -> timeline.add(span, debrief.toMicros()));
     debrief.seen().forEach(timeline::add);
     timeline.addActions();
@@ -91,11 +91,11 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
 
   private static final class Timeline {
     private static final long SHORTEST_FAULT_MICROS = 500_000;
-    private final DrillProgress course;
+    private final DrillProgress progress;
     private final List<Entry> entries = new ArrayList<>();
 
-    Timeline(DrillProgress course) {
-      this.course = course;
+    Timeline(DrillProgress progress) {
+      this.progress = progress;
     }
 
     void add(Span span, long endMicros) {
@@ -131,7 +131,7 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
     /** The injection of damage ends at once, but the damage stays until it is repaired. */
     private boolean endsWithItsFault(Span span) {
       return span.toMicros() - span.fromMicros() >= SHORTEST_FAULT_MICROS
-          && course.malfunctions().stream()
+          && progress.malfunctions().stream()
               .noneMatch(each -> each.atMicros() == span.fromMicros() && each.kind().isDamage());
     }
 
@@ -150,7 +150,7 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
     }
 
     void addActions() {
-      for (TraineeAction each : course.actions()) {
+      for (TraineeAction each : progress.actions()) {
         Text action = Text.of(DrillMsg.MARK_ACTION, DrillFormatter.action(each));
         Text rated = Text.of(ReportMsg.DEBRIEF_RATED, action, Debrief.describeRating(each));
         add(each.atMicros(), Kind.ACTION, rated, Debrief.isBeneficial(each));
@@ -158,12 +158,12 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
     }
 
     private void add(long atMicros, Kind kind, Text text, @Nullable Boolean good) {
-      long elapsed = course.holds().elapsedMicros(course.begunMicros(), atMicros);
+      long elapsed = progress.holds().elapsedMicros(progress.begunMicros(), atMicros);
       entries.add(new Entry(atMicros, Math.max(0, elapsed), kind, text, good));
     }
 
     private Duration duration(long fromMicros, long toMicros) {
-      return Duration.ofMillis(Math.round(course.holds().awakeMicros(fromMicros, toMicros) / 1e3));
+      return Duration.ofMillis(Math.round(progress.holds().awakeMicros(fromMicros, toMicros) / 1e3));
     }
   }
 }

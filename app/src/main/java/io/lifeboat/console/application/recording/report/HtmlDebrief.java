@@ -172,17 +172,17 @@ record HtmlDebrief(
   /** The lessons cover only the two costliest lines, so each missed task has its advice here. */
   private static ScoreLine scoreLine(DrillScore.Line line, Debrief debrief) {
     Text name = DrillFormatter.lineTitle(line, debrief.drill());
-    Text why = line.why().capitalised();
+    Text reason = line.why().capitalised();
     Text points = ReportFormatter.points(line.points(), line.of());
     for (TaskState state : debrief.tasks()) {
       DrillTask task = state.task();
       if (line.kind() == DrillScore.Kind.TASK && task.id().equals(line.subject())) {
         boolean isMissed = state.stage() == TaskState.Stage.MISSED;
-        List<?> notes = isMissed ? List.of(why, task.notMet()) : List.of(why);
+        List<?> notes = isMissed ? List.of(reason, task.notMet()) : List.of(reason);
         return new ScoreLine(name, task.cue().words(), notes, points);
       }
     }
-    return new ScoreLine(name, why, List.of(), points);
+    return new ScoreLine(name, reason, List.of(), points);
   }
 
   private static Happened happened(List<Entry> timeline) {

@@ -34,7 +34,7 @@ public final class HtmlReport {
 
   private final RunReport report;
   private final Messages messages;
-  private final ReportFormatter words;
+  private final ReportFormatter formatter;
 
   record Property(ReportMsg name, Object text) {}
 
@@ -53,7 +53,7 @@ public final class HtmlReport {
   private HtmlReport(RunReport report, Messages messages) {
     this.report = report;
     this.messages = messages;
-    this.words = new ReportFormatter(messages);
+    this.formatter = new ReportFormatter(messages);
   }
 
   /** Creates the page in the language of these messages. */
@@ -62,7 +62,7 @@ public final class HtmlReport {
   }
 
   private String render() {
-    String heading = report.title().isEmpty() ? words.get(ReportMsg.TITLE) : report.title();
+    String heading = report.title().isEmpty() ? formatter.get(ReportMsg.TITLE) : report.title();
     DrillReport drill = report.drill();
     String title =
         drill == null ? heading + " – " + report.name() : HtmlDebrief.title(drill, messages);
@@ -72,9 +72,9 @@ public final class HtmlReport {
         .with("fullReport", ReportMsg.DEBRIEF_FULL)
         .with("heading", heading)
         .with("name", report.name())
-        .with("summary", String.join(space, words.summary(report)))
+        .with("summary", String.join(space, formatter.summary(report)))
         .with("facts", overview())
-        .with("timeline", new TimelineSvg(words, report).draw())
+        .with("timeline", new TimelineSvg(formatter, report).draw())
         .with("sections", sections())
         .with("footer", Text.of(ReportMsg.FOOT, report.name()))
         .render();
@@ -85,15 +85,15 @@ public final class HtmlReport {
         new Property(
             ReportMsg.STARTED, Objects.requireNonNullElse(report.startedAt(), ReportMsg.NOT_TOLD)),
         new Property(ReportMsg.LENGTH, timestamp(report.lengthMicros())),
-        new Property(ReportMsg.CLUSTER, words.cluster(report)),
-        new Property(ReportMsg.FACTS, words.factCount(report)),
-        new Property(ReportMsg.STATE, words.state(report)));
+        new Property(ReportMsg.CLUSTER, formatter.cluster(report)),
+        new Property(ReportMsg.FACTS, formatter.factCount(report)),
+        new Property(ReportMsg.STATE, formatter.state(report)));
   }
 
   private List<Section> sections() {
     Section service =
         new Section(
-            ReportMsg.SERVICE, null, words.service(report.service(), report.requests()), null);
+            ReportMsg.SERVICE, null, formatter.service(report.service(), report.requests()), null);
     List<Section> sections =
         new ArrayList<>(List.of(failovers(), service, alarms(), repairs(), commands(), safety()));
     if (!report.notes().isEmpty()) {
@@ -119,11 +119,11 @@ public final class HtmlReport {
           "",
           timestamp(one.startedAtMicros()),
           Wording.of(one.cause()),
-          words.leaders(one),
-          words.ms(one.detectedMs()),
-          words.ms(one.electedMs()),
-          words.ms(one.firstCommitMs()),
-          words.ms(one.firstClientSuccessMs()));
+          formatter.leaders(one),
+          formatter.ms(one.detectedMs()),
+          formatter.ms(one.electedMs()),
+          formatter.ms(one.firstCommitMs()),
+          formatter.ms(one.firstClientSuccessMs()));
     }
     return Section.of(ReportMsg.FAILOVERS, table, ReportMsg.FAILOVERS_NONE);
   }
@@ -145,7 +145,7 @@ public final class HtmlReport {
           one.alarm().kind().priority().label(),
           one.title(),
           timestamp(one.acknowledgedMicros()),
-          words.seconds(one.responseMs()),
+          formatter.seconds(one.responseMs()),
           timestamp(one.clearedMicros()));
     }
     return Section.of(ReportMsg.ALARMS, table, ReportMsg.ALARMS_NONE);
@@ -166,10 +166,10 @@ public final class HtmlReport {
           "",
           timestamp(one.endedMicros()),
           one.node(),
-          words.repair(one.kind()),
-          words.result(one.phase()),
-          words.ms(ReportFormatter.elapsedMs(one.startedMicros(), one.endedMicros())),
-          words.ms(ReportFormatter.elapsedMs(one.foundMicros(), one.endedMicros())));
+          formatter.repair(one.kind()),
+          formatter.result(one.phase()),
+          formatter.ms(ReportFormatter.elapsedMs(one.startedMicros(), one.endedMicros())),
+          formatter.ms(ReportFormatter.elapsedMs(one.foundMicros(), one.endedMicros())));
     }
     return Section.of(ReportMsg.REPAIRS, table, ReportMsg.REPAIRS_NONE);
   }
@@ -186,9 +186,9 @@ public final class HtmlReport {
       table.addRow(
           "",
           timestamp(one.atMicros()),
-          words.actorName(one.by()),
-          words.describeCommand(one),
-          words.outcome(one));
+          formatter.actorName(one.by()),
+          formatter.describeCommand(one),
+          formatter.outcome(one));
     }
     return report.deeds().stream()
             .anyMatch(one -> one.command() instanceof HealAll && one.by() != Actor.SCRIPT)
@@ -205,7 +205,7 @@ public final class HtmlReport {
             ReportMsg.COLUMN_EVIDENCE);
     for (PropertyResult one : report.last().safety().judgements()) {
       String style = one.brokenAtMicros() == null ? "" : "broken";
-      table.addRow(style, words.property(one), words.verdict(one), one.evidence());
+      table.addRow(style, formatter.property(one), formatter.verdict(one), one.evidence());
     }
     return new Section(ReportMsg.SAFETY, table, List.of(), conflict(report.last()));
   }

@@ -24,12 +24,12 @@ final class JsonReport {
   private static final int VERSION = 1;
   private static final double MICROS_PER_MS = 1_000;
 
-  private final ReportFormatter words;
+  private final ReportFormatter formatter;
   private final Messages messages;
 
   private JsonReport(Messages messages) {
     this.messages = messages;
-    this.words = new ReportFormatter(messages);
+    this.formatter = new ReportFormatter(messages);
   }
 
   static String of(RunReport report, Messages messages) {
@@ -57,7 +57,7 @@ final class JsonReport {
     if (report.drill() != null) {
       tree.put("drill", drill(report.drill()));
     }
-    tree.put("summary", words.summary(report));
+    tree.put("summary", formatter.summary(report));
     tree.put("service", report.service());
     if (report.requests() != null) {
       tree.put("requests", report.requests());
@@ -91,15 +91,15 @@ final class JsonReport {
         .put("atMs", ms(one.atMicros()))
         .put("elapsedMs", ms(one.elapsedMicros()))
         .put("kind", kebabCase(one.kind()))
-        .put("text", words.format(one.text()))
+        .put("text", formatter.format(one.text()))
         .put("good", one.good());
   }
 
   private Object lesson(Lesson one) {
     return object()
         .put("kind", kebabCase(one.kind()))
-        .put("heading", words.format(one.heading()))
-        .put("text", words.describe(one));
+        .put("heading", formatter.format(one.heading()))
+        .put("text", formatter.describe(one));
   }
 
   private static @Nullable Object damage(@Nullable Damage damage) {
@@ -129,7 +129,7 @@ final class JsonReport {
     return object()
         .put("alarm", one.alarm().id())
         .put("priority", kebabCase(one.alarm().kind().priority()))
-        .put("text", words.format(one.title()))
+        .put("text", formatter.format(one.title()))
         .put("raisedMs", ms(one.raisedMicros()))
         .put("acknowledgedMs", ms(one.acknowledgedMicros()))
         .put("responseMs", one.responseMs())
@@ -151,7 +151,7 @@ final class JsonReport {
         .put("id", one.id())
         .put("atMs", ms(one.atMicros()))
         .put("by", kebabCase(one.by()))
-        .put("text", words.describeCommand(one))
+        .put("text", formatter.describeCommand(one))
         .put(
             "outcome",
             one.outcome() == null
@@ -165,7 +165,7 @@ final class JsonReport {
     return object()
         .put("property", kebabCase(one.property()))
         .put("verdict", kebabCase(one.verdict()))
-        .put("text", words.format(one.evidence()));
+        .put("text", formatter.format(one.evidence()));
   }
 
   private static Object note(SideNote one) {
@@ -182,7 +182,7 @@ final class JsonReport {
         .put("category", kebabCase(one.category()))
         .put("weight", kebabCase(one.weight()))
         .putPOJO("nodes", one.nodes().stream().map(Object::toString).sorted().toList())
-        .put("text", words.format(one.title()));
+        .put("text", formatter.format(one.title()));
   }
 
   private static ObjectNode object() {

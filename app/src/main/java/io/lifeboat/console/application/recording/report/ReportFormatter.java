@@ -258,8 +258,8 @@ final class ReportFormatter {
 
   String describeCommand(SubmittedCommand deed) {
     return format(
-        deed.command() instanceof LogbookCommand said
-            ? LogbookEvents.summarize(said)
+        deed.command() instanceof LogbookCommand entry
+            ? LogbookEvents.summarize(entry)
             : CommandText.of(deed.command()).request());
   }
 
@@ -288,11 +288,11 @@ final class ReportFormatter {
         phase == RepairPhase.COMPLETED ? ReportMsg.REPAIR_COMPLETED : ReportMsg.REPAIR_FAILED);
   }
 
-  String property(PropertyResult judgement) {
-    return format(Wording.of(judgement.property()));
+  String property(PropertyResult result) {
+    return format(Wording.of(result.property()));
   }
 
-  String verdict(PropertyResult judgement) {
-    return get(VERDICTS.key(judgement.verdict()));
+  String verdict(PropertyResult result) {
+    return get(VERDICTS.key(result.verdict()));
   }
 }

@@ -51,7 +51,7 @@ public final class RunReader {
 
   private static final Logger log = LoggerFactory.getLogger(RunReader.class);
 
-  private ConsoleReducer fold = ConsoleReducer.initial();
+  private ConsoleReducer reducer = ConsoleReducer.initial();
   private long facts;
   private long missing;
   private long lastMicros;
@@ -107,11 +107,11 @@ public final class RunReader {
     end = order.end(ParsedAhead.read(tape, taker));
   }
 
-  private void accept(HistoryLine read) {
-    fold = ReplayReducer.next(fold, read);
-    collectEvents(fold.state().record().occurrences());
-    collectAlarms(fold.state().alarms().history());
-    switch (read) {
+  private void accept(HistoryLine line) {
+    reducer = ReplayReducer.next(reducer, line);
+    collectEvents(reducer.state().record().occurrences());
+    collectAlarms(reducer.state().alarms().history());
+    switch (line) {
       case HistoryLine.OfFact(FactRecord record) -> {
         lastMicros = Math.max(lastMicros, record.atMicros());
         facts++;
@@ -126,7 +126,7 @@ public final class RunReader {
 
   private void onFact(FactRecord record) {
     switch (record.fact()) {
-      case Fact.LeaderReady _ -> collectFailovers(fold.state().failovers());
+      case Fact.LeaderReady _ -> collectFailovers(reducer.state().failovers());
       case Fact.CommandRequested f -> {
         hasDrill |= f.command() instanceof LogbookCommand.BeginDrill;
         deeds.put(
@@ -245,7 +245,7 @@ public final class RunReader {
       @Nullable Text notesProblem,
       @Nullable Damage damage)
       throws IOException {
-    ConsoleState last = fold.until(lastMicros).state();
+    ConsoleState last = reducer.until(lastMicros).state();
     collectFailovers(last.failovers());
     return new RunReport(
         String.valueOf(file.getFileName()),

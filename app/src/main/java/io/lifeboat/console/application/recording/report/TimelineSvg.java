@@ -52,7 +52,7 @@ final class TimelineSvg {
           new Sample("refused", ReportMsg.LEGEND_REFUSED),
           new Sample("fault", ReportMsg.LEGEND_FAULT));
 
-  private final ReportFormatter words;
+  private final ReportFormatter formatter;
   private final TimelineState timeline;
   private final long end;
   private final List<Row> lanes = new ArrayList<>();
@@ -79,8 +79,8 @@ final class TimelineSvg {
     }
   }
 
-  TimelineSvg(ReportFormatter words, RunReport report) {
-    this.words = words;
+  TimelineSvg(ReportFormatter formatter, RunReport report) {
+    this.formatter = formatter;
     this.timeline = report.last().timeline();
     this.end = Math.max(1, report.lengthMicros());
   }
@@ -128,7 +128,7 @@ final class TimelineSvg {
     }
     for (Interval<IsolationSpan> cut : intervals(node.cuts())) {
       String style = cut.value() == IsolationSpan.FULLY ? "cut" : "partly";
-      String title = words.get(ReportMsg.LEGEND_CUT);
+      String title = formatter.get(ReportMsg.LEGEND_CUT);
       drawRectangle(cut.fromMicros(), cut.endMicros(end), BAND, 4, style, title, null);
     }
   }
@@ -146,14 +146,14 @@ final class TimelineSvg {
     drawBand(
         band,
         role.stale() ? "stale" : style,
-        words.format(Wording.of(role.role())) + " " + role.term(),
+        formatter.format(Wording.of(role.role())) + " " + role.term(),
         hasLabel ? new Label("onDark", x + 4, "L " + role.term()) : null);
   }
 
   private void drawFault(FaultSpan fault) {
     long to = Objects.requireNonNullElse(fault.toMicros(), end);
     String title =
-        fault.id() + " " + words.format(FaultKindNames.noun(fault.kind(), fault.targets()));
+        fault.id() + " " + formatter.format(FaultKindNames.noun(fault.kind(), fault.targets()));
     Label label = new Label("faultName", x(fault.fromMicros()) + 4, title);
     drawRectangle(fault.fromMicros(), to, 0, BAND, "fault", title, label);
   }

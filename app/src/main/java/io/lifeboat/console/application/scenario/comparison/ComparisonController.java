@@ -38,7 +38,7 @@ public final class ComparisonController {
 
   private final ComparisonRunner runner;
   private final ThreadFactory threads;
-  private final Executor home;
+  private final Executor uiThread;
   private Map<String, ScenarioSummary> offers = Map.of();
   private boolean looked;
   private @Nullable Progress progress;
@@ -52,18 +52,18 @@ public final class ComparisonController {
    * Creates a desk with no result yet.
    *
    * @param threads creates a thread for each task
-   * @param home runs tasks on the window's thread
+   * @param uiThread runs tasks on the window's thread
    */
-  public ComparisonController(ComparisonRunner runner, ThreadFactory threads, Executor home) {
+  public ComparisonController(ComparisonRunner runner, ThreadFactory threads, Executor uiThread) {
     this.runner = runner;
     this.threads = threads;
-    this.home = home;
+    this.uiThread = uiThread;
   }
 
   /** Creates a desk that uses daemon threads. */
-  public static ComparisonController of(ComparisonRunner runner, Executor home) {
+  public static ComparisonController of(ComparisonRunner runner, Executor uiThread) {
     return new ComparisonController(
-        runner, Thread.ofPlatform().daemon().name("comparison").factory(), home);
+        runner, Thread.ofPlatform().daemon().name("comparison").factory(), uiThread);
   }
 
   /**
@@ -139,7 +139,7 @@ public final class ComparisonController {
               () -> {
                 Map<String, ScenarioSummary> read = new LinkedHashMap<>();
                 BuiltInScenarios.NAMES.forEach(name -> read.put(name, ScenarioSummary.of(name)));
-                home.execute(
+                uiThread.execute(
                     () -> {
                       offers = read;
                       onChange.run();
@@ -195,12 +195,12 @@ public final class ComparisonController {
       ClusterConfig config = scenario.config(order.seed()).withPolicy(policy);
       for (ComparedCluster cluster : order.clusters()) {
         int number = runs.size() + 1;
-        home.execute(() -> onRunStarted(number));
+        uiThread.execute(() -> onRunStarted(number));
         runs.add(runner.run(scenario, config, cluster.variant(scenario.tolerance())));
         ComparisonReport soFar =
             new ComparisonReport(scenario.name(), order.seed(), policy.fileName(), runs);
-        ComparisonResults view = ComparisonResults.of(soFar);
-        home.execute(() -> publishResult(soFar, view));
+        ComparisonResults results = ComparisonResults.of(soFar);
+        uiThread.execute(() -> publishResult(soFar, results));
       }
       return new Note(Text.of(ComparisonMsg.NOTE_DONE, all), false);
     } catch (InterruptedException e) {
@@ -228,9 +228,9 @@ public final class ComparisonController {
     }
   }
 
-  private void publishResult(ComparisonReport next, ComparisonResults view) {
+  private void publishResult(ComparisonReport next, ComparisonResults results) {
     report = next;
-    shown = view;
+    shown = results;
     onChange.run();
   }
 
@@ -245,8 +245,8 @@ public final class ComparisonController {
         () -> {
           try {
             ComparisonReport read = ReportFiles.read(file);
-            ComparisonResults view = ComparisonResults.of(read);
-            home.execute(() -> publishResult(read, view));
+            ComparisonResults results = ComparisonResults.of(read);
+            uiThread.execute(() -> publishResult(read, results));
             return new Note(Text.of(ComparisonMsg.NOTE_OPENED, ReportFiles.name(file)), false);
           } catch (RefusedFileException e) {
             log.debug("Refused: {}", file, e);
@@ -283,7 +283,7 @@ public final class ComparisonController {
               try {
                 taskNote[0] = task.get();
               } finally {
-                home.execute(() -> onTaskFinished(taskNote[0]));
+                uiThread.execute(() -> onTaskFinished(taskNote[0]));
               }
             });
     work = new RunningTask(thread);

@@ -39,8 +39,8 @@ public record ComparisonRequest(String scenario, List<ComparedCluster> clusters,
   }
 
   private String formatOption(String name, Predicate<ComparedCluster> those) {
-    String words =
+    String text =
         clusters.stream().filter(those).map(ComparedCluster::id).collect(Collectors.joining(","));
-    return words.isEmpty() ? "" : name + words;
+    return text.isEmpty() ? "" : name + text;
   }
 }

@@ -33,7 +33,7 @@ public record ComparisonResults(
   /** The rows of the table. */
   public List<ComparisonMetric> figures() {
     return Stream.of(ComparisonMetric.values())
-        .filter(figure -> !rings.isEmpty() || !figure.isAlgorithmSpecific())
+        .filter(metric -> !rings.isEmpty() || !metric.isAlgorithmSpecific())
         .toList();
   }
 
@@ -88,10 +88,10 @@ public record ComparisonResults(
 
   private static Column column(ComparedRun run) {
     Map<ComparisonMetric, Number> figures = new EnumMap<>(ComparisonMetric.class);
-    for (ComparisonMetric figure : ComparisonMetric.values()) {
-      Number value = figure.of(run);
+    for (ComparisonMetric metric : ComparisonMetric.values()) {
+      Number value = metric.of(run);
       if (value != null) {
-        figures.put(figure, value);
+        figures.put(metric, value);
       }
     }
     return new Column(

@@ -23,8 +23,8 @@ public final class ComparisonSummary {
    */
   private record Criterion(
       ComparisonMsg words, double leastGap, double leastRatio, List<ComparisonMetric> summands) {
-    Criterion(ComparisonMsg words, double leastGap, double leastRatio, ComparisonMetric figure) {
-      this(words, leastGap, leastRatio, List.of(figure));
+    Criterion(ComparisonMsg words, double leastGap, double leastRatio, ComparisonMetric metric) {
+      this(words, leastGap, leastRatio, List.of(metric));
     }
 
     Optional<Text> describe(List<Column> columns) {
@@ -32,7 +32,7 @@ public final class ComparisonSummary {
           column ->
               summands.stream()
                   .mapToDouble(
-                      figure -> Objects.requireNonNull(column.figures().get(figure)).doubleValue())
+                      metric -> Objects.requireNonNull(column.figures().get(metric)).doubleValue())
                   .sum();
       List<Column> measured =
           columns.stream()
@@ -93,8 +93,8 @@ public final class ComparisonSummary {
   private ComparisonSummary() {}
 
   /** Empty unless at least two of the runs took place. */
-  public static Optional<Text> of(ComparisonResults view) {
-    List<Column> run = view.columns().stream().filter(column -> column.obstacle() == null).toList();
+  public static Optional<Text> of(ComparisonResults results) {
+    List<Column> run = results.columns().stream().filter(column -> column.obstacle() == null).toList();
     if (run.size() < 2) {
       return Optional.empty();
     }

@@ -16,8 +16,8 @@ public sealed interface AlarmAction {
       case Acknowledge(var alarm) -> new ActOnAlarm(alarm.id(), AlarmAct.ACKNOWLEDGE, 0);
       case Dismiss(var alarm) -> new ActOnAlarm(alarm.id(), AlarmAct.DISMISS, 0);
       case AcknowledgeAll() -> new ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0);
-      case Shelve(var alarm, var time) ->
-          new ActOnAlarm(alarm.id(), AlarmAct.SHELVE, time.minutes());
+      case Shelve(var alarm, var period) ->
+          new ActOnAlarm(alarm.id(), AlarmAct.SHELVE, period.minutes());
       case Unshelve(var alarm) -> new ActOnAlarm(alarm.id(), AlarmAct.UNSHELVE, 0);
     };
   }

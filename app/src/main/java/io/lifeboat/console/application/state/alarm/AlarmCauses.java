@@ -106,52 +106,52 @@ final class AlarmCauses {
   }
 
   /** Whether the first alarm is a cause of the second. */
-  boolean isCause(Span cause, Span of) {
-    if (hasAbsorbed(cause, of)) {
+  boolean isCause(Span cause, Span effect) {
+    if (hasAbsorbed(cause, effect)) {
       return true;
     }
-    return !cause.key().equals(of.key())
-        && (cause.raisedMicros() <= of.raisedMicros() + EARLIER_MICROS || canFollowLate(cause, of))
-        && cause.clearedMicros() >= of.raisedMicros() - EARLIER_MICROS
-        && canCause(cause, of);
+    return !cause.key().equals(effect.key())
+        && (cause.raisedMicros() <= effect.raisedMicros() + EARLIER_MICROS || canFollowLate(cause, effect))
+        && cause.clearedMicros() >= effect.raisedMicros() - EARLIER_MICROS
+        && canCause(cause, effect);
   }
 
   /**
    * Whether an alarm cleared because things got worse: a link became part of a partition, or the
    * quorum without a margin was lost.
    */
-  private static boolean hasAbsorbed(Span worse, Span of) {
+  private static boolean hasAbsorbed(Span worse, Span effect) {
     boolean includes =
         isPartition(worse.key())
-            ? of.key().subject() instanceof AlarmSubject.Link && hasCommonSubject(worse, of)
-            : worse.key().kind() == QUORUM_LOST && of.key().kind() == QUORUM_MARGIN_ZERO;
-    return includes && Math.abs(of.clearedMicros() - worse.raisedMicros()) <= TOGETHER_MICROS;
+            ? effect.key().subject() instanceof AlarmSubject.Link && hasCommonSubject(worse, effect)
+            : worse.key().kind() == QUORUM_LOST && effect.key().kind() == QUORUM_MARGIN_ZERO;
+    return includes && Math.abs(effect.clearedMicros() - worse.raisedMicros()) <= TOGETHER_MICROS;
   }
 
   /**
    * Whether an alarm may be raised long after the one that it groups: nodes fail one by one, and
    * under overload the service level may fall long after the first requests were refused.
    */
-  private static boolean canFollowLate(Span cause, Span of) {
-    AlarmKind kind = of.key().kind();
-    return cause.raisedMicros() <= of.clearedMicros()
+  private static boolean canFollowLate(Span cause, Span effect) {
+    AlarmKind kind = effect.key().kind();
+    return cause.raisedMicros() <= effect.clearedMicros()
         && (kind == NODE_DOWN
             || (OVERLOAD.contains(kind) && OVERLOAD.contains(cause.key().kind())));
   }
 
-  private boolean canCause(Span cause, Span of) {
+  private boolean canCause(Span cause, Span effect) {
     AlarmKind kind = cause.key().kind();
-    if (kind == AlarmKind.CERTIFICATE_REFUSED && AFTER_REFUSAL.contains(of.key().kind())) {
+    if (kind == AlarmKind.CERTIFICATE_REFUSED && AFTER_REFUSAL.contains(effect.key().kind())) {
       return true;
     }
-    if (kind == AlarmKind.SLOW_DISK && AFTER_SLOW_DISK.contains(of.key().kind())) {
-      return hasCommonSubject(of, cause);
+    if (kind == AlarmKind.SLOW_DISK && AFTER_SLOW_DISK.contains(effect.key().kind())) {
+      return hasCommonSubject(effect, cause);
     }
-    if (of.key().kind() == AlarmKind.REQUESTS_FAILING
+    if (effect.key().kind() == AlarmKind.REQUESTS_FAILING
         && (kind == LINK_DEGRADED || DAMAGE.contains(kind))) {
-      return of.raisedMicros() <= cause.raisedMicros() + AT_ONCE_MICROS;
+      return effect.raisedMicros() <= cause.raisedMicros() + AT_ONCE_MICROS;
     }
-    return switch (of.key().kind()) {
+    return switch (effect.key().kind()) {
       case NO_LEADER,
           SERVICE_UNAVAILABLE,
           EMERGENCY,
@@ -160,21 +160,21 @@ final class AlarmCauses {
           DEGRADED,
           SHED_RATE,
           FORCE_EXPIRING ->
-          SERVICE.getOrDefault(of.key().kind(), Set.of()).contains(kind)
-              || isRecentDisruption(cause, of)
-              || (REFUSING_STORE.contains(kind) && OVERLOAD.contains(of.key().kind()))
+          SERVICE.getOrDefault(effect.key().kind(), Set.of()).contains(kind)
+              || isRecentDisruption(cause, effect)
+              || (REFUSING_STORE.contains(kind) && OVERLOAD.contains(effect.key().kind()))
               || (DAMAGE.contains(kind)
-                  && (of.key().kind() == DEGRADED || of.key().kind() == AlarmKind.SHED_RATE));
+                  && (effect.key().kind() == DEGRADED || effect.key().kind() == AlarmKind.SHED_RATE));
       case QUORUM_MARGIN_ZERO -> !severalMissing && canExplainMissingMembers(cause.key());
       case NODE_DOWN -> kind == QUORUM_LOST || (severalMissing && kind == QUORUM_MARGIN_ZERO);
-      case STALE_LEADER -> isPartition(cause.key()) && hasCommonSubject(cause, of);
+      case STALE_LEADER -> isPartition(cause.key()) && hasCommonSubject(cause, effect);
       case REPLICA_LAGGING ->
-          hasCommonSubject(cause, of)
+          hasCommonSubject(cause, effect)
               && (kind == LINK_DEGRADED || kind == REPLICA_NOT_APPLYING || kind == DISK_FULL);
-      case REPLICA_NOT_APPLYING -> kind == DISK_FULL && hasCommonSubject(cause, of);
-      case CORRUPTION_FOUND -> kind == QUARANTINED && hasCommonSubject(cause, of);
+      case REPLICA_NOT_APPLYING -> kind == DISK_FULL && hasCommonSubject(cause, effect);
+      case CORRUPTION_FOUND -> kind == QUARANTINED && hasCommonSubject(cause, effect);
 
-      case LINK_DEGRADED -> kind == QUORUM_LOST || isCutTogether(cause, of);
+      case LINK_DEGRADED -> kind == QUORUM_LOST || isCutTogether(cause, effect);
       case SAFETY_BROKEN,
           QUORUM_LOST,
           REPLICA_DIFFERS,
@@ -197,14 +197,14 @@ final class AlarmCauses {
   }
 
   /** Whether a failure that clients notice happened just before. */
-  private static boolean isRecentDisruption(Span cause, Span of) {
+  private static boolean isRecentDisruption(Span cause, Span effect) {
     AlarmKey key = cause.key();
     return (key.kind() == NODE_DOWN
             || key.kind() == DISK_FULL
             || key.kind() == AlarmKind.SLOW_DISK
             || key.kind() == AlarmKind.CERTIFICATE_REFUSED
             || isPartition(key))
-        && of.raisedMicros() <= cause.raisedMicros() + AT_ONCE_MICROS;
+        && effect.raisedMicros() <= cause.raisedMicros() + AT_ONCE_MICROS;
   }
 
   /** Whether nodes are cut off from others, rather than a single link being degraded. */
@@ -212,17 +212,17 @@ final class AlarmCauses {
     return alarm.kind() == LINK_DEGRADED && !(alarm.subject() instanceof AlarmSubject.Link);
   }
 
-  private static boolean hasCommonSubject(Span cause, Span of) {
+  private static boolean hasCommonSubject(Span cause, Span effect) {
     Set<NodeId> nodes = cause.key().subject().nodes();
-    return nodes.isEmpty() || !Collections.disjoint(nodes, of.key().subject().nodes());
+    return nodes.isEmpty() || !Collections.disjoint(nodes, effect.key().subject().nodes());
   }
 
   /** Of several links that were cut together, the first by name represents all. */
-  private static boolean isCutTogether(Span cause, Span of) {
+  private static boolean isCutTogether(Span cause, Span effect) {
     return cause.key().kind() == LINK_DEGRADED
         && cause.key().subject() instanceof AlarmSubject.Link
-        && of.key().subject() instanceof AlarmSubject.Link
-        && Math.abs(cause.raisedMicros() - of.raisedMicros()) <= TOGETHER_MICROS
-        && cause.key().id().compareTo(of.key().id()) < 0;
+        && effect.key().subject() instanceof AlarmSubject.Link
+        && Math.abs(cause.raisedMicros() - effect.raisedMicros()) <= TOGETHER_MICROS
+        && cause.key().id().compareTo(effect.key().id()) < 0;
   }
 }

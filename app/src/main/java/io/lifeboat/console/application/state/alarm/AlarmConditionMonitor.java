@@ -122,25 +122,25 @@ record AlarmConditionMonitor(
           after);
     }
 
-    SignalCollector found =
+    SignalCollector collector =
         new SignalCollector(signals, after.electionTimeoutMs(), from, nextPauses, at);
-    found.addClusterCondition(AlarmKind.NO_LEADER, !after.isLed());
-    found.addClusterCondition(AlarmKind.QUORUM_LOST, after.margin() < 0);
-    found.addClusterCondition(
+    collector.addClusterCondition(AlarmKind.NO_LEADER, !after.isLed());
+    collector.addClusterCondition(AlarmKind.QUORUM_LOST, after.margin() < 0);
+    collector.addClusterCondition(
         AlarmKind.QUORUM_MARGIN_ZERO, after.margin() == 0 && after.available() < after.members());
-    found.addServiceUnavailable(after.unservedSinceMicros());
-    after.down().forEach(node -> found.addNodeDown(node, after.margin()));
+    collector.addServiceUnavailable(after.unservedSinceMicros());
+    after.down().forEach(node -> collector.addNodeDown(node, after.margin()));
     for (NodeId node : after.silent()) {
       AlarmKey down = new AlarmKey(AlarmKind.NODE_DOWN, new AlarmSubject.Node(node));
-      found.setTitle(down, Text.of(AlarmMsg.NODE_SILENT, node));
+      collector.setTitle(down, Text.of(AlarmMsg.NODE_SILENT, node));
     }
-    found.addUntil(AlarmKey.cluster(AlarmKind.LEADER_FLAPPING), nextChanges.tooManyUntilMicros());
+    collector.addUntil(AlarmKey.cluster(AlarmKind.LEADER_FLAPPING), nextChanges.tooManyUntilMicros());
     for (Replica replica : after.replicas()) {
       if (running.containsKey(replica.node())) {
-        found.addNodeCondition(AlarmKind.STALE_LEADER, replica.node(), up && replica.staleLeader());
+        collector.addNodeCondition(AlarmKind.STALE_LEADER, replica.node(), up && replica.staleLeader());
       }
     }
-    nextProgress.addSignalsTo(found);
+    nextProgress.addSignalsTo(collector);
     if (!areLinksHealthy(nextLinks, after)) {
       Set<NodeId> linked =
           signals.keySet().stream().anyMatch(key -> key.kind() == AlarmKind.LINK_DEGRADED)
@@ -150,34 +150,34 @@ record AlarmConditionMonitor(
           .degradedUntil(after, linked)
           .forEach(
               (subject, until) -> {
-                found.addUntil(key(subject), until);
+                collector.addUntil(key(subject), until);
                 NetworkGroups.cutTitle(subject, linked, after.cut())
-                    .ifPresent(title -> found.setTitle(key(subject), title));
+                    .ifPresent(title -> collector.setTitle(key(subject), title));
               });
     }
     FailingRequests failing = after.failing();
     if (failing != null) {
-      failing.addSignalTo(found);
+      failing.addSignalTo(collector);
     }
-    after.damage().addSignalsTo(found);
-    after.degradation().addSignalsTo(found);
-    after.fullDisks().forEach(found::addDiskFull);
-    found.addClusterCondition(AlarmKind.NO_SPACE, after.isOutOfSpace());
-    found.addStoreAlarms(after.storeAlarms());
-    after.slowDisks().forEach(node -> found.addNodeCondition(AlarmKind.SLOW_DISK, node, true));
-    found.addClusterCondition(
+    after.damage().addSignalsTo(collector);
+    after.degradation().addSignalsTo(collector);
+    after.fullDisks().forEach(collector::addDiskFull);
+    collector.addClusterCondition(AlarmKind.NO_SPACE, after.isOutOfSpace());
+    collector.addStoreAlarms(after.storeAlarms());
+    after.slowDisks().forEach(node -> collector.addNodeCondition(AlarmKind.SLOW_DISK, node, true));
+    collector.addClusterCondition(
         AlarmKind.CERTIFICATE_REFUSED, !after.certificates().refused().isEmpty());
     NetworkGroups.commonNode(after.certificates().refused())
         .ifPresent(
             node ->
-                found.setTitle(
+                collector.setTitle(
                     AlarmKey.cluster(AlarmKind.CERTIFICATE_REFUSED),
                     Text.of(AlarmMsg.CERTIFICATE_REFUSED_AT, node)));
     for (CertificateInfo certificate : after.certificates().all()) {
-      found.addClusterCondition(AlarmKind.CERTIFICATE_EXPIRING, certificate.needsRenewal());
+      collector.addClusterCondition(AlarmKind.CERTIFICATE_EXPIRING, certificate.needsRenewal());
     }
-    after.broken().forEach(found::addViolation);
-    Map<AlarmKey, Signal> next = reuseIfEqual(found.signals());
+    after.broken().forEach(collector::addViolation);
+    Map<AlarmKey, Signal> next = reuseIfEqual(collector.signals());
     return new AlarmConditionMonitor(
         from,
         up,
@@ -226,15 +226,15 @@ record AlarmConditionMonitor(
   }
 
   /** The signals when only the progress of nodes has changed, usually the same object. */
-  private Map<AlarmKey, Signal> signals(ProgressSignals next, AlarmContext now, long from) {
+  private Map<AlarmKey, Signal> signals(ProgressSignals next, AlarmContext context, long from) {
     if (next.hasSameConditions(progress)) {
       return signals;
     }
-    SignalCollector found =
-        new SignalCollector(signals, now.electionTimeoutMs(), from, pauses, next.atMicros());
-    found.keepAllExcept(ProgressSignals.KINDS);
-    next.addSignalsTo(found);
-    return reuseIfEqual(found.signals());
+    SignalCollector collector =
+        new SignalCollector(signals, context.electionTimeoutMs(), from, pauses, next.atMicros());
+    collector.keepAllExcept(ProgressSignals.KINDS);
+    next.addSignalsTo(collector);
+    return reuseIfEqual(collector.signals());
   }
 
   /** The book compares the signals with every fact, which is immediate for the same object. */
@@ -255,17 +255,17 @@ record AlarmConditionMonitor(
   }
 
   /** A cut link stays cut when one of its nodes stops, so its alarm must not clear. */
-  private static Set<NodeId> watchedNodes(AlarmContext now) {
+  private static Set<NodeId> watchedNodes(AlarmContext context) {
     Set<NodeId> nodes = new HashSet<>();
-    now.cut().forEach(link -> Collections.addAll(nodes, link.from(), link.to()));
-    return now.replicas().stream()
+    context.cut().forEach(link -> Collections.addAll(nodes, link.from(), link.to()));
+    return context.replicas().stream()
         .filter(replica -> replica.runs() || nodes.contains(replica.node()))
         .map(Replica::node)
         .collect(Collectors.toSet());
   }
 
-  private static boolean areLinksHealthy(LinkHealth health, AlarmContext now) {
-    return health.bad().isEmpty() && now.cut().isEmpty();
+  private static boolean areLinksHealthy(LinkHealth health, AlarmContext context) {
+    return health.bad().isEmpty() && context.cut().isEmpty();
   }
 
   private static AlarmKey key(AlarmSubject subject) {
@@ -290,12 +290,12 @@ record AlarmConditionMonitor(
   }
 
   /** The start is over with the first service, or when too many nodes have ended to get there. */
-  private Long startupEndMicros(AlarmContext now, long at) {
+  private Long startupEndMicros(AlarmContext context, long at) {
     long limit = settledMicros == null ? at + START_LIMIT_MICROS : settledMicros;
     boolean hasFailed =
-        !now.down().isEmpty()
-            && Quorum.margin(now.members(), now.members() - now.down().size()) < 0;
-    return (now.phase() == Phase.RUNNING || hasFailed) && !settled ? Math.min(limit, at) : limit;
+        !context.down().isEmpty()
+            && Quorum.margin(context.members(), context.members() - context.down().size()) < 0;
+    return (context.phase() == Phase.RUNNING || hasFailed) && !settled ? Math.min(limit, at) : limit;
   }
 
   private NodeMap<Long> updateRunningSince(List<Replica> replicas, long at) {

@@ -52,7 +52,7 @@ public final class AlarmEngine {
       return new Step(this, List.of());
     }
     if (isDue(record.atMicros())) {
-      return advanceThenApply(desk -> desk.next(record, after));
+      return advanceThenApply(controller -> controller.next(record, after));
     }
     if (after.phase() == Phase.OVER) {
       AlarmRegistry.Step last = book.next(record.atMicros());
@@ -68,14 +68,14 @@ public final class AlarmEngine {
       return new Step(this, List.of());
     }
     return isDue(nowMicros)
-        ? advanceThenApply(desk -> desk.next(nowMicros))
+        ? advanceThenApply(controller -> controller.next(nowMicros))
         : step(watch, book.next(nowMicros));
   }
 
   /** The state after an operator's response, which is also possible after the run has ended. */
   public Step next(AlarmAction action, long nowMicros) {
     return isDue(nowMicros)
-        ? advanceThenApply(desk -> desk.next(action, nowMicros))
+        ? advanceThenApply(controller -> controller.next(action, nowMicros))
         : step(watch, book.next(action, over ? Long.MIN_VALUE : nowMicros));
   }
 

@@ -53,7 +53,7 @@ final class AlarmMachine {
       }
       case AlarmInput.Acknowledged _ -> work.acknowledge(nowMicros, Reason.ACKNOWLEDGED);
       case AlarmInput.Dismissed _ -> work.acknowledge(nowMicros, Reason.DISMISSED);
-      case AlarmInput.Shelved(var time) -> work.shelve(time, nowMicros);
+      case AlarmInput.Shelved(var period) -> work.shelve(period, nowMicros);
       case AlarmInput.Unshelved _ -> {
         if (work.state == AlarmState.SHELVED) {
           work.unshelve(nowMicros, Reason.UNSHELVED);
@@ -284,8 +284,8 @@ final class AlarmMachine {
       }
     }
 
-    void shelve(ShelvingPeriod time, long at) {
-      shelvedUntil = at + time.micros();
+    void shelve(ShelvingPeriod period, long at) {
+      shelvedUntil = at + period.micros();
       if (state != AlarmState.SHELVED) {
         unseen = state.needsAcknowledgement();
       }

@@ -111,8 +111,8 @@ final class AlarmRegistry {
       case AlarmAction.Dismiss(var alarm) -> applyInput(alarm, new AlarmInput.Dismissed(), now);
       case AlarmAction.AcknowledgeAll _ ->
           step(alarms.keySet(), key -> new AlarmInput.Acknowledged(), signals, now);
-      case AlarmAction.Shelve(var alarm, var time) ->
-          applyInput(alarm, new AlarmInput.Shelved(time), now);
+      case AlarmAction.Shelve(var alarm, var period) ->
+          applyInput(alarm, new AlarmInput.Shelved(period), now);
       case AlarmAction.Unshelve(var alarm) -> applyInput(alarm, new AlarmInput.Unshelved(), now);
     };
   }

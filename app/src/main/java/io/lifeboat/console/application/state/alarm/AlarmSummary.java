@@ -65,8 +65,8 @@ public record AlarmSummary(
                   line.state().needsAcknowledgement()
                       ? new AlarmAction.Acknowledge(line.key())
                       : null);
-      case AlarmAction.Shelve(var key, var time) ->
-          with(action, key, line -> new AlarmAction.Shelve(line.key(), time));
+      case AlarmAction.Shelve(var key, var period) ->
+          with(action, key, line -> new AlarmAction.Shelve(line.key(), period));
       case AlarmAction.Unshelve(var key) ->
           with(action, key, line -> new AlarmAction.Unshelve(line.key()));
     };

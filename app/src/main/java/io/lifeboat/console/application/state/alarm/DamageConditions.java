@@ -40,24 +40,24 @@ public record DamageConditions(
     scannedMicros = NodeMap.copyOf(scannedMicros);
   }
 
-  void addSignalsTo(SignalCollector found) {
-    files.forEach(node -> found.addNodeCondition(AlarmKind.CORRUPTION_FOUND, node, true));
-    quarantined.forEach(node -> found.addNodeCondition(AlarmKind.QUARANTINED, node, true));
+  void addSignalsTo(SignalCollector signals) {
+    files.forEach(node -> signals.addNodeCondition(AlarmKind.CORRUPTION_FOUND, node, true));
+    quarantined.forEach(node -> signals.addNodeCondition(AlarmKind.QUARANTINED, node, true));
     for (NodeId node : empty) {
       AlarmSubject subject = new AlarmSubject.Node(node);
-      found.setTitle(
+      signals.setTitle(
           new AlarmKey(AlarmKind.CORRUPTION_FOUND, subject), Text.of(AlarmMsg.DISK_EMPTY, node));
-      found.setTitle(
+      signals.setTitle(
           new AlarmKey(AlarmKind.QUARANTINED, subject), Text.of(AlarmMsg.QUARANTINED_EMPTY, node));
     }
-    differing.forEach(node -> found.addNodeCondition(AlarmKind.REPLICA_DIFFERS, node, true));
-    repairFailed.forEach(node -> found.addNodeCondition(AlarmKind.REPAIR_FAILED, node, true));
-    found.addClusterCondition(AlarmKind.CANNOT_TELL, cannotTell);
+    differing.forEach(node -> signals.addNodeCondition(AlarmKind.REPLICA_DIFFERS, node, true));
+    repairFailed.forEach(node -> signals.addNodeCondition(AlarmKind.REPAIR_FAILED, node, true));
+    signals.addClusterCondition(AlarmKind.CANNOT_TELL, cannotTell);
     scannedMicros.forEach(
         (node, at) ->
-            found.addNodeCondition(
+            signals.addNodeCondition(
                 AlarmKind.SCRUB_OVERDUE,
                 node,
-                Long.valueOf(found.afterRunningFor(at, OVERDUE_MICROS))));
+                Long.valueOf(signals.afterRunningFor(at, OVERDUE_MICROS))));
   }
 }

@@ -41,20 +41,20 @@ public record DegradationConditions(
     ends = List.copyOf(ends);
   }
 
-  void addSignalsTo(SignalCollector found) {
+  void addSignalsTo(SignalCollector signals) {
     // An emergency does not raise "degraded" as well, but must not clear it.
-    found.addClusterCondition(
-        AlarmKind.DEGRADED, degraded || (emergency && found.wasRaised(AlarmKind.DEGRADED)));
-    found.addClusterCondition(AlarmKind.EMERGENCY, emergency);
-    found.addClusterCondition(AlarmKind.POLICY_FAULTED, policyFaulted);
-    found.addClusterCondition(AlarmKind.BREAKER_OPEN, breakerOpen);
+    signals.addClusterCondition(
+        AlarmKind.DEGRADED, degraded || (emergency && signals.wasRaised(AlarmKind.DEGRADED)));
+    signals.addClusterCondition(AlarmKind.EMERGENCY, emergency);
+    signals.addClusterCondition(AlarmKind.POLICY_FAULTED, policyFaulted);
+    signals.addClusterCondition(AlarmKind.BREAKER_OPEN, breakerOpen);
     if (refusedUntilMicros != null) {
-      found.addUntil(AlarmKey.cluster(AlarmKind.SHED_RATE), refusedUntilMicros);
+      signals.addUntil(AlarmKey.cluster(AlarmKind.SHED_RATE), refusedUntilMicros);
     }
     for (OverrideExpiry end : ends) {
       AlarmSubject subject = new AlarmSubject.Property(end.name(), end.label());
       AlarmKey key = new AlarmKey(AlarmKind.FORCE_EXPIRING, subject);
-      found.addBetween(key, end.atMicros() - NEAR_MICROS, end.atMicros());
+      signals.addBetween(key, end.atMicros() - NEAR_MICROS, end.atMicros());
     }
   }
 }

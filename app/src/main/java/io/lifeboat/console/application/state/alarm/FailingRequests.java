@@ -9,11 +9,11 @@ import io.lifeboat.console.application.text.Text;
  * @param untilMicros when it ends unless more requests become due
  */
 public record FailingRequests(boolean critical, long untilMicros) {
-  void addSignalTo(SignalCollector found) {
+  void addSignalTo(SignalCollector signals) {
     AlarmKey key = AlarmKey.cluster(AlarmKind.REQUESTS_FAILING);
-    found.addUntil(key, untilMicros);
+    signals.addUntil(key, untilMicros);
     if (critical) {
-      found.setTitle(key, Text.of(AlarmMsg.REQUESTS_FAILING_CRITICAL));
+      signals.setTitle(key, Text.of(AlarmMsg.REQUESTS_FAILING_CRITICAL));
     }
   }
 }

@@ -111,8 +111,8 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
     return Objects.requireNonNullElse(periods.get(link), LinkWindow.EMPTY);
   }
 
-  private LinkHealth evaluate(AlarmContext now, ValidSince validSince) {
-    long slow = slowThresholdMicros(now.heartbeatMs() * MICROS_PER_MS);
+  private LinkHealth evaluate(AlarmContext context, ValidSince validSince) {
+    long slow = slowThresholdMicros(context.heartbeatMs() * MICROS_PER_MS);
     Set<Link> nowBad = new HashSet<>();
     for (Link link : periods.links()) {
       LinkWindow counted = window(link);
@@ -123,8 +123,8 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
       }
     }
     for (Link link : bad) {
-      boolean isCounted = validSince.from(link) < Long.MAX_VALUE && !now.cut().contains(link);
-      if (isCounted && awaitsResponse(link, now)) {
+      boolean isCounted = validSince.from(link) < Long.MAX_VALUE && !context.cut().contains(link);
+      if (isCounted && awaitsResponse(link, context)) {
         nowBad.add(link);
       }
     }
@@ -135,9 +135,9 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
    * Whether this is a bad link on which the leader has no recent response. A leader backs off for
    * up to a minute, so few losses are no sign of recovery. Other links are idle between elections.
    */
-  private boolean awaitsResponse(Link link, AlarmContext now) {
+  private boolean awaitsResponse(Link link, AlarmContext context) {
     return bad.contains(link)
-        && link.from().equals(now.leader())
+        && link.from().equals(context.leader())
         && window(link).averageResponseMicros() < 0;
   }
 
@@ -163,13 +163,13 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
    * node has no working link to most others, there is one alarm for the node, not one for each
    * link.
    */
-  Map<AlarmSubject, Long> degradedUntil(AlarmContext now, Set<NodeId> running) {
+  Map<AlarmSubject, Long> degradedUntil(AlarmContext context, Set<NodeId> running) {
     List<NodeId> nodes = running.stream().sorted().toList();
     Map<AlarmSubject.Link, Long> links = new HashMap<>();
     for (NodeId a : nodes) {
       for (NodeId b : nodes) {
         if (a.compareTo(b) < 0) {
-          long until = Math.max(badUntil(new Link(a, b), now), badUntil(new Link(b, a), now));
+          long until = Math.max(badUntil(new Link(a, b), context), badUntil(new Link(b, a), context));
           if (until > Long.MIN_VALUE) {
             links.put(AlarmSubject.Link.between(a, b), until);
           }
@@ -179,8 +179,8 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
     return links.isEmpty() ? Map.of() : NetworkGroups.of(nodes, links);
   }
 
-  private long badUntil(Link link, AlarmContext now) {
-    if (now.cut().contains(link) || awaitsResponse(link, now)) {
+  private long badUntil(Link link, AlarmContext context) {
+    if (context.cut().contains(link) || awaitsResponse(link, context)) {
       return Signal.NO_END;
     }
     LinkWindow counted = periods.get(link);

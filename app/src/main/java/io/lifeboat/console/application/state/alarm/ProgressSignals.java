@@ -53,9 +53,9 @@ record ProgressSignals(
     return lagging.equals(other.lagging) && stalled.equals(other.stalled);
   }
 
-  void addSignalsTo(SignalCollector found) {
-    lagging.forEach((node, from) -> found.addNodeCondition(AlarmKind.REPLICA_LAGGING, node, from));
+  void addSignalsTo(SignalCollector signals) {
+    lagging.forEach((node, from) -> signals.addNodeCondition(AlarmKind.REPLICA_LAGGING, node, from));
     stalled.forEach(
-        (node, from) -> found.addNodeCondition(AlarmKind.REPLICA_NOT_APPLYING, node, from));
+        (node, from) -> signals.addNodeCondition(AlarmKind.REPLICA_NOT_APPLYING, node, from));
   }
 }

@@ -114,7 +114,7 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
         .flatMap(
             flip ->
                 Optional.ofNullable(flip.turnedOn()).stream()
-                    .map(name -> Text.of(ClientsMsg.MARK_POLICY, DegradationFormatter.of(name)))
+                    .map(degradeSwitch -> Text.of(ClientsMsg.MARK_POLICY, DegradationFormatter.of(degradeSwitch)))
                     .map(label -> new ServiceMark(flip.atMicros(), Kind.POLICY, label)));
   }
 }

@@ -113,7 +113,7 @@ public record Headline(
       return new Headline(Text.of(FactsMsg.CLUSTER_STOPPED), null, false, null);
     }
     Headline now = state.ledger().symptomsOnly() ? ofSymptoms(state) : ofPresent(state);
-    boolean refused = !state.run().surroundings().certificates().refused().isEmpty();
+    boolean refused = !state.run().deployment().certificates().refused().isEmpty();
     Command offer =
         refused && now.offer == null
             ? new RenewCertificates()

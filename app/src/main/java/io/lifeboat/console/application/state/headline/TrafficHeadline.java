@@ -53,20 +53,20 @@ final class TrafficHeadline {
   private static Text describeLoad(double factor, ConsoleState state) {
     return TrafficSummary.of(state)
         .filter(TrafficSummary::hasRetries)
-        .map(now -> Text.of(HeadlineMsg.OVERLOAD_RETRIES, factor, factor * now.retryFactor()))
+        .map(traffic -> Text.of(HeadlineMsg.OVERLOAD_RETRIES, factor, factor * traffic.retryFactor()))
         .orElse(Text.of(HeadlineMsg.OVERLOAD, factor));
   }
 
   /** The switches or the level by which the service does less than usual. */
   static Optional<Headline> ofDegradation(ConsoleState state) {
-    DegradationState view = state.degradation();
-    if (!view.isDegraded()) {
+    DegradationState degradation = state.degradation();
+    if (!degradation.isDegraded()) {
       return Optional.empty();
     }
-    DegradationState.LevelState level = view.level();
+    DegradationState.LevelState level = degradation.level();
     Long since = level == null || level.level() == ServiceLevel.NORMAL ? null : level.sinceMicros();
     List<Text> switchesOn =
-        Stream.of(DegradeSwitch.values()).filter(view::isOn).map(DegradationFormatter::of).toList();
+        Stream.of(DegradeSwitch.values()).filter(degradation::isOn).map(DegradationFormatter::of).toList();
     Text how =
         level != null && (switchesOn.isEmpty() || switchesOn.size() > MAX_NAMED_SWITCHES)
             ? Text.of(HeadlineMsg.SERVICE_LEVEL, DegradationFormatter.of(level.level()))

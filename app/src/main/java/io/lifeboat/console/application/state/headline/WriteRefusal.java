@@ -53,7 +53,7 @@ public enum WriteRefusal {
     if (leader == null || !state.service().leaderReady()) {
       return Optional.empty();
     }
-    ExternalState store = state.run().surroundings().external();
+    ExternalState store = state.run().deployment().external();
     if (store.has(StoreAlarmKind.NO_CREDENTIALS)) {
       return Optional.of(NO_CREDENTIALS);
     }
@@ -69,15 +69,15 @@ public enum WriteRefusal {
     return ofGateway(state.degradation());
   }
 
-  private static Optional<WriteRefusal> ofGateway(DegradationState view) {
+  private static Optional<WriteRefusal> ofGateway(DegradationState degradation) {
     List<ClassTreatment> writes =
-        view.treatments().stream().filter(each -> each.kind() == RequestKind.WRITE).toList();
-    boolean isReadOnly = view.isOn(DegradeSwitch.READ_ONLY); // its writes may be queued first
+        degradation.treatments().stream().filter(each -> each.kind() == RequestKind.WRITE).toList();
+    boolean isReadOnly = degradation.isOn(DegradeSwitch.READ_ONLY); // its writes may be queued first
     if (writes.isEmpty() || !(isReadOnly || writes.stream().allMatch(WriteRefusal::isRefused))) {
       return Optional.empty();
     }
     boolean isForced =
-        view.switchOf(DegradeSwitch.READ_ONLY)
+        degradation.switchOf(DegradeSwitch.READ_ONLY)
             .filter(it -> it.position() == SwitchPosition.FORCED_ON)
             .isPresent();
     if (isForced
@@ -90,7 +90,7 @@ public enum WriteRefusal {
       return Optional.of(OPERATOR);
     }
     // For a moment after an election, the table is still the one for a cluster without a leader.
-    Health health = view.health().latest();
+    Health health = degradation.health().latest();
     return health == null || (health.hasQuorum() && health.leaderKnown())
         ? Optional.of(POLICY)
         : Optional.empty();

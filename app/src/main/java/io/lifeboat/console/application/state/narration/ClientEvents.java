@@ -116,7 +116,7 @@ final class ClientEvents {
     return context.causeFinder().withLeaderLoss(leader);
   }
 
-  private static EventText clientEvent(Severity weight, Text title, Text why) {
-    return EventText.of(Category.CLIENT, weight, title, why, Set.of(NodeId.CLIENT));
+  private static EventText clientEvent(Severity severity, Text title, Text reason) {
+    return EventText.of(Category.CLIENT, severity, title, reason, Set.of(NodeId.CLIENT));
   }
 }

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class DegradationEvents {
   private DegradationEvents() {}
 
-  private static EventText event(NarrationContext context, Severity weight, Text title, Text why) {
-    return EventText.of(Category.DEGRADATION, weight, title, why, Set.of())
+  private static EventText event(NarrationContext context, Severity severity, Text title, Text reason) {
+    return EventText.of(Category.DEGRADATION, severity, title, reason, Set.of())
         .withCauses(context.commandAsCause());
   }
 
@@ -54,18 +54,18 @@ final class DegradationEvents {
     if (before == null && f.position() == SwitchPosition.AUTO && !f.on()) {
       return null;
     }
-    Severity weight =
+    Severity severity =
         f.on()
             ? Severity.ABNORMAL
             : f.position() == SwitchPosition.AUTO ? Severity.NORMAL : Severity.NOTICE;
-    Text why = DegradationFormatter.explain(f.name(), f.on());
+    Text reason = DegradationFormatter.explain(f.name(), f.on());
     if (f.position() != SwitchPosition.AUTO) {
       Long since = f.sinceMillis();
       Long until = f.untilMillis();
       Long lasts = since == null || until == null ? null : (Long) (until - since);
-      why = withDetails(why, f.reason(), lasts, f.local());
+      reason = withDetails(reason, f.reason(), lasts, f.local());
     }
-    return event(context, weight, describeSwitchChange(before, f), why);
+    return event(context, severity, describeSwitchChange(before, f), reason);
   }
 
   private static Text describeSwitchChange(
@@ -121,8 +121,8 @@ final class DegradationEvents {
     } else {
       title = Text.of(DegradationMsg.LEVEL_IS, level);
     }
-    Text why = DegradationFormatter.explain(f.level());
-    Severity weight =
+    Text reason = DegradationFormatter.explain(f.level());
+    Severity severity =
         f.level() != ServiceLevel.NORMAL
             ? Severity.ABNORMAL
             : before == null || before.level() == ServiceLevel.NORMAL
@@ -130,9 +130,9 @@ final class DegradationEvents {
                 : Severity.NOTICE;
     return event(
         context,
-        weight,
+        severity,
         title,
-        chosen == null ? why : withDetails(why, f.reason(), null, f.local()));
+        chosen == null ? reason : withDetails(reason, f.reason(), null, f.local()));
   }
 
   private static Object operatorName(@Nullable String by) {
@@ -140,8 +140,8 @@ final class DegradationEvents {
   }
 
   private static Text withDetails(
-      Text why, @Nullable String reason, @Nullable Long lastsMs, boolean local) {
-    Text all = why;
+      Text explanation, @Nullable String reason, @Nullable Long lastsMs, boolean local) {
+    Text all = explanation;
     if (reason != null && !reason.isBlank()) {
       all = joinSentences(all, Text.of(DegradationMsg.REASON, reason));
     }
@@ -179,8 +179,8 @@ final class DegradationEvents {
               case OPEN -> DegradationMsg.BREAKER_OPENS;
               case HALF_OPEN -> DegradationMsg.BREAKER_PROBES;
             });
-    Severity weight = breaker.state() == BreakerState.CLOSED ? Severity.NOTICE : Severity.ABNORMAL;
-    return event(context, weight, title, DegradationFormatter.describeBreakerRules(breaker));
+    Severity severity = breaker.state() == BreakerState.CLOSED ? Severity.NOTICE : Severity.ABNORMAL;
+    return event(context, severity, title, DegradationFormatter.describeBreakerRules(breaker));
   }
 
   // Policies

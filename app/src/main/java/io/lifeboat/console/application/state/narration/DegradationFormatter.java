@@ -86,13 +86,13 @@ public final class DegradationFormatter {
     return PROTECTIONS.text(level);
   }
 
-  public static Text of(DegradeSwitch name) {
-    return SWITCHES.text(name);
+  public static Text of(DegradeSwitch degradeSwitch) {
+    return SWITCHES.text(degradeSwitch);
   }
 
   /** The current effect of a switch, in sentences. */
-  public static Text explain(DegradeSwitch name, boolean on) {
-    return (on ? SWITCHED_ON : SWITCHED_OFF).text(name);
+  public static Text explain(DegradeSwitch degradeSwitch, boolean on) {
+    return (on ? SWITCHED_ON : SWITCHED_OFF).text(degradeSwitch);
   }
 
   /** "on" or "off". */
@@ -224,10 +224,10 @@ public final class DegradationFormatter {
   }
 
   /** A lost quorum also turns Read-only on, and may refuse the reads that this name promises. */
-  public static Text chipLabel(DegradeSwitch name, boolean isForced) {
-    return name == DegradeSwitch.READ_ONLY && !isForced
+  public static Text chipLabel(DegradeSwitch degradeSwitch, boolean isForced) {
+    return degradeSwitch == DegradeSwitch.READ_ONLY && !isForced
         ? Text.of(HeadlineMsg.STATE_NO_WRITES)
-        : of(name).capitalised();
+        : of(degradeSwitch).capitalised();
   }
 
   public static Text of(RetryMode mode) {

@@ -50,7 +50,7 @@ final class DeploymentEvents {
 
   /** An event if a host has fallen silent or is back, otherwise null. */
   static @Nullable EventText describeHostChange(NarrationContext context, Fact.HostClock f) {
-    Fact.HostClock before = context.before().run().surroundings().clocks().get(f.host());
+    Fact.HostClock before = context.before().run().deployment().clocks().get(f.host());
     if (before == null || before.answers() == f.answers()) {
       return null;
     }
@@ -64,7 +64,7 @@ final class DeploymentEvents {
 
   /** Adds the accuracy of the timestamp if the event was observed on another machine. */
   static EventText withClockAccuracy(NarrationContext context, EventText event) {
-    DeploymentState around = context.after().run().surroundings();
+    DeploymentState around = context.after().run().deployment();
     if (around.hosts().isEmpty()) {
       return event;
     }

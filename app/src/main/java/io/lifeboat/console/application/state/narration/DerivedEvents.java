@@ -55,7 +55,7 @@ final class DerivedEvents {
 
   private static EventText staleLeader(
       NarrationContext context, ObservedNode stale, NodeId leader, long term) {
-    CauseFinder grounds =
+    CauseFinder causeFinder =
         context
             .causeFinder()
             .withLast(Fact.LeaderElected.class, f -> f.node().equals(stale.node()))
@@ -68,7 +68,7 @@ final class DerivedEvents {
             Text.of(FactsMsg.STALE_LEADER_WHY),
             stale.node(),
             leader)
-        .withCauses(grounds);
+        .withCauses(causeFinder);
   }
 
   private static void addSplitVote(NarrationContext context, List<EventText> events) {
@@ -83,7 +83,7 @@ final class DerivedEvents {
             .map(r -> Text.of(FactsMsg.CANDIDATE_VOTES, r.candidate(), r.granted().size()))
             .toList();
     int needed = rounds.values().stream().mapToInt(VoteRound::votesNeeded).max().orElse(0);
-    CauseFinder grounds =
+    CauseFinder causeFinder =
         context
             .causeFinder()
             .withAll(
@@ -99,7 +99,7 @@ final class DerivedEvents {
                 Text.of(FactsMsg.SPLIT_VOTE, split.term(), votes, needed),
                 Text.of(FactsMsg.SPLIT_VOTE_WHY),
                 split.candidates())
-            .withCauses(grounds));
+            .withCauses(causeFinder));
   }
 
   /** The latest round of votes for each candidate in a term. */
@@ -130,7 +130,7 @@ final class DerivedEvents {
       twice.retainAll(round == null ? Set.of() : round.granted());
     }
     Object voted = twice.isEmpty() ? "" : Text.of(FactsMsg.VOTED_TWICE, Wording.of(twice));
-    CauseFinder grounds =
+    CauseFinder causeFinder =
         context
             .causeFinder()
             .withElection(f.term())
@@ -145,7 +145,7 @@ final class DerivedEvents {
                 Text.of(FactsMsg.TWO_LEADERS, f.term(), Wording.of(leaders)),
                 Text.of(FactsMsg.TWO_LEADERS_WHY, voted),
                 leaders)
-            .withCauses(grounds));
+            .withCauses(causeFinder));
   }
 
   /** Whether the fact is a level that left everything unchanged which the events here depend on. */

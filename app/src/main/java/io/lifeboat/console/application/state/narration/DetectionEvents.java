@@ -43,13 +43,13 @@ final class DetectionEvents {
               f.node())
           .withCauses(context.commandAsCause());
     }
-    Text why = Text.of(DetectionMsg.DAMAGE_FOUND_WHY);
+    Text reason = Text.of(DetectionMsg.DAMAGE_FOUND_WHY);
     return event(
             Severity.ABNORMAL,
             Text.of(DetectionMsg.DAMAGE_FOUND, f.node(), f.total(), RecoveryFormatter.of(first)),
             f.occasion() == ScanOccasion.BEFORE_START
-                ? joinSentences(why, Text.of(DetectionMsg.DAMAGE_FOUND_BEFORE_START))
-                : why,
+                ? joinSentences(reason, Text.of(DetectionMsg.DAMAGE_FOUND_BEFORE_START))
+                : reason,
             f.node())
         .withCauses(context.commandAsCause());
   }
@@ -133,13 +133,13 @@ final class DetectionEvents {
   }
 
   static EventText repairChanged(NarrationContext context, Fact.RepairChanged f) {
-    Text why =
+    Text reason =
         Text.of(
             f.repair() == RepairKind.REBUILD
                 ? DetectionMsg.REPAIR_REBUILD_WHY
                 : DetectionMsg.REPAIR_RECORDS_WHY,
             Phrases.toText(f.explanation()));
-    return event(severity(f.phase()), repairTitle(context, f), why, f.node())
+    return event(severity(f.phase()), repairTitle(context, f), reason, f.node())
         .withCauses(
             context
                 .commandAsCause()
@@ -241,7 +241,7 @@ final class DetectionEvents {
         .withCauses(context.commandAsCause());
   }
 
-  private static EventText event(Severity weight, Text title, Text why, NodeId... nodes) {
-    return EventText.of(Category.DETECTION, weight, title, why, List.of(nodes));
+  private static EventText event(Severity severity, Text title, Text reason, NodeId... nodes) {
+    return EventText.of(Category.DETECTION, severity, title, reason, List.of(nodes));
   }
 }

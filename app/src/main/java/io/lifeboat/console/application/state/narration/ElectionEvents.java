@@ -45,8 +45,8 @@ final class ElectionEvents {
   }
 
   private static EventText roleEvent(
-      Fact.RoleChanged f, Severity weight, FactsMsg title, FactsMsg why) {
-    return EventText.election(weight, Text.of(title, f.node(), f.term()), Text.of(why), f.node());
+      Fact.RoleChanged f, Severity severity, FactsMsg title, FactsMsg why) {
+    return EventText.election(severity, Text.of(title, f.node(), f.term()), Text.of(why), f.node());
   }
 
   private static EventText becameCandidate(NarrationContext context, NodeId node, long term) {
@@ -55,23 +55,23 @@ final class ElectionEvents {
         rivals.isEmpty()
             ? Text.of(FactsMsg.BECAME_CANDIDATE, node, term)
             : Text.of(FactsMsg.BECAME_CANDIDATE_TOO, node, term, Wording.of(rivals));
-    CauseFinder grounds =
+    CauseFinder causeFinder =
         context
             .commandAsCause()
             .withAll(Fact.RoleChanged.class, r -> r.term() == term && isRivalCandidacy(r, rivals));
-    Text why = Text.of(FactsMsg.BECAME_CANDIDATE_WHY);
+    Text reason = Text.of(FactsMsg.BECAME_CANDIDATE_WHY);
     VoteRound poll = wonPreVoteRound(context, node);
     if (poll != null) {
-      why = joinSentences(describePreVote(poll), why);
-      grounds.withLastHeartbeat(node).withPreVotes(poll);
+      reason = joinSentences(describePreVote(poll), reason);
+      causeFinder.withLastHeartbeat(node).withPreVotes(poll);
     } else if (context.record().cause() != null) {
-      why = joinSentences(Text.of(FactsMsg.CANDIDATE_TOLD), why);
+      reason = joinSentences(Text.of(FactsMsg.CANDIDATE_TOLD), reason);
     }
     if (!rivals.isEmpty()) {
       int voters = context.before().members().voters().size();
-      why = joinSentences(why, Text.of(FactsMsg.CANDIDATE_RIVALS, Quorum.of(voters), voters));
+      reason = joinSentences(reason, Text.of(FactsMsg.CANDIDATE_RIVALS, Quorum.of(voters), voters));
     }
-    return EventText.election(Severity.NOTICE, title, why, node).withCauses(grounds);
+    return EventText.election(Severity.NOTICE, title, reason, node).withCauses(causeFinder);
   }
 
   private static boolean isRivalCandidacy(Fact.RoleChanged f, Set<NodeId> rivals) {
@@ -101,7 +101,7 @@ final class ElectionEvents {
 
   private static EventText becameFollower(NarrationContext context, NodeId node, long term) {
     ObservedNode was = context.before().node(node).orElse(null);
-    Text why = Text.of(FactsMsg.BECAME_FOLLOWER_WHY);
+    Text reason = Text.of(FactsMsg.BECAME_FOLLOWER_WHY);
     Role role = was == null ? Role.INACTIVE : was.role();
     Text title =
         switch (role) {
@@ -114,11 +114,11 @@ final class ElectionEvents {
           case PROMOTABLE, PASSIVE -> Text.of(FactsMsg.LEARNER_TO_FOLLOWER, node, term);
           case FOLLOWER, INACTIVE -> Text.of(FactsMsg.BECAME_FOLLOWER, node, term);
         };
-    CauseFinder grounds = context.commandAsCause();
+    CauseFinder causeFinder = context.commandAsCause();
     if (role == Role.LEADER || role == Role.CANDIDATE) {
-      grounds.withElection(term);
+      causeFinder.withElection(term);
     }
-    return EventText.election(Severity.NORMAL, title, why, node).withCauses(grounds);
+    return EventText.election(Severity.NORMAL, title, reason, node).withCauses(causeFinder);
   }
 
   private static long lastTermAsLeader(NarrationContext context, NodeId node, ObservedNode was) {
@@ -136,19 +136,19 @@ final class ElectionEvents {
     ObservedNode ahead = context.nodeAheadOf(f.node(), f.term());
     VoteRound poll = wonPreVoteRound(context, f.node());
     Text rule = Text.of(FactsMsg.TERM_ADVANCED_WHY);
-    CauseFinder grounds = context.commandAsCause();
+    CauseFinder causeFinder = context.commandAsCause();
     if (ahead != null && ahead.term() == f.term() && ahead.role() == Role.LEADER) {
       return termAdvanced(
           f,
           joinSentences(Text.of(FactsMsg.TERM_OF_LEADER, ahead.node()), rule),
-          grounds.withElection(f.term()));
+          causeFinder.withElection(f.term()));
     }
     if (ahead != null && ahead.term() == f.term() && ahead.role() == Role.CANDIDATE) {
       Set<NodeId> candidate = Set.of(ahead.node());
       return termAdvanced(
           f,
           joinSentences(Text.of(FactsMsg.TERM_OF_CANDIDATE, ahead.node()), rule),
-          grounds.withLast(Fact.RoleChanged.class, r -> isRivalCandidacy(r, candidate)));
+          causeFinder.withLast(Fact.RoleChanged.class, r -> isRivalCandidacy(r, candidate)));
     }
     if (ahead == null
         && was != null
@@ -160,7 +160,7 @@ final class ElectionEvents {
               Text.of(FactsMsg.TERM_AGAIN_WHY),
               f.node())
           .withCauses(
-              grounds.withLast(
+              causeFinder.withLast(
                   Fact.MessageSent.class, s -> isVoteRequest(s, f.node(), was.term())));
     }
     if (ahead == null && poll != null) {
@@ -169,15 +169,15 @@ final class ElectionEvents {
               Text.of(FactsMsg.TERM_RAISED, f.node(), f.term()),
               joinSentences(describePreVote(poll), Text.of(FactsMsg.BECAME_CANDIDATE_WHY)),
               f.node())
-          .withCauses(grounds.withLastHeartbeat(f.node()).withPreVotes(poll));
+          .withCauses(causeFinder.withLastHeartbeat(f.node()).withPreVotes(poll));
     }
-    return termAdvanced(f, rule, grounds);
+    return termAdvanced(f, rule, causeFinder);
   }
 
-  private static EventText termAdvanced(Fact.TermAdvanced f, Text why, CauseFinder grounds) {
+  private static EventText termAdvanced(Fact.TermAdvanced f, Text reason, CauseFinder causeFinder) {
     return EventText.election(
-            Severity.NORMAL, Text.of(FactsMsg.TERM_ADVANCED, f.node(), f.term()), why, f.node())
-        .withCauses(grounds);
+            Severity.NORMAL, Text.of(FactsMsg.TERM_ADVANCED, f.node(), f.term()), reason, f.node())
+        .withCauses(causeFinder);
   }
 
   private static boolean isVoteRequest(Fact.MessageSent s, NodeId candidate, long term) {
@@ -199,18 +199,18 @@ final class ElectionEvents {
         known && round != null
             ? Text.of(FactsMsg.LEADER_ELECTED_WITH, f.node(), f.term(), Wording.of(round.granted()))
             : Text.of(FactsMsg.LEADER_ELECTED, f.node(), f.term());
-    Text why = Text.of(FactsMsg.LEADER_ELECTED_WHY, f.node(), f.term(), Quorum.of(voters), voters);
+    Text reason = Text.of(FactsMsg.LEADER_ELECTED_WHY, f.node(), f.term(), Quorum.of(voters), voters);
     Failover failover = failover(context, f.node(), f.term());
     Double ms = failover == null ? null : failover.electedMs();
     if (failover != null && ms != null) {
-      why = joinSentences(Text.of(FactsMsg.ELECTED_AFTER, toDuration(ms), failover.lost()), why);
+      reason = joinSentences(Text.of(FactsMsg.ELECTED_AFTER, toDuration(ms), failover.lost()), reason);
     }
-    CauseFinder grounds =
+    CauseFinder causeFinder =
         context
             .commandAsCause()
             .withLeaderLoss(failover == null ? null : failover.lost())
             .withAll(Fact.MessageAnswered.class, vote -> isVoteFor(vote, f.node(), f.term()));
-    return EventText.election(Severity.NOTICE, title, why, f.node()).withCauses(grounds);
+    return EventText.election(Severity.NOTICE, title, reason, f.node()).withCauses(causeFinder);
   }
 
   static boolean isVoteFor(Fact.MessageAnswered f, NodeId candidate, long term) {
@@ -232,19 +232,19 @@ final class ElectionEvents {
   }
 
   static EventText leaderReady(NarrationContext context, Fact.LeaderReady f) {
-    Text why = Text.of(FactsMsg.LEADER_READY_WHY);
+    Text reason = Text.of(FactsMsg.LEADER_READY_WHY);
     Failover failover = failover(context, f.node(), f.term());
     Double ms = failover == null ? null : failover.firstCommitMs();
     if (failover != null && ms != null) {
-      why = joinSentences(Text.of(FactsMsg.ELECTED_AFTER, toDuration(ms), failover.lost()), why);
+      reason = joinSentences(Text.of(FactsMsg.ELECTED_AFTER, toDuration(ms), failover.lost()), reason);
     }
     Text title = Text.of(FactsMsg.LEADER_READY, f.node(), f.term(), f.index());
-    return EventText.election(Severity.NOTICE, title, why, f.node())
+    return EventText.election(Severity.NOTICE, title, reason, f.node())
         .withCauses(context.causeFinder().withElection(f.term()));
   }
 
   static EventText firstWrite(NarrationContext context, Fact.FirstWriteAcknowledged f) {
-    Text why = Text.of(FactsMsg.FIRST_WRITE_WHY);
+    Text reason = Text.of(FactsMsg.FIRST_WRITE_WHY);
     Failover failover = failover(context, f.leader(), f.term());
     Double success = failover == null ? null : failover.firstClientSuccessMs();
     if (failover != null && success != null) {
@@ -261,9 +261,9 @@ final class ElectionEvents {
                   toDuration(elected),
                   toDuration(committed))
               : Text.of(FactsMsg.ELECTED_AFTER, toDuration(success), failover.lost());
-      why = joinSentences(after, why);
+      reason = joinSentences(after, reason);
     }
-    CauseFinder grounds =
+    CauseFinder causeFinder =
         context
             .causeFinder()
             .withLeaderLoss(failover == null ? null : failover.lost())
@@ -273,16 +273,16 @@ final class ElectionEvents {
             ClusterEvent.Category.CLIENT,
             Severity.NOTICE,
             Text.of(FactsMsg.FIRST_WRITE, f.leader(), f.term()),
-            why,
+            reason,
             Set.of(NodeId.CLIENT, f.leader()))
-        .withCauses(grounds);
+        .withCauses(causeFinder);
   }
 
   static EventText steppedDown(NarrationContext context, Fact.SteppedDown f) {
-    Text why = Text.of(FactsMsg.STEPPED_DOWN_WHY);
+    Text explanation = Text.of(FactsMsg.STEPPED_DOWN_WHY);
     Text reason = reasonToStepDown(context, f);
     InjectedFault fault = stepDownFault(context);
-    CauseFinder grounds =
+    CauseFinder causeFinder =
         context
             .commandAsCause()
             .withCommand(fault == null ? null : fault.cause())
@@ -293,9 +293,9 @@ final class ElectionEvents {
     return EventText.election(
             Severity.NOTICE,
             Text.of(FactsMsg.STEPPED_DOWN, f.node(), f.term()),
-            reason == null ? why : joinSentences(reason, why),
+            reason == null ? explanation : joinSentences(reason, explanation),
             f.node())
-        .withCauses(grounds);
+        .withCauses(causeFinder);
   }
 
   /** Why it no longer leads, as far as the facts show; or null. */

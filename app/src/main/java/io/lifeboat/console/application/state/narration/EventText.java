@@ -31,20 +31,20 @@ public record EventText(
   }
 
   public static EventText of(
-      Category category, Severity weight, Text title, Text why, Collection<NodeId> nodes) {
-    return new EventText(category, weight, title, why, NodeSet.copyOf(nodes), List.of(), null);
+      Category category, Severity severity, Text title, Text reason, Collection<NodeId> nodes) {
+    return new EventText(category, severity, title, reason, NodeSet.copyOf(nodes), List.of(), null);
   }
 
-  public static EventText process(NodeId node, Severity weight, Text title, Text why) {
-    return of(Category.PROCESS, weight, title, why, Set.of(node));
+  public static EventText process(NodeId node, Severity severity, Text title, Text reason) {
+    return of(Category.PROCESS, severity, title, reason, Set.of(node));
   }
 
-  static EventText election(Severity weight, Text title, Text why, NodeId... nodes) {
-    return of(Category.ELECTION, weight, title, why, List.of(nodes));
+  static EventText election(Severity severity, Text title, Text reason, NodeId... nodes) {
+    return of(Category.ELECTION, severity, title, reason, List.of(nodes));
   }
 
-  EventText withCauses(CauseFinder grounds) {
-    return new EventText(category, weight, title, why, nodes, grounds.evidence(), group);
+  EventText withCauses(CauseFinder causeFinder) {
+    return new EventText(category, weight, title, why, nodes, causeFinder.evidence(), group);
   }
 
   EventText withGroup(FactGroup of) {

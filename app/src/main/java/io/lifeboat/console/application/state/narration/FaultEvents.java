@@ -40,8 +40,8 @@ final class FaultEvents {
   // Commands
 
   static @Nullable EventText requested(Fact.CommandRequested f) {
-    if (f.command() instanceof LogbookCommand said) {
-      return LogbookEvents.describe(said, f.name());
+    if (f.command() instanceof LogbookCommand entry) {
+      return LogbookEvents.describe(entry, f.name());
     }
     if (!LoggedCommand.isWorthShowing(f.command(), null)) {
       return null;
@@ -116,8 +116,8 @@ final class FaultEvents {
     return value.length() <= MAX_VALUE_CHARS ? value : value.substring(0, MAX_VALUE_CHARS) + "…";
   }
 
-  private static EventText commandEvent(Severity weight, Text title, Text why) {
-    return EventText.of(Category.COMMAND, weight, title, why, Set.of());
+  private static EventText commandEvent(Severity severity, Text title, Text reason) {
+    return EventText.of(Category.COMMAND, severity, title, reason, Set.of());
   }
 
   /** Details from the engine or the fault. */
@@ -129,17 +129,17 @@ final class FaultEvents {
 
   static EventText faultChanged(NarrationContext context, Fact.FaultChanged f) {
     CommandId cause = causeOf(context, f);
-    CauseFinder grounds =
+    CauseFinder causeFinder =
         context
             .causeFinder()
             .withCommand(cause)
             .withCommand()
             .withAll(Fact.FaultChanged.class, c -> c.id().equals(f.id()));
     switch (f.phase()) {
-      case RUNNING, VERIFIED, COMPLETED -> grounds.withConsequencesOf(context.record().cause());
+      case RUNNING, VERIFIED, COMPLETED -> causeFinder.withConsequencesOf(context.record().cause());
       case INJECTING, REVERTING, FAILED -> {}
     }
-    Severity weight =
+    Severity severity =
         switch (f.phase()) {
           case RUNNING, VERIFIED, FAILED -> Severity.ABNORMAL;
           case INJECTING, REVERTING, COMPLETED -> Severity.NORMAL;
@@ -153,8 +153,8 @@ final class FaultEvents {
         leftDamage
             ? Text.of(FactsMsg.FAULT_LEFT_DAMAGE, f.id(), name)
             : TITLES.text(f.phase(), f.id(), name);
-    Text why = leftDamage ? Text.of(FactsMsg.FAULT_LEFT_DAMAGE_WHY) : explain(f);
-    return EventText.of(Category.FAULT, weight, title, why, f.targets()).withCauses(grounds);
+    Text reason = leftDamage ? Text.of(FactsMsg.FAULT_LEFT_DAMAGE_WHY) : explain(f);
+    return EventText.of(Category.FAULT, severity, title, reason, f.targets()).withCauses(causeFinder);
   }
 
   private static Text explain(Fact.FaultChanged f) {

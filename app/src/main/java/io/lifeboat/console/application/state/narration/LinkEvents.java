@@ -28,8 +28,8 @@ final class LinkEvents {
         group.links().size() == 1
             ? Text.of(FactsMsg.LINK_CUT, Wording.of(f.from()), Wording.of(f.to()))
             : Text.of(FactsMsg.LINKS_CUT, LinkFormatter.of(group.links()), group.links().size());
-    Text why = Text.of(FactsMsg.LINK_CUT_WHY, describeReachability(context, group.links()));
-    return event(context, group, Severity.ABNORMAL, title, why);
+    Text reason = Text.of(FactsMsg.LINK_CUT_WHY, describeReachability(context, group.links()));
+    return event(context, group, Severity.ABNORMAL, title, reason);
   }
 
   static EventText healed(NarrationContext context, Fact.LinkHealed f) {
@@ -38,8 +38,8 @@ final class LinkEvents {
         group.links().size() == 1
             ? Text.of(FactsMsg.LINK_HEALED, Wording.of(f.from()), Wording.of(f.to()))
             : Text.of(FactsMsg.LINKS_HEALED, LinkFormatter.of(group.links()), group.links().size());
-    Text why = Text.of(FactsMsg.LINK_HEALED_WHY, describeReachability(context, group.links()));
-    return event(context, group, Severity.NORMAL, title, why);
+    Text reason = Text.of(FactsMsg.LINK_HEALED_WHY, describeReachability(context, group.links()));
+    return event(context, group, Severity.NORMAL, title, reason);
   }
 
   static EventText disturbed(NarrationContext context, Fact.LinkDisturbed f) {
@@ -75,13 +75,13 @@ final class LinkEvents {
   }
 
   private static EventText event(
-      NarrationContext context, FactGroup group, Severity weight, Text title, Text why) {
+      NarrationContext context, FactGroup group, Severity severity, Text title, Text reason) {
     Set<NodeId> nodes = new HashSet<>();
     for (Link link : group.links()) {
       nodes.add(link.from());
       nodes.add(link.to());
     }
-    return EventText.of(Category.LINK, weight, title, why, nodes)
+    return EventText.of(Category.LINK, severity, title, reason, nodes)
         .withCauses(
             context
                 .commandAsCause()

@@ -36,12 +36,12 @@ public final class LogbookEvents {
   private LogbookEvents() {}
 
   /** One sentence; null for entries that are reported elsewhere, such as responses to alarms. */
-  static @Nullable EventText describe(LogbookCommand said, @Nullable String name) {
+  static @Nullable EventText describe(LogbookCommand entry, @Nullable String name) {
     Text title =
-        name != null && said instanceof LogbookCommand.Attend c
+        name != null && entry instanceof LogbookCommand.Attend c
             ? Text.of(LogbookMsg.ATTEND_RENAMED, name, c.name())
-            : withName(name, summarize(said));
-    return switch (said) {
+            : withName(name, summarize(entry));
+    return switch (entry) {
       case ActOnAlarm _ ->
           name == null ? null : event(Severity.NORMAL, title, LogbookMsg.ALARM_WHY);
       case WriteNote c ->
@@ -65,8 +65,8 @@ public final class LogbookEvents {
   }
 
   /** The entry in a few words. */
-  public static Text summarize(LogbookCommand said) {
-    return switch (said) {
+  public static Text summarize(LogbookCommand entry) {
+    return switch (entry) {
       case WriteNote c -> Text.of(c.bookmark() ? LogbookMsg.BOOKMARK : LogbookMsg.NOTE, c.text());
       case ActOnAlarm c -> {
         String id = c.alarm();
@@ -99,8 +99,8 @@ public final class LogbookEvents {
     };
   }
 
-  private static EventText event(Severity weight, Text title, LogbookMsg why) {
-    return EventText.of(Category.NOTE, weight, title, Text.of(why), Set.of());
+  private static EventText event(Severity severity, Text title, LogbookMsg why) {
+    return EventText.of(Category.NOTE, severity, title, Text.of(why), Set.of());
   }
 
   /** The title of a recorded drill, or its id if the definition cannot be read. */

@@ -149,8 +149,8 @@ final class MembershipEvents {
         member.node());
   }
 
-  private static EventText event(FactGroup group, Severity weight, Text title, Text why) {
-    return EventText.of(Category.STATE, weight, title, why, new TreeSet<>(group.nodes()))
+  private static EventText event(FactGroup group, Severity severity, Text title, Text reason) {
+    return EventText.of(Category.STATE, severity, title, reason, new TreeSet<>(group.nodes()))
         .withGroup(group);
   }
 

@@ -24,21 +24,21 @@ public final class Narrator {
    */
   public static List<NarratedEvent> narrate(NarrationContext context) {
     FactRecord record = context.record();
-    NarrationHistory story = context.story();
+    NarrationHistory narration = context.story();
     List<NarratedEvent> events = new ArrayList<>();
     EventText own = event(context, record.fact());
     if (own != null) {
-      events.add(new NarratedEvent(toStandaloneEvent(story, record, own), false));
+      events.add(new NarratedEvent(toStandaloneEvent(narration, record, own), false));
     }
     DerivedEvents.of(context)
         .forEach(
-            event -> events.add(new NarratedEvent(toStandaloneEvent(story, record, event), true)));
+            event -> events.add(new NarratedEvent(toStandaloneEvent(narration, record, event), true)));
     return events;
   }
 
   private static ClusterEvent toStandaloneEvent(
-      NarrationHistory story, FactRecord record, EventText event) {
-    NarrationState chapter = new NarrationState(story, Chronicle.ofCapacity(1));
+      NarrationHistory narration, FactRecord record, EventText event) {
+    NarrationState chapter = new NarrationState(narration, Chronicle.ofCapacity(1));
     return chapter.plus(record, event).occurrences().getLast();
   }
 

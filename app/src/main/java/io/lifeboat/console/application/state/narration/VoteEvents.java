@@ -57,7 +57,7 @@ final class VoteEvents {
     }
     int voters = context.before().members().voters().size();
     int timeout = context.before().electionTimeoutMs();
-    Text why =
+    Text reason =
         Text.of(
             FactsMsg.POLL_SENT_WHY,
             f.from(),
@@ -65,16 +65,16 @@ final class VoteEvents {
             voters,
             Duration.ofMillis(timeout),
             Duration.ofMillis(2L * timeout));
-    CauseFinder grounds =
+    CauseFinder causeFinder =
         context
             .causeFinder()
             .withLastHeartbeat(f.from())
             .withLeaderLoss(heard == null ? null : heard.leader());
     if (context.before().node(f.from()).map(ObservedNode::cutOff).orElse(false)) {
-      grounds.withLast(
+      causeFinder.withLast(
           reported -> reported.links().stream().anyMatch(link -> link.to().equals(f.from())));
     }
-    return createRequestEvent(f.from(), group, title, why).withCauses(grounds);
+    return createRequestEvent(f.from(), group, title, reason).withCauses(causeFinder);
   }
 
   static EventText describeVoteRequest(NarrationContext context, Fact.MessageSent f) {
@@ -84,7 +84,7 @@ final class VoteEvents {
             .with(f.to());
     Object whom = describeRecipients(group.nodes(), otherVoters(context, f.from()));
     int voters = context.before().members().voters().size();
-    CauseFinder grounds =
+    CauseFinder causeFinder =
         context
             .causeFinder()
             .withLast(
@@ -95,12 +95,12 @@ final class VoteEvents {
             group,
             Text.of(FactsMsg.VOTE_SENT, f.from(), whom, f.term()),
             Text.of(FactsMsg.VOTE_SENT_WHY, Quorum.of(voters), voters))
-        .withCauses(grounds);
+        .withCauses(causeFinder);
   }
 
-  private static EventText createRequestEvent(NodeId from, FactGroup group, Text title, Text why) {
+  private static EventText createRequestEvent(NodeId from, FactGroup group, Text title, Text reason) {
     Set<NodeId> nodes = NodeSet.copyOf(group.nodes()).plus(from);
-    return EventText.of(Category.ELECTION, Severity.NORMAL, title, why, nodes).withGroup(group);
+    return EventText.of(Category.ELECTION, Severity.NORMAL, title, reason, nodes).withGroup(group);
   }
 
   private static Set<NodeId> otherVoters(NarrationContext context, NodeId node) {
@@ -185,7 +185,7 @@ final class VoteEvents {
 
   static EventText describePreVoteResponse(NarrationContext context, Fact.MessageAnswered f) {
     Text title;
-    Text why;
+    Text explanation;
     if (f.granted()) {
       VoteRound round = context.after().elections().roundOf(f.from());
       boolean counts = round != null && round.kind() == MessageKind.POLL;
@@ -198,7 +198,7 @@ final class VoteEvents {
                   round.granted().size(),
                   round.votesNeeded())
               : Text.of(FactsMsg.POLL_GRANTED, f.from(), f.to());
-      why = Text.of(FactsMsg.POLL_GRANTED_WHY, f.from(), f.to());
+      explanation = Text.of(FactsMsg.POLL_GRANTED_WHY, f.from(), f.to());
     } else {
       title = Text.of(FactsMsg.POLL_REFUSED, f.from(), f.to());
       ObservedNode voter = context.before().node(f.to()).orElse(null);
@@ -206,13 +206,13 @@ final class VoteEvents {
           voter != null && voter.role() == Role.LEADER && voter.canParticipate()
               ? Text.of(FactsMsg.REFUSED_LEADS, f.from(), f.to(), voter.term())
               : termOrLogReason(context, f);
-      why =
+      explanation =
           Text.of(
               FactsMsg.POLL_REFUSED_WHY,
               f.from(),
               reason == null ? Text.of(FactsMsg.REFUSED_POLL_UNKNOWN, f.from(), f.to()) : reason);
     }
-    return createResponseEvent(context, f, title, why, context.causeFinder());
+    return createResponseEvent(context, f, title, explanation, context.causeFinder());
   }
 
   static EventText describeVoteResponse(NarrationContext context, Fact.MessageAnswered f) {
@@ -233,14 +233,14 @@ final class VoteEvents {
       return createResponseEvent(
           context, f, title, Text.of(FactsMsg.VOTE_GRANTED_WHY), context.causeFinder());
     }
-    CauseFinder grounds = context.causeFinder();
-    Text reason = refusalReason(context, f, grounds);
+    CauseFinder causeFinder = context.causeFinder();
+    Text reason = refusalReason(context, f, causeFinder);
     return createResponseEvent(
         context,
         f,
         Text.of(FactsMsg.VOTE_REFUSED, f.from(), f.to(), f.term()),
         Text.of(FactsMsg.VOTE_REFUSED_WHY, reason),
-        grounds);
+        causeFinder);
   }
 
   /**
@@ -248,22 +248,22 @@ final class VoteEvents {
    * unknown.
    */
   private static Text refusalReason(
-      NarrationContext context, Fact.MessageAnswered f, CauseFinder grounds) {
-    NarrationHistory story = context.story();
+      NarrationContext context, Fact.MessageAnswered f, CauseFinder causeFinder) {
+    NarrationHistory narration = context.story();
     NarrationHistory.ReportedEvent guarded =
-        story.last(Fact.VoteRefused.class, v -> isRejectedByGuard(v, f));
+        narration.last(Fact.VoteRefused.class, v -> isRejectedByGuard(v, f));
     if (guarded != null && guarded.fact() instanceof Fact.VoteRefused v) {
-      return describeEarlierVote(v.grantedTo(), f, guarded, grounds);
+      return describeEarlierVote(v.grantedTo(), f, guarded, causeFinder);
     }
     NarrationHistory.ReportedEvent given =
-        story.last(Fact.MessageAnswered.class, a -> hasVotedForOther(a, f));
+        narration.last(Fact.MessageAnswered.class, a -> hasVotedForOther(a, f));
     if (given != null && given.fact() instanceof Fact.MessageAnswered a) {
-      return describeEarlierVote(a.from(), f, given, grounds);
+      return describeEarlierVote(a.from(), f, given, causeFinder);
     }
     NarrationHistory.ReportedEvent stands =
-        story.last(Fact.RoleChanged.class, r -> isVoterCandidate(r, f));
+        narration.last(Fact.RoleChanged.class, r -> isVoterCandidate(r, f));
     if (stands != null) {
-      grounds.with(stands);
+      causeFinder.with(stands);
       return Text.of(FactsMsg.REFUSED_STANDS, f.from(), f.to());
     }
     Text reason = termOrLogReason(context, f);
@@ -274,8 +274,8 @@ final class VoteEvents {
       NodeId other,
       Fact.MessageAnswered f,
       NarrationHistory.ReportedEvent because,
-      CauseFinder grounds) {
-    grounds.with(because);
+      CauseFinder causeFinder) {
+    causeFinder.with(because);
     return Text.of(FactsMsg.REFUSED_VOTED, f.from(), f.to(), other);
   }
 
@@ -313,15 +313,15 @@ final class VoteEvents {
   }
 
   private static EventText createResponseEvent(
-      NarrationContext context, Fact.MessageAnswered f, Text title, Text why, CauseFinder grounds) {
+      NarrationContext context, Fact.MessageAnswered f, Text title, Text reason, CauseFinder causeFinder) {
     // A merged event has the time of its first fact, so only equal tallies may be merged.
     FactGroup group = context.group(FactGroup.Key.of(FactGroup.Kind.REPEATED, title, f.term()));
     EventText event =
         EventText.election(
-            Severity.NORMAL, MessageEvents.withRepeatCount(title, group), why, f.from(), f.to());
+            Severity.NORMAL, MessageEvents.withRepeatCount(title, group), reason, f.from(), f.to());
     return event
         .withCauses(
-            grounds.withLast(
+            causeFinder.withLast(
                 Fact.MessageSent.class,
                 s ->
                     s.message() == f.message()
@@ -333,7 +333,7 @@ final class VoteEvents {
   // The guard
 
   static EventText describeGuardRejection(NarrationContext context, Fact.VoteRefused f) {
-    CauseFinder grounds =
+    CauseFinder causeFinder =
         context
             .causeFinder()
             .withLast(
@@ -353,6 +353,6 @@ final class VoteEvents {
             Text.of(FactsMsg.GUARD_REFUSED_WHY, f.node(), f.candidate(), f.term(), f.grantedTo()),
             f.node(),
             f.candidate())
-        .withCauses(grounds);
+        .withCauses(causeFinder);
   }
 }

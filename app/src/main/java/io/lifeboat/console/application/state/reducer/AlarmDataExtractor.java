@@ -75,10 +75,10 @@ final class AlarmDataExtractor {
         damage(state),
         DegradationAlarms.extract(state.degradation()),
         fullDisks(state),
-        state.run().surroundings().slowDisks(),
-        state.run().surroundings().external().isOutOfSpace(),
-        state.run().surroundings().external().alarms(),
-        state.run().surroundings().certificates(),
+        state.run().deployment().slowDisks(),
+        state.run().deployment().external().isOutOfSpace(),
+        state.run().deployment().external().alarms(),
+        state.run().deployment().certificates(),
         nodes(
             state,
             node -> node.canParticipate() && state.cluster().links().isUnresponsive(node.node())),
@@ -103,26 +103,26 @@ final class AlarmDataExtractor {
       return List.of();
     }
     return safety.judgements().stream()
-        .filter(judgement -> judgement.verdict() == SafetyState.Verdict.BROKEN)
+        .filter(result -> result.verdict() == SafetyState.Verdict.BROKEN)
         .map(
-            judgement ->
+            result ->
                 new ViolatedProperty(
-                    EnumNames.kebabCase(judgement.property()),
-                    Wording.of(judgement.property()),
-                    judgement.evidence()))
+                    EnumNames.kebabCase(result.property()),
+                    Wording.of(result.property()),
+                    result.evidence()))
         .toList();
   }
 
   private static DamageConditions damage(ConsoleState state) {
-    DetectionState view = state.detection();
-    Fact.ReplicasDiffer difference = view.difference();
+    DetectionState detection = state.detection();
+    Fact.ReplicasDiffer difference = detection.difference();
     return new DamageConditions(
-        nodes(state, node -> view.filesOf(node.node()).isDamaged()),
+        nodes(state, node -> detection.filesOf(node.node()).isDamaged()),
         nodes(state, node -> node.status() == NodeStatus.QUARANTINED),
-        nodes(state, node -> view.filesOf(node.node()).isDiskEmpty()),
-        nodes(state, node -> view.stateOf(node.node()).integrity() == Integrity.DAMAGED),
+        nodes(state, node -> detection.filesOf(node.node()).isDiskEmpty()),
+        nodes(state, node -> detection.stateOf(node.node()).integrity() == Integrity.DAMAGED),
         difference != null && difference.suspects().isEmpty(),
-        nodes(state, node -> hasRepairFailed(view.repairs().get(node.node()))),
+        nodes(state, node -> hasRepairFailed(detection.repairs().get(node.node()))),
         state.switchesOn().contains(SwitchName.SCRUBBING) ? scannedMicros(state) : NodeMap.empty());
   }
 
@@ -171,8 +171,8 @@ final class AlarmDataExtractor {
 
   /** The operator's response to alarms in a fact, or null. */
   static @Nullable AlarmAction action(Fact fact, AlarmSummary alarms) {
-    if (!(fact instanceof Fact.CommandRequested asked)
-        || !(asked.command() instanceof LogbookCommand.ActOnAlarm act)) {
+    if (!(fact instanceof Fact.CommandRequested request)
+        || !(request.command() instanceof LogbookCommand.ActOnAlarm act)) {
       return null;
     }
     if (act.alarm() == null) {
@@ -198,44 +198,44 @@ final class AlarmDataExtractor {
    * One sentence about the transition of an alarm, with the sequence number of the last fact before
    * it.
    */
-  static ClusterEvent toEvent(AlarmTransition happened, long sequence) {
+  static ClusterEvent toEvent(AlarmTransition transition, long sequence) {
     return new ClusterEvent(
         sequence,
-        happened.atMicros(),
+        transition.atMicros(),
         Category.ALARM,
-        severity(happened),
-        TITLES.text(happened.reason(), happened.title()),
-        explanation(happened),
-        happened.alarm().subject().nodes(),
+        severity(transition),
+        TITLES.text(transition.reason(), transition.title()),
+        explanation(transition),
+        transition.alarm().subject().nodes(),
         null);
   }
 
-  private static Severity severity(AlarmTransition happened) {
+  private static Severity severity(AlarmTransition transition) {
     // The event log already contains the end of the process.
-    boolean isKnown = happened.alarm().kind() == AlarmKind.NODE_DOWN;
-    return switch (happened.reason()) {
+    boolean isKnown = transition.alarm().kind() == AlarmKind.NODE_DOWN;
+    return switch (transition.reason()) {
       case RAISED -> isKnown ? Severity.NORMAL : Severity.ABNORMAL;
       case CLEARED -> isKnown ? Severity.NORMAL : Severity.NOTICE;
       case ACKNOWLEDGED, DISMISSED, SHELVED, UNSHELVED -> Severity.NORMAL;
       case SHELF_TIME_OVER ->
-          happened.to() == AlarmState.NORMAL ? Severity.NORMAL : Severity.NOTICE;
+          transition.to() == AlarmState.NORMAL ? Severity.NORMAL : Severity.NOTICE;
     };
   }
 
-  private static Text explanation(AlarmTransition happened) {
-    AlarmKind kind = happened.alarm().kind();
-    return switch (happened.reason()) {
+  private static Text explanation(AlarmTransition transition) {
+    AlarmKind kind = transition.alarm().kind();
+    return switch (transition.reason()) {
       case RAISED ->
           Text.of(AlarmMsg.ALARM_RAISED_WHY, kind.condition(), kind.consequence(), kind.guidance());
       case CLEARED ->
           Text.of(
-              happened.to() == AlarmState.RETURNED
+              transition.to() == AlarmState.RETURNED
                   ? AlarmMsg.ALARM_CLEARED_WHY
                   : AlarmMsg.ALARM_CLEARED_KNOWN_WHY);
       case ACKNOWLEDGED -> Text.of(AlarmMsg.ALARM_ACKNOWLEDGED_WHY);
       case DISMISSED -> Text.of(AlarmMsg.ALARM_DISMISSED_WHY);
       case SHELVED -> Text.of(AlarmMsg.ALARM_SHELVED_WHY);
-      case UNSHELVED, SHELF_TIME_OVER -> Text.of(AlarmMsg.ALARM_BACK_WHY, happened.to().label());
+      case UNSHELVED, SHELF_TIME_OVER -> Text.of(AlarmMsg.ALARM_BACK_WHY, transition.to().label());
     };
   }
 }

@@ -22,21 +22,21 @@ final class AlarmsAndEvents {
   private ConsoleReducer core;
 
   private AlarmEngine engine;
-  private NarrationHistory story;
+  private NarrationHistory narration;
   private Chronicle<ClusterEvent> events;
 
   /** Continues from this complete state. */
   AlarmsAndEvents(ConsoleReducer start) {
     core = start;
     engine = start.memory().alarms();
-    story = start.memory().story();
+    narration = start.memory().narration();
     events = start.state().record().occurrences();
   }
 
   /** The complete state; the first one if nothing has changed. */
   ConsoleReducer result() {
     ConsoleState state = core.state().withAlarms(engine.view(), events);
-    ReducerMemory memory = core.memory().with(engine, story);
+    ReducerMemory memory = core.memory().with(engine, narration);
     return state == core.state() && memory == core.memory()
         ? core
         : new ConsoleReducer(state, memory);
@@ -88,9 +88,9 @@ final class AlarmsAndEvents {
   private void narrate(FactRecord record, ConsoleState before) {
     NarrationState chapter =
         Narrator.next(
-            new NarrationContext(record, before, core.state(), story, events.droppedCount()),
+            new NarrationContext(record, before, core.state(), narration, events.droppedCount()),
             events);
-    story = chapter.story();
+    narration = chapter.story();
     events = chapter.occurrences();
   }
 

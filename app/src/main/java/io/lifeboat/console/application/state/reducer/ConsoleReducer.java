@@ -76,7 +76,7 @@ public final class ConsoleReducer {
    */
   public List<NarratedEvent> eventsOf(FactRecord record, ConsoleReducer after) {
     return Narrator.narrate(
-        new NarrationContext(record, state, after.state, memory.story().withoutGroups(), 0));
+        new NarrationContext(record, state, after.state, memory.narration().withoutGroups(), 0));
   }
 
   /** The state after another fact. */

@@ -139,24 +139,24 @@ public final class ConsoleStore implements AutoCloseable {
 
   @SuppressWarnings("ReferenceEquality") // An unchanged state is the same object.
   private void run() {
-    ConsoleReducer fold = first;
+    ConsoleReducer reducer = first;
     try {
-      for (FactInbox.Batch batch = take(fold); batch != null; batch = take(fold)) {
+      for (FactInbox.Batch batch = take(reducer); batch != null; batch = take(reducer)) {
         for (FactRecord record : batch.facts()) {
           clock.observe(record.atMicros());
-          recent.add(fold, record);
-          fold = next(fold, record);
+          recent.add(reducer, record);
+          reducer = next(reducer, record);
         }
         if (batch.dropped() > 0) {
           log.warn("The console fell behind: {} facts are missing", batch.dropped());
-          fold = fold.afterGap(batch.dropped());
+          reducer = reducer.afterGap(batch.dropped());
         }
         for (HistoryNote note = notes.poll(); note != null; note = notes.poll()) {
-          fold = fold.next(note);
+          reducer = reducer.next(note);
         }
-        fold = withActionsAndTime(fold);
-        if (fold.state() != latest) {
-          latest = fold.state();
+        reducer = withActionsAndTime(reducer);
+        if (reducer.state() != latest) {
+          latest = reducer.state();
           listener.accept(latest);
           changed.signal();
         }
@@ -167,8 +167,8 @@ public final class ConsoleStore implements AutoCloseable {
   }
 
   /** Waits for facts, for the operator, or for the next change of an alarm. */
-  private FactInbox.@Nullable Batch take(ConsoleReducer fold) throws InterruptedException {
-    long due = fold.nextDueMicros();
+  private FactInbox.@Nullable Batch take(ConsoleReducer reducer) throws InterruptedException {
+    long due = reducer.nextDueMicros();
     long untilDue =
         due == Long.MAX_VALUE
             ? Long.MAX_VALUE
@@ -177,8 +177,8 @@ public final class ConsoleStore implements AutoCloseable {
   }
 
   /** Processes the operator's responses and the passing of time. */
-  private ConsoleReducer withActionsAndTime(ConsoleReducer fold) {
-    ConsoleReducer attended = fold;
+  private ConsoleReducer withActionsAndTime(ConsoleReducer reducer) {
+    ConsoleReducer attended = reducer;
     for (AlarmAction action = actions.poll(); action != null; action = actions.poll()) {
       attended = attended.next(action, clock.nowMicros());
     }
@@ -190,12 +190,12 @@ public final class ConsoleStore implements AutoCloseable {
    * A fact that causes an error must not stop the updates, because the console would then look
    * healthy. The error is logged and the gap is shown.
    */
-  private static ConsoleReducer next(ConsoleReducer fold, FactRecord record) {
+  private static ConsoleReducer next(ConsoleReducer reducer, FactRecord record) {
     try {
-      return fold.next(record);
+      return reducer.next(record);
     } catch (RuntimeException e) {
       log.error("Fact {} could not be folded in: {}", record.sequence(), record.fact(), e);
-      return fold.afterGap(1);
+      return reducer.afterGap(1);
     }
   }
 

@@ -30,22 +30,22 @@ final class DegradationAlarms {
 
   private DegradationAlarms() {}
 
-  static DegradationConditions extract(DegradationState view) {
-    LevelState level = view.level();
+  static DegradationConditions extract(DegradationState degradation) {
+    LevelState level = degradation.level();
     boolean low = level != null && level.level() != ServiceLevel.NORMAL;
     boolean emergency =
         level != null
             && level.chosen() == null
             && (level.level() == ServiceLevel.EMERGENCY
                 || level.level() == ServiceLevel.MAINTENANCE)
-            && !servesMoreThanCritical(view.gateway());
+            && !servesMoreThanCritical(degradation.gateway());
     return new DegradationConditions(
         low && !emergency,
         emergency,
-        view.policy().trouble() != null,
-        expirations(view),
-        refusedUntil(view),
-        view.gateway().isBreakerOpen());
+        degradation.policy().trouble() != null,
+        expirations(degradation),
+        refusedUntil(degradation),
+        degradation.gateway().isBreakerOpen());
   }
 
   /** A class that the policy sheds still gets the capacity that is left. */
@@ -53,22 +53,22 @@ final class DegradationAlarms {
     return gateway
         .latest()
         .flatMap(last -> TrafficSummary.of(gateway, last.atMicros()))
-        .filter(now -> now.sum(each -> each.priority() != RequestPriority.CRITICAL).served() > 0)
+        .filter(traffic -> traffic.sum(each -> each.priority() != RequestPriority.CRITICAL).served() > 0)
         .isPresent();
   }
 
-  private static List<OverrideExpiry> expirations(DegradationState view) {
+  private static List<OverrideExpiry> expirations(DegradationState degradation) {
     List<OverrideExpiry> ends = new ArrayList<>();
-    view.switches()
+    degradation.switches()
         .forEach(
-            (name, turned) -> {
+            (degradeSwitch, turned) -> {
               Long until = turned.untilMicros();
               if (turned.isForced() && until != null) {
-                String id = EnumNames.kebabCase(name);
-                ends.add(new OverrideExpiry(id, DegradationFormatter.of(name), until));
+                String id = EnumNames.kebabCase(degradeSwitch);
+                ends.add(new OverrideExpiry(id, DegradationFormatter.of(degradeSwitch), until));
               }
             });
-    LevelState level = view.level();
+    LevelState level = degradation.level();
     if (level != null) {
       ServiceLevel chosen = level.chosen();
       Long until = level.untilMicros();
@@ -80,8 +80,8 @@ final class DegradationAlarms {
     return ends;
   }
 
-  private static @Nullable Long refusedUntil(DegradationState view) {
-    List<GatewaySample> recent = view.gateway().recent();
+  private static @Nullable Long refusedUntil(DegradationState degradation) {
+    List<GatewaySample> recent = degradation.gateway().recent();
     if (recent.isEmpty()) {
       return null;
     }
@@ -89,7 +89,7 @@ final class DegradationAlarms {
     long covered = 0;
     long ended = 0;
     long refused = 0;
-    for (GatewaySample period : view.gateway().since(last - WINDOW_MICROS)) {
+    for (GatewaySample period : degradation.gateway().since(last - WINDOW_MICROS)) {
       if (period.figures().hasLimits()) {
         covered += period.figures().periodMs();
         for (ClassFigures of : period.figures().classes()) {

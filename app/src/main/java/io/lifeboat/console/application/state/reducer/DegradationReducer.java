@@ -197,16 +197,16 @@ final class DegradationReducer {
     private Chronicle<TraceEntry> trace;
     private @Nullable Long epochMicros;
 
-    Draft(DegradationState view) {
-      tolerance = view.tolerance();
-      level = view.level();
-      switches.putAll(view.switches());
-      treatments = view.treatments();
-      health = view.health();
-      gateway = view.gateway();
-      policy = view.policy();
-      trace = view.trace();
-      epochMicros = view.epochMicros();
+    Draft(DegradationState degradation) {
+      tolerance = degradation.tolerance();
+      level = degradation.level();
+      switches.putAll(degradation.switches());
+      treatments = degradation.treatments();
+      health = degradation.health();
+      gateway = degradation.gateway();
+      policy = degradation.policy();
+      trace = degradation.trace();
+      epochMicros = degradation.epochMicros();
     }
 
     void setBreaker(@Nullable BreakerView breaker) {

@@ -16,20 +16,20 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Updates the values that depend on several subjects, such as the status of the service. */
-record DerivedState(StateBuilder draft) {
+record DerivedState(StateBuilder builder) {
   /** Call this after a fact that affects leadership, links or the status of the service. */
   void update() {
-    draft.cluster = draft.cluster.withUnreachable(draft.reachability.unreachable());
-    Topology topology = draft.cluster.topology();
-    draft.cluster.nodes().keySet().forEach(node -> updateNode(node, topology));
+    builder.cluster = builder.cluster.withUnreachable(builder.reachability.unreachable());
+    Topology topology = builder.cluster.topology();
+    builder.cluster.nodes().keySet().forEach(node -> updateNode(node, topology));
     updateService();
     updateTimeline();
   }
 
   private void updateNode(NodeId id, Topology topology) {
-    ClusterState cluster = draft.cluster;
+    ClusterState cluster = builder.cluster;
     NodeState node = cluster.node(id);
-    NodeViewBuilder card = draft.nodes.builderFor(id);
+    NodeViewBuilder card = builder.nodes.builderFor(id);
     boolean hasExited = node.status() == NodeStatus.KILLED && card.statusReason != null;
     card.status = hasExited ? NodeStatus.STOPPED : node.status();
     card.role = node.role();
@@ -44,70 +44,70 @@ record DerivedState(StateBuilder draft) {
   }
 
   private void updateService() {
-    draft.service =
+    builder.service =
         LeaderResolver.service(
-            draft.nodes.views(),
-            draft.cluster,
-            draft.run.phase() == Phase.RUNNING && !draft.run.unserved(),
-            draft.degradation.isDegraded(),
-            draft.run.surroundings().external().refusesWrites(),
-            !draft.ledger.hidden() || draft.reachability.isComplete(),
-            isIdle() ? null : draft.downSinceMicros);
+            builder.nodes.views(),
+            builder.cluster,
+            builder.run.phase() == Phase.RUNNING && !builder.run.unserved(),
+            builder.degradation.isDegraded(),
+            builder.run.deployment().external().refusesWrites(),
+            !builder.ledger.hidden() || builder.reachability.isComplete(),
+            isIdle() ? null : builder.downSinceMicros);
   }
 
   private void updateTimeline() {
-    draft.timeline =
-        draft.run.phase() == Phase.STOPPED
-            ? TimelineReducer.onRunEnded(draft.timeline, draft.at)
+    builder.timeline =
+        builder.run.phase() == Phase.STOPPED
+            ? TimelineReducer.onRunEnded(builder.timeline, builder.at)
             : TimelineReducer.updateLanes(
-                draft.timeline,
-                LeaderResolver.moments(draft.nodes.views()),
-                LeaderResolver.leadership(draft.service, draft.cluster.elected()),
-                draft.at,
-                draft.sequence);
+                builder.timeline,
+                LeaderResolver.moments(builder.nodes.views()),
+                LeaderResolver.leadership(builder.service, builder.cluster.elected()),
+                builder.at,
+                builder.sequence);
   }
 
   /** A trainee does not see cut links or frozen nodes, but can see which nodes do not respond. */
   void updateReachability(Fact.Suspicions f) {
-    Reachability before = draft.reachability;
+    Reachability before = builder.reachability;
     Set<NodeId> running = new HashSet<>();
-    for (ObservedNode node : draft.nodes.views()) {
+    for (ObservedNode node : builder.nodes.views()) {
       if (node.canParticipate()) {
         running.add(node.node());
       }
     }
-    running.retainAll(draft.cluster.members().voters());
-    draft.reachability =
+    running.retainAll(builder.cluster.members().voters());
+    builder.reachability =
         before.next(
             f.links(),
             running,
-            Quorum.of(draft.cluster.members().voters().size()),
-            draft.cluster.claimant(),
-            draft.run.electionTimeoutMs(),
-            draft.at);
-    draft.structureChanged |=
-        before.isComplete() != draft.reachability.isComplete()
-            || !before.unreachable().equals(draft.reachability.unreachable())
-            || draft.nodes.views().stream()
+            Quorum.of(builder.cluster.members().voters().size()),
+            builder.cluster.claimant(),
+            builder.run.electionTimeoutMs(),
+            builder.at);
+    builder.structureChanged |=
+        before.isComplete() != builder.reachability.isComplete()
+            || !before.unreachable().equals(builder.reachability.unreachable())
+            || builder.nodes.views().stream()
                 .anyMatch(node -> node.silent() != isSilent(node.node()));
   }
 
   private boolean isSilent(NodeId node) {
-    return draft.reachability.isSilent(node, draft.run.electionTimeoutMs())
-        || draft.cluster.links().isUnresponsive(node);
+    return builder.reachability.isSilent(node, builder.run.electionTimeoutMs())
+        || builder.cluster.links().isUnresponsive(node);
   }
 
   /** Without requests, nothing could end an outage, so the nodes alone decide the status. */
   private boolean isIdle() {
-    return !draft.workload.enabled() && draft.client.inFlight() == 0;
+    return !builder.workload.enabled() && builder.client.inFlight() == 0;
   }
 
   void updateDigestMatches() {
-    for (ObservedNode node : draft.nodes.views()) {
-      long index = draft.digests.index();
-      String digest = draft.digests.digestOf(node.node());
+    for (ObservedNode node : builder.nodes.views()) {
+      long index = builder.digests.index();
+      String digest = builder.digests.digestOf(node.node());
       if (node.digestIndex() != index || !Objects.equals(node.digest(), digest)) {
-        NodeViewBuilder card = draft.nodes.builderFor(node.node());
+        NodeViewBuilder card = builder.nodes.builderFor(node.node());
         card.digestIndex = index;
         card.digest = digest;
       }

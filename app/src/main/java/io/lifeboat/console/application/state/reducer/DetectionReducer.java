@@ -45,15 +45,15 @@ final class DetectionReducer {
   // Files
 
   static DetectionState onScanProgress(DetectionState before, Fact.ScrubProgress f) {
-    return updateFiles(before, f.node(), view -> view.withScanProgress(f));
+    return updateFiles(before, f.node(), scans -> scans.withScanProgress(f));
   }
 
   static DetectionState onScanCompleted(DetectionState before, Fact.NodeScrubbed f, long at) {
-    return updateFiles(before, f.node(), view -> view.withScanResult(f, at));
+    return updateFiles(before, f.node(), scans -> scans.withScanResult(f, at));
   }
 
   static DetectionState withoutScanProgress(DetectionState before, NodeId node) {
-    return updateFiles(before, node, view -> view.withScanProgress(null));
+    return updateFiles(before, node, scans -> scans.withScanProgress(null));
   }
 
   /** Called when a node's files were deleted, so that earlier results no longer apply. */
@@ -67,8 +67,8 @@ final class DetectionReducer {
         before, draft -> draft.files = draft.files.with(node, change.apply(before.filesOf(node))));
   }
 
-  static DetectionState onJournalRecords(DetectionState v, Fact.JournalRecords f) {
-    return with(v, draft -> draft.records = draft.records.with(f.node(), f));
+  static DetectionState onJournalRecords(DetectionState detection, Fact.JournalRecords f) {
+    return with(detection, draft -> draft.records = draft.records.with(f.node(), f));
   }
 
   /** A user who sees the fault knows that the last scan is out of date. */
@@ -133,8 +133,8 @@ final class DetectionReducer {
   // Recovery
 
   static DetectionState onRepairChanged(
-      DetectionState v, Fact.RepairChanged f, long at, @Nullable CommandId cause) {
-    RepairState before = v.repairs().get(f.node());
+      DetectionState detection, Fact.RepairChanged f, long at, @Nullable CommandId cause) {
+    RepairState before = detection.repairs().get(f.node());
     RepairState repair =
         new RepairState(
             f,
@@ -144,73 +144,73 @@ final class DetectionReducer {
             cause,
             f.phase() != RepairPhase.STARTED && before != null && before.isObsolete());
     return with(
-        v,
+        detection,
         draft -> {
           draft.repairs = draft.repairs.with(f.node(), repair);
           draft.waits = draft.waits.without(f.node());
         });
   }
 
-  static DetectionState withObsoleteRepair(DetectionState v, NodeId node) {
-    RepairState repair = v.repairs().get(node);
+  static DetectionState withObsoleteRepair(DetectionState detection, NodeId node) {
+    RepairState repair = detection.repairs().get(node);
     return repair == null
-        ? v
-        : with(v, draft -> draft.repairs = draft.repairs.with(node, repair.asObsolete()));
+        ? detection
+        : with(detection, draft -> draft.repairs = draft.repairs.with(node, repair.asObsolete()));
   }
 
-  static DetectionState onRepairWaiting(DetectionState v, Fact.RepairWaiting f) {
-    return with(v, draft -> draft.waits = draft.waits.with(f.node(), f));
+  static DetectionState onRepairWaiting(DetectionState detection, Fact.RepairWaiting f) {
+    return with(detection, draft -> draft.waits = draft.waits.with(f.node(), f));
   }
 
-  static DetectionState withoutWaits(DetectionState v) {
-    return with(v, draft -> draft.waits = NodeMap.empty());
+  static DetectionState withoutWaits(DetectionState detection) {
+    return with(detection, draft -> draft.waits = NodeMap.empty());
   }
 
   static DetectionState onBackupWritten(
-      DetectionState v, Fact.BackupWritten f, boolean beforeRestore) {
-    List<BackupState> backups = new ArrayList<>(v.backups());
+      DetectionState detection, Fact.BackupWritten f, boolean beforeRestore) {
+    List<BackupState> backups = new ArrayList<>(detection.backups());
     backups.add(BackupState.of(f.backup(), beforeRestore));
-    return withBackups(v, backups);
+    return withBackups(detection, backups);
   }
 
-  static DetectionState onBackupsListed(DetectionState v, Fact.BackupsListed f) {
+  static DetectionState onBackupsListed(DetectionState detection, Fact.BackupsListed f) {
     return withBackups(
-        v,
+        detection,
         f.backups().stream()
             .map(
                 each ->
-                    v.backupNamed(each.name())
+                    detection.backupNamed(each.name())
                         .orElse(BackupState.of(each, f.beforeRestore().contains(each.name())))
                         .sharedUpTo(f.sharedIndices().getOrDefault(each.name(), each.index())))
             .toList());
   }
 
-  static DetectionState onLogAbandoned(DetectionState v, long keptIndex) {
-    return withBackups(v, v.backups().stream().map(view -> view.sharedUpTo(keptIndex)).toList());
+  static DetectionState onLogAbandoned(DetectionState detection, long keptIndex) {
+    return withBackups(detection, detection.backups().stream().map(view -> view.sharedUpTo(keptIndex)).toList());
   }
 
-  private static DetectionState withBackups(DetectionState v, List<BackupState> backups) {
+  private static DetectionState withBackups(DetectionState detection, List<BackupState> backups) {
     return with(
-        v,
+        detection,
         draft ->
             draft.backups =
                 backups.subList(Math.max(0, backups.size() - MAX_BACKUPS), backups.size()));
   }
 
-  static DetectionState onBackupChecked(DetectionState v, Fact.BackupChecked f) {
+  static DetectionState onBackupChecked(DetectionState detection, Fact.BackupChecked f) {
     List<BackupState> backups =
-        v.backups().stream()
+        detection.backups().stream()
             .map(view -> view.backup().name().equals(f.name()) ? view.withDamage(f.damage()) : view)
             .toList();
-    return with(v, draft -> draft.backups = backups);
+    return with(detection, draft -> draft.backups = backups);
   }
 
-  static DetectionState onBackupsCounted(DetectionState v, Fact.BackupsCounted f) {
-    return with(v, draft -> draft.backupCounts = f);
+  static DetectionState onBackupsCounted(DetectionState detection, Fact.BackupsCounted f) {
+    return with(detection, draft -> draft.backupCounts = f);
   }
 
-  static DetectionState onSuspicions(DetectionState v, Fact.Suspicions f) {
-    return with(v, draft -> draft.suspicions = f.links());
+  static DetectionState onSuspicions(DetectionState detection, Fact.Suspicions f) {
+    return with(detection, draft -> draft.suspicions = f.links());
   }
 
   private static DetectionState with(DetectionState before, Consumer<Draft> change) {
@@ -233,18 +233,18 @@ final class DetectionReducer {
     private List<LinkSuspicion> suspicions;
     private ReplicasState replicas;
 
-    Draft(DetectionState view) {
-      files = NodeMap.copyOf(view.files());
-      damage = view.damage();
-      difference = view.difference();
-      keys = view.keys();
-      records = NodeMap.copyOf(view.records());
-      repairs = NodeMap.copyOf(view.repairs());
-      waits = NodeMap.copyOf(view.waits());
-      backups = view.backups();
-      backupCounts = view.backupCounts();
-      suspicions = view.suspicions();
-      replicas = view.replicas();
+    Draft(DetectionState detection) {
+      files = NodeMap.copyOf(detection.files());
+      damage = detection.damage();
+      difference = detection.difference();
+      keys = detection.keys();
+      records = NodeMap.copyOf(detection.records());
+      repairs = NodeMap.copyOf(detection.repairs());
+      waits = NodeMap.copyOf(detection.waits());
+      backups = detection.backups();
+      backupCounts = detection.backupCounts();
+      suspicions = detection.suspicions();
+      replicas = detection.replicas();
     }
 
     DetectionState view() {

@@ -82,15 +82,15 @@ record FactRouter(StateBuilder draft) {
       case Fact.LeaderReady f -> RaftReducer.onLeaderReady(draft, f);
       case Fact.SteppedDown f -> RaftReducer.onSteppedDown(draft, f.node());
       case Fact.LogCompacted f -> RaftReducer.onLogCompacted(draft, f);
-      case Fact.NodesHosted f -> draft.setDeployment(draft.run.surroundings().with(f));
-      case Fact.ProcessFigures f -> draft.setDeployment(draft.run.surroundings().with(f));
-      case Fact.HostClock f -> draft.setDeployment(draft.run.surroundings().with(f));
-      case Fact.Certificates f -> draft.setDeployment(draft.run.surroundings().with(f));
+      case Fact.NodesHosted f -> draft.setDeployment(draft.run.deployment().with(f));
+      case Fact.ProcessFigures f -> draft.setDeployment(draft.run.deployment().with(f));
+      case Fact.HostClock f -> draft.setDeployment(draft.run.deployment().with(f));
+      case Fact.Certificates f -> draft.setDeployment(draft.run.deployment().with(f));
       case Fact.Slots f -> draft.logs = draft.logs.with(draft.logs.slots().with(f.row()));
       case Fact.SlotsTakenOver f -> draft.logs = draft.logs.with(draft.logs.slots().with(f));
       case Fact.LogEntries f -> draft.logs = LogsReducer.onEntriesFetched(draft.logs, f);
       case Fact.DiskLatency f ->
-          draft.setDeployment(draft.run.surroundings().withSlowDisk(f.node(), f.slow()));
+          draft.setDeployment(draft.run.deployment().withSlowDisk(f.node(), f.slow()));
       case Fact.DiskSpace f -> draft.logs = LogsReducer.onDiskSpace(draft.logs, f);
       case Fact.VoteRefused f -> draft.addMark(TimelineMark.Kind.VOTE_REFUSED, f.node());
       case Fact.RepairWaiting f ->
@@ -212,7 +212,7 @@ record FactRouter(StateBuilder draft) {
 
   private void onExternalFact(Fact fact) {
     draft.setDeployment(
-        draft.run.surroundings().with(draft.run.surroundings().external().next(fact)));
+        draft.run.deployment().with(draft.run.deployment().external().next(fact)));
   }
 
   /** The reason is settled now, because a later state says nothing about this request. */

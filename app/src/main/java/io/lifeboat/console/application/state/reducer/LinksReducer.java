@@ -67,13 +67,13 @@ final class LinksReducer {
         before.cut(), known.build(), traffic, recent, before.inFlightTotal(), before.inFlight());
   }
 
-  private static LinkState withoutTraffic(LinkState view) {
+  private static LinkState withoutTraffic(LinkState linkState) {
     boolean wasSilent =
-        view.last().isEmpty()
-            && view.lostLast() == 0
-            && view.rttMicros() == null
-            && view.rttMaxMicros() == null;
-    return wasSilent ? view : view.plusPeriod(MessageCounts.NONE, 0, null, null);
+        linkState.last().isEmpty()
+            && linkState.lostLast() == 0
+            && linkState.rttMicros() == null
+            && linkState.rttMaxMicros() == null;
+    return wasSilent ? linkState : linkState.plusPeriod(MessageCounts.NONE, 0, null, null);
   }
 
   static LinksState onMessagesInFlight(LinksState before, Fact.MessagesInFlight fact) {

@@ -43,12 +43,12 @@ final class LogsReducer {
     return changed ? before.withTransfers(next) : before;
   }
 
-  static LogsState onNodeLevels(LogsState view, Fact.NodeLevels f) {
-    SnapshotTransfer transfer = view.transfers().get(f.node());
+  static LogsState onNodeLevels(LogsState logs, Fact.NodeLevels f) {
+    SnapshotTransfer transfer = logs.transfers().get(f.node());
     LogsState before =
         transfer != null && f.commitIndex() > transfer.lastIndex()
-            ? endTransfers(view, f.node())
-            : view;
+            ? endTransfers(logs, f.node())
+            : logs;
     NodeLog log = before.log(f.node());
     return with(before, log.withIndices(f.lastLogIndex(), f.commitIndex(), f.appliedIndex()));
   }

@@ -20,12 +20,12 @@ import java.util.Set;
 final class NodeLifecycleReducer {
   private NodeLifecycleReducer() {}
 
-  static void onClusterStarting(StateBuilder draft, Fact.ClusterStarting f) {
+  static void onClusterStarting(StateBuilder builder, Fact.ClusterStarting f) {
     if (f.consensus() == Algorithm.RAFT) {
       // Recordings from before this switch existed do not report it.
-      draft.switchesOn = Set.of(SwitchName.PRE_VOTE);
+      builder.switchesOn = Set.of(SwitchName.PRE_VOTE);
     }
-    draft.run =
+    builder.run =
         new RunInfo(
             Phase.STARTING,
             f.electionTimeoutMs(),
@@ -37,16 +37,16 @@ final class NodeLifecycleReducer {
             null,
             f.runsOn(),
             DeploymentState.NONE);
-    draft.nodes.reset(f.nodes());
+    builder.nodes.reset(f.nodes());
   }
 
-  static void onClusterStopped(StateBuilder draft) {
-    draft.run = draft.run.withPhase(Phase.STOPPED);
+  static void onClusterStopped(StateBuilder builder) {
+    builder.run = builder.run.withPhase(Phase.STOPPED);
   }
 
-  static void onNodeStarting(StateBuilder draft, NodeId node) {
-    clearProcessState(draft, node);
-    draft.nodes.update(
+  static void onNodeStarting(StateBuilder builder, NodeId node) {
+    clearProcessState(builder, node);
+    builder.nodes.update(
         node,
         card -> {
           card.leaderBelief = null;
@@ -54,10 +54,10 @@ final class NodeLifecycleReducer {
         });
   }
 
-  static void onNodeStarted(StateBuilder draft, Fact.NodeStarted f) {
-    draft.detection = DetectionReducer.withoutScanProgress(draft.detection, f.node());
-    draft.logs = LogsReducer.onLogOpened(draft.logs, f.node(), f.lastLogIndex());
-    draft.nodes.update(
+  static void onNodeStarted(StateBuilder builder, Fact.NodeStarted f) {
+    builder.detection = DetectionReducer.withoutScanProgress(builder.detection, f.node());
+    builder.logs = LogsReducer.onLogOpened(builder.logs, f.node(), f.lastLogIndex());
+    builder.nodes.update(
         f.node(),
         card -> {
           card.lastLogIndex = f.lastLogIndex();
@@ -66,28 +66,28 @@ final class NodeLifecycleReducer {
   }
 
   /** The node was not started, or its process has exited without a command. */
-  static void onNodeFailed(StateBuilder draft, NodeId node, Phrase reason) {
-    draft.nodes.update(node, card -> card.statusReason = reason);
+  static void onNodeFailed(StateBuilder builder, NodeId node, Phrase reason) {
+    builder.nodes.update(node, card -> card.statusReason = reason);
   }
 
-  static void onNodeQuarantined(StateBuilder draft, Fact.NodeQuarantined f) {
-    draft.detection = DetectionReducer.withoutScanProgress(draft.detection, f.node());
-    draft.nodes.update(f.node(), card -> card.statusReason = f.explanation());
+  static void onNodeQuarantined(StateBuilder builder, Fact.NodeQuarantined f) {
+    builder.detection = DetectionReducer.withoutScanProgress(builder.detection, f.node());
+    builder.nodes.update(f.node(), card -> card.statusReason = f.explanation());
   }
 
-  static void onNodeEnded(StateBuilder draft, NodeId node, NodeStatus how) {
+  static void onNodeEnded(StateBuilder builder, NodeId node, NodeStatus how) {
     if (how == NodeStatus.KILLED) {
-      draft.detection = DetectionReducer.onNodeKilled(draft.detection, node);
+      builder.detection = DetectionReducer.onNodeKilled(builder.detection, node);
     }
-    clearProcessState(draft, node);
-    draft.nodes.update(node, card -> card.leaderBelief = null);
+    clearProcessState(builder, node);
+    builder.nodes.update(node, card -> card.leaderBelief = null);
   }
 
-  static void onNodeRemoved(StateBuilder draft, NodeId node) {
-    onNodeEnded(draft, node, NodeStatus.REMOVED);
-    draft.detection = DetectionReducer.onNodeRemoved(draft.detection, node);
-    draft.logs = LogsReducer.onNodeRemoved(draft.logs, node);
-    draft.nodes.update(
+  static void onNodeRemoved(StateBuilder builder, NodeId node) {
+    onNodeEnded(builder, node, NodeStatus.REMOVED);
+    builder.detection = DetectionReducer.onNodeRemoved(builder.detection, node);
+    builder.logs = LogsReducer.onNodeRemoved(builder.logs, node);
+    builder.nodes.update(
         node,
         card -> {
           card.statusReason = null;
@@ -97,21 +97,21 @@ final class NodeLifecycleReducer {
         });
   }
 
-  static void onQuorumRecovered(StateBuilder draft, Fact.QuorumRecovered f) {
-    NodeLog log = draft.logs.log(f.node());
-    long kept = draft.logs.committed().validIndex(log.runs(), log.snapshotIndex(), f.lastIndex());
-    draft.detection = DetectionReducer.onLogAbandoned(draft.detection, kept);
-    f.retired().forEach(node -> onNodeRemoved(draft, node));
-    draft.addMark(TimelineMark.Kind.REPAIR, f.node());
+  static void onQuorumRecovered(StateBuilder builder, Fact.QuorumRecovered f) {
+    NodeLog log = builder.logs.log(f.node());
+    long kept = builder.logs.committed().validIndex(log.runs(), log.snapshotIndex(), f.lastIndex());
+    builder.detection = DetectionReducer.onLogAbandoned(builder.detection, kept);
+    f.retired().forEach(node -> onNodeRemoved(builder, node));
+    builder.addMark(TimelineMark.Kind.REPAIR, f.node());
   }
 
   /** Forgets all indices, because the new history may use lower ones. */
-  static void onHistoryRestarted(StateBuilder draft, Fact.HistoryRestarted f) {
-    draft.digests = DigestTracker.EMPTY;
-    draft.logs = LogsState.NONE;
-    draft.elections = ElectionsState.NONE;
-    for (ObservedNode node : draft.nodes.views()) {
-      draft.nodes.update(
+  static void onHistoryRestarted(StateBuilder builder, Fact.HistoryRestarted f) {
+    builder.digests = DigestTracker.EMPTY;
+    builder.logs = LogsState.NONE;
+    builder.elections = ElectionsState.NONE;
+    for (ObservedNode node : builder.nodes.views()) {
+      builder.nodes.update(
           node.node(),
           card -> {
             card.commitIndex = 0;
@@ -119,16 +119,16 @@ final class NodeLifecycleReducer {
             card.lastLogIndex = 0;
           });
     }
-    draft.addMark(TimelineMark.Kind.REPAIR, f.node());
+    builder.addMark(TimelineMark.Kind.REPAIR, f.node());
   }
 
   /** Clears the role and heartbeats of a node whose process has ended. */
-  private static void clearProcessState(StateBuilder draft, NodeId node) {
-    VotesReducer.endRound(draft, node, false);
-    draft.digests = draft.digests.without(node);
-    draft.elections = ElectionsReducer.clearHeartbeat(draft.elections, node);
-    draft.logs = LogsReducer.endTransfers(LogsReducer.onLeadershipLost(draft.logs, node), node);
-    draft.reachability = draft.reachability.without(node);
-    draft.run = draft.run.with(draft.run.surroundings().withSlowDisk(node, false));
+  private static void clearProcessState(StateBuilder builder, NodeId node) {
+    VotesReducer.endRound(builder, node, false);
+    builder.digests = builder.digests.without(node);
+    builder.elections = ElectionsReducer.clearHeartbeat(builder.elections, node);
+    builder.logs = LogsReducer.endTransfers(LogsReducer.onLeadershipLost(builder.logs, node), node);
+    builder.reachability = builder.reachability.without(node);
+    builder.run = builder.run.with(builder.run.deployment().withSlowDisk(node, false));
   }
 }

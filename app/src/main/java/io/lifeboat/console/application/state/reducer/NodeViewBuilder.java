@@ -33,25 +33,25 @@ final class NodeViewBuilder {
     this.node = node;
   }
 
-  static NodeViewBuilder of(ObservedNode view) {
-    NodeViewBuilder card = new NodeViewBuilder(view.node());
-    card.status = view.status();
-    card.role = view.role();
-    card.term = view.term();
-    card.leaderBelief = view.leaderBelief();
-    card.staleLeader = view.staleLeader();
-    card.ready = view.ready();
-    card.cutOff = view.cutOff();
-    card.partlyCut = view.partlyCut();
-    card.unreachable = view.unreachable();
-    card.silent = view.silent();
-    card.votesGranted = view.votesGranted();
-    card.commitIndex = view.commitIndex();
-    card.appliedIndex = view.appliedIndex();
-    card.lastLogIndex = view.lastLogIndex();
-    card.digestIndex = view.digestIndex();
-    card.digest = view.digest();
-    card.statusReason = view.statusReason();
+  static NodeViewBuilder of(ObservedNode observed) {
+    NodeViewBuilder card = new NodeViewBuilder(observed.node());
+    card.status = observed.status();
+    card.role = observed.role();
+    card.term = observed.term();
+    card.leaderBelief = observed.leaderBelief();
+    card.staleLeader = observed.staleLeader();
+    card.ready = observed.ready();
+    card.cutOff = observed.cutOff();
+    card.partlyCut = observed.partlyCut();
+    card.unreachable = observed.unreachable();
+    card.silent = observed.silent();
+    card.votesGranted = observed.votesGranted();
+    card.commitIndex = observed.commitIndex();
+    card.appliedIndex = observed.appliedIndex();
+    card.lastLogIndex = observed.lastLogIndex();
+    card.digestIndex = observed.digestIndex();
+    card.digest = observed.digest();
+    card.statusReason = observed.statusReason();
     return card;
   }
 

@@ -35,9 +35,9 @@ final class NodeViewBuilders {
   }
 
   Optional<ObservedNode> find(NodeId node) {
-    for (ObservedNode view : views()) {
-      if (view.node().equals(node)) {
-        return Optional.of(view);
+    for (ObservedNode observed : views()) {
+      if (observed.node().equals(node)) {
+        return Optional.of(observed);
       }
     }
     return Optional.empty();

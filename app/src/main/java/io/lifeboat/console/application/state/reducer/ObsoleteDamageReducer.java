@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 final class ObsoleteDamageReducer {
   private ObsoleteDamageReducer() {}
 
-  static DetectionState next(DetectionState view, FactRecord record, ClusterState cluster) {
+  static DetectionState next(DetectionState detection, FactRecord record, ClusterState cluster) {
     return switch (record.fact()) {
-      case Fact.NodeRemoved f when !isPartOfRepair(view.repairs().get(f.node()), record.cause()) ->
-          withoutReplica(DetectionReducer.withObsoleteRepair(view, f.node()), f.node());
+      case Fact.NodeRemoved f when !isPartOfRepair(detection.repairs().get(f.node()), record.cause()) ->
+          withoutReplica(DetectionReducer.withObsoleteRepair(detection, f.node()), f.node());
       case Fact.QuorumRecovered f ->
-          DetectionReducer.withoutDifference(DetectionReducer.withObsoleteRepair(view, f.node()));
-      case Fact.HistoryRestarted _ -> DetectionReducer.withoutDifference(view);
-      case Fact.ReplicasAgree f -> onChecked(view, f.nodes(), cluster);
+          DetectionReducer.withoutDifference(DetectionReducer.withObsoleteRepair(detection, f.node()));
+      case Fact.HistoryRestarted _ -> DetectionReducer.withoutDifference(detection);
+      case Fact.ReplicasAgree f -> onChecked(detection, f.nodes(), cluster);
       // Intact files say nothing about a disputed state.
-      case Fact.NodeScrubbed f when view.difference() == null ->
-          onChecked(view, List.of(f.node()), cluster);
-      default -> view;
+      case Fact.NodeScrubbed f when detection.difference() == null ->
+          onChecked(detection, List.of(f.node()), cluster);
+      default -> detection;
     };
   }
 
@@ -39,13 +39,13 @@ final class ObsoleteDamageReducer {
   }
 
   private static DetectionState onChecked(
-      DetectionState view, List<NodeId> nodes, ClusterState cluster) {
-    DetectionState next = view;
+      DetectionState detection, List<NodeId> nodes, ClusterState cluster) {
+    DetectionState next = detection;
     for (NodeId node : nodes) {
-      RepairState repair = view.repairs().get(node);
+      RepairState repair = detection.repairs().get(node);
       if (repair != null
           && repair.isOutstanding()
-          && !view.isDamaged(node)
+          && !detection.isDamaged(node)
           && cluster.topology().running().contains(node)) {
         next = DetectionReducer.withObsoleteRepair(next, node);
       }
@@ -53,10 +53,10 @@ final class ObsoleteDamageReducer {
     return next;
   }
 
-  private static DetectionState withoutReplica(DetectionState view, NodeId node) {
-    Fact.ReplicasDiffer before = view.difference();
+  private static DetectionState withoutReplica(DetectionState detection, NodeId node) {
+    Fact.ReplicasDiffer before = detection.difference();
     if (before == null) {
-      return view;
+      return detection;
     }
     List<DigestGroup> groups =
         before.groups().stream()
@@ -64,11 +64,11 @@ final class ObsoleteDamageReducer {
             .map(group -> new DigestGroup(group.digest(), without(group.nodes(), node)))
             .toList();
     return groups.size() < 2
-        ? DetectionReducer.withoutDifference(view)
+        ? DetectionReducer.withoutDifference(detection)
         : DetectionReducer.withDifference(
-            view,
+            detection,
             new Fact.ReplicasDiffer(before.index(), groups, without(before.suspects(), node)),
-            view.keys().stream().filter(keys -> !keys.node().equals(node)).toList());
+            detection.keys().stream().filter(keys -> !keys.node().equals(node)).toList());
   }
 
   private static List<NodeId> without(List<NodeId> nodes, NodeId node) {

@@ -36,8 +36,8 @@ final class OperationsReducer {
   private OperationsReducer() {}
 
   /** The current verdict. */
-  static PropertyResult judgement(SafetyState view) {
-    List<PropertyResult> all = view.judgements();
+  static PropertyResult judgement(SafetyState safety) {
+    List<PropertyResult> all = safety.judgements();
     return !all.isEmpty() && all.getLast().property() == Property.LINEARIZABILITY
         ? all.getLast()
         : NOT_KNOWN;
@@ -58,7 +58,7 @@ final class OperationsReducer {
           case NOT_KNOWN -> Verdict.NOT_KNOWN;
         };
     boolean broken = verdict == Verdict.BROKEN;
-    PropertyResult judgement =
+    PropertyResult result =
         new PropertyResult(
             Property.LINEARIZABILITY,
             verdict,
@@ -67,14 +67,14 @@ final class OperationsReducer {
                 : Text.of(SafetyMsg.CONFLICT, conflict.culprit().key(), WORDS.describe(conflict)),
             broken ? List.of(record.sequence()) : List.of(),
             broken ? (Long) record.atMicros() : null);
-    return with(before, judgement, conflict);
+    return with(before, result, conflict);
   }
 
   private static SafetyState with(
-      SafetyState before, PropertyResult judgement, @Nullable HistoryConflict conflict) {
+      SafetyState before, PropertyResult result, @Nullable HistoryConflict conflict) {
     List<PropertyResult> judgements = new ArrayList<>(before.judgements());
     judgements.removeIf(other -> other.property() == Property.LINEARIZABILITY);
-    judgements.add(judgement);
+    judgements.add(result);
     return new SafetyState(judgements, conflict);
   }
 

@@ -12,57 +12,57 @@ import io.lifeboat.console.application.state.timeline.TimelineMark;
 final class RaftReducer {
   private RaftReducer() {}
 
-  static void onRoleChanged(StateBuilder draft, Fact.RoleChanged f) {
-    VoteRound round = draft.elections.roundOf(f.node());
+  static void onRoleChanged(StateBuilder builder, Fact.RoleChanged f) {
+    VoteRound round = builder.elections.roundOf(f.node());
     boolean wasPoll = round != null && round.kind() == MessageKind.POLL;
     boolean stillAsks = f.role() == Role.CANDIDATE && round != null && !wasPoll;
     if (!stillAsks) {
-      VotesReducer.endRound(draft, f.node(), f.role() == (wasPoll ? Role.CANDIDATE : Role.LEADER));
+      VotesReducer.endRound(builder, f.node(), f.role() == (wasPoll ? Role.CANDIDATE : Role.LEADER));
     }
     if (f.role() != Role.LEADER) {
-      onSteppedDown(draft, f.node());
+      onSteppedDown(builder, f.node());
     }
   }
 
-  static void onLeaderElected(StateBuilder draft, Fact.LeaderElected f) {
-    VotesReducer.endRound(draft, f.node(), true);
-    draft.elections =
+  static void onLeaderElected(StateBuilder builder, Fact.LeaderElected f) {
+    VotesReducer.endRound(builder, f.node(), true);
+    builder.elections =
         ElectionsReducer.onLeaderElected(
-            ElectionsReducer.clearHeartbeat(draft.elections, f.node()), f.term());
-    draft.nodes.update(f.node(), card -> card.leaderBelief = f.node());
+            ElectionsReducer.clearHeartbeat(builder.elections, f.node()), f.term());
+    builder.nodes.update(f.node(), card -> card.leaderBelief = f.node());
   }
 
-  static void onLeaderReady(StateBuilder draft, Fact.LeaderReady f) {
-    if (draft.run.phase() == Phase.STARTING || draft.run.phase() == Phase.BLANK) {
-      draft.run = draft.run.withPhase(Phase.RUNNING);
+  static void onLeaderReady(StateBuilder builder, Fact.LeaderReady f) {
+    if (builder.run.phase() == Phase.STARTING || builder.run.phase() == Phase.BLANK) {
+      builder.run = builder.run.withPhase(Phase.RUNNING);
     }
-    draft.nodes.update(f.node(), card -> card.commitIndex = Math.max(card.commitIndex, f.index()));
+    builder.nodes.update(f.node(), card -> card.commitIndex = Math.max(card.commitIndex, f.index()));
   }
 
-  static void onSteppedDown(StateBuilder draft, NodeId node) {
-    draft.logs = LogsReducer.onLeadershipLost(draft.logs, node);
+  static void onSteppedDown(StateBuilder builder, NodeId node) {
+    builder.logs = LogsReducer.onLeadershipLost(builder.logs, node);
   }
 
-  static void onNodeLevels(StateBuilder draft, Fact.NodeLevels f) {
-    draft.logs = LogsReducer.onNodeLevels(draft.logs, f);
+  static void onNodeLevels(StateBuilder builder, Fact.NodeLevels f) {
+    builder.logs = LogsReducer.onNodeLevels(builder.logs, f);
     if (f.leader() != null) {
-      VotesReducer.endRound(draft, f.node(), false);
+      VotesReducer.endRound(builder, f.node(), false);
     }
-    NodeViewBuilder card = draft.nodes.builderFor(f.node());
+    NodeViewBuilder card = builder.nodes.builderFor(f.node());
     card.leaderBelief = f.leader();
     card.commitIndex = f.commitIndex();
     card.appliedIndex = f.appliedIndex();
     card.lastLogIndex = f.lastLogIndex();
   }
 
-  static void onLogCompacted(StateBuilder draft, Fact.LogCompacted f) {
-    draft.logs = LogsReducer.onLogCompacted(draft.logs, f);
-    draft.addMark(TimelineMark.Kind.COMPACTION, f.node());
+  static void onLogCompacted(StateBuilder builder, Fact.LogCompacted f) {
+    builder.logs = LogsReducer.onLogCompacted(builder.logs, f);
+    builder.addMark(TimelineMark.Kind.COMPACTION, f.node());
   }
 
-  static void onConfigurationChanged(StateBuilder draft, Fact.ConfigurationChanged f) {
+  static void onConfigurationChanged(StateBuilder builder, Fact.ConfigurationChanged f) {
     if (f.index() > 0) {
-      draft.addMark(TimelineMark.Kind.CONFIGURATION, f.node());
+      builder.addMark(TimelineMark.Kind.CONFIGURATION, f.node());
     }
   }
 }

@@ -19,7 +19,7 @@ record ReducerMemory(
     AlarmEngine alarms,
     SafetyChecker checker,
     Reachability reachability,
-    NarrationHistory story) {
+    NarrationHistory narration) {
   static final ReducerMemory BLANK = blank(SafetyChecker.start());
   static final ReducerMemory BLANK_OF_TRAINEE = blank(SafetyChecker.withHiddenFaults());
 
@@ -37,7 +37,7 @@ record ReducerMemory(
   /** Replaces the data for alarms and events. */
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
   ReducerMemory with(AlarmEngine engine, NarrationHistory history) {
-    return engine == alarms && history == story
+    return engine == alarms && history == narration
         ? this
         : new ReducerMemory(
             failovers, downSinceMicros, digests, engine, checker, reachability, history);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 // Unchanged parts are shared between states, and comparing their contents would take time.
 @SuppressWarnings("ReferenceEquality")
 final class ReducerStep {
-  private final StateBuilder draft;
+  private final StateBuilder builder;
   private final FactRouter router;
   private final DerivedState derived;
 
@@ -30,91 +30,91 @@ final class ReducerStep {
   private FailoverTracker shownTracker;
 
   ReducerStep(ConsoleReducer start) {
-    draft = new StateBuilder(start.state(), start.memory());
-    router = new FactRouter(draft);
-    derived = new DerivedState(draft);
-    shownChecker = draft.checker;
-    shownTracker = draft.tracker;
+    builder = new StateBuilder(start.state(), start.memory());
+    router = new FactRouter(builder);
+    derived = new DerivedState(builder);
+    shownChecker = builder.checker;
+    shownTracker = builder.tracker;
   }
 
   void add(FactRecord record) {
-    draft.sequence = record.sequence();
-    draft.at = record.atMicros();
-    draft.cause = record.cause();
-    draft.structureChanged = isStructural(record.fact());
+    builder.sequence = record.sequence();
+    builder.at = record.atMicros();
+    builder.cause = record.cause();
+    builder.structureChanged = isStructural(record.fact());
     updateCluster(record);
     router.route(record);
-    draft.logs = draft.logs.with(draft.logs.committed().next(record.fact()));
+    builder.logs = builder.logs.with(builder.logs.committed().next(record.fact()));
     Fact shown =
         record.fact() instanceof Fact.CommandCompleted f ? router.explained(f) : record.fact();
-    draft.detection = DetectionReducer.updateReplicas(draft.detection, shown, draft.at);
-    draft.detection = ObsoleteDamageReducer.next(draft.detection, record, draft.cluster);
-    if (draft.digests.isOverdue(draft.at)) {
-      draft.digests = draft.digests.withoutWaiting();
-      draft.digestsChanged = true;
+    builder.detection = DetectionReducer.updateReplicas(builder.detection, shown, builder.at);
+    builder.detection = ObsoleteDamageReducer.next(builder.detection, record, builder.cluster);
+    if (builder.digests.isOverdue(builder.at)) {
+      builder.digests = builder.digests.withoutWaiting();
+      builder.digestsChanged = true;
     }
-    draft.tracker = draft.tracker.next(record);
+    builder.tracker = builder.tracker.next(record);
     checkSafety(record);
-    if (draft.structureChanged) {
+    if (builder.structureChanged) {
       derived.update();
-      draft.digestsChanged = true;
+      builder.digestsChanged = true;
     }
   }
 
   private void updateCluster(FactRecord record) {
-    ClusterState before = draft.cluster;
-    draft.cluster = before.next(record.fact(), draft.at);
-    draft.structureChanged |=
-        draft.cluster.nodes() != before.nodes() || draft.cluster.members() != before.members();
-    KnownDamage damage = draft.cluster.damage();
+    ClusterState before = builder.cluster;
+    builder.cluster = before.next(record.fact(), builder.at);
+    builder.structureChanged |=
+        builder.cluster.nodes() != before.nodes() || builder.cluster.members() != before.members();
+    KnownDamage damage = builder.cluster.damage();
     if (damage != before.damage()) {
-      draft.detection = DetectionReducer.withDamage(draft.detection, damage);
-      draft.ledger = FaultLedgerReducer.withDamage(draft.ledger, damage.injected());
+      builder.detection = DetectionReducer.withDamage(builder.detection, damage);
+      builder.ledger = FaultLedgerReducer.withDamage(builder.ledger, damage.injected());
     }
   }
 
   /** The state after all facts so far. */
   ConsoleReducer result() {
     updateVerdicts();
-    if (draft.digestsChanged) {
+    if (builder.digestsChanged) {
       derived.updateDigestMatches();
-      draft.digestsChanged = false;
+      builder.digestsChanged = false;
     }
-    if (!draft.tracker.hasFailoversOf(shownTracker)) {
-      draft.failovers = draft.tracker.failovers();
+    if (!builder.tracker.hasFailoversOf(shownTracker)) {
+      builder.failovers = builder.tracker.failovers();
     }
-    shownTracker = draft.tracker;
-    return draft.result();
+    shownTracker = builder.tracker;
+    return builder.result();
   }
 
   /** Checks the safety properties with this fact. */
   void checkSafety(FactRecord record) {
-    SafetyChecker was = draft.checker;
-    draft.checker = was.next(record);
+    SafetyChecker was = builder.checker;
+    builder.checker = was.next(record);
     Fact fact = record.fact();
-    if ((draft.checker == was || draft.checker.violations() == was.violations())
+    if ((builder.checker == was || builder.checker.violations() == was.violations())
         && !(fact instanceof Fact.ClusterStarting || fact instanceof Fact.OperationsJudged)) {
       return;
     }
-    SafetyState before = draft.safety;
+    SafetyState before = builder.safety;
     updateVerdicts();
     if (fact instanceof Fact.ClusterStarting) {
-      draft.safety = OperationsReducer.onRunStarted(draft.safety);
+      builder.safety = OperationsReducer.onRunStarted(builder.safety);
     } else if (fact instanceof Fact.OperationsJudged judged) {
-      draft.safety = OperationsReducer.onOperationsChecked(draft.safety, judged, record);
+      builder.safety = OperationsReducer.onOperationsChecked(builder.safety, judged, record);
     }
     List<ClusterEvent> broken =
-        SafetyReducer.violationEvents(before, draft.safety, draft.at, draft.sequence);
+        SafetyReducer.violationEvents(before, builder.safety, builder.at, builder.sequence);
     for (ClusterEvent event : broken) {
-      draft.addEvent(event);
-      draft.addMark(TimelineMark.Kind.SAFETY_BROKEN, null);
+      builder.addEvent(event);
+      builder.addMark(TimelineMark.Kind.SAFETY_BROKEN, null);
     }
   }
 
   private void updateVerdicts() {
-    if (draft.checker != shownChecker) {
-      draft.safety = SafetyReducer.view(draft.safety, shownChecker, draft.checker);
-      shownChecker = draft.checker;
+    if (builder.checker != shownChecker) {
+      builder.safety = SafetyReducer.view(builder.safety, shownChecker, builder.checker);
+      shownChecker = builder.checker;
     }
   }
 
@@ -131,10 +131,10 @@ final class ReducerStep {
   }
 
   void addMark(TimelineMark.Kind kind, @Nullable NodeId node) {
-    draft.addMark(kind, node);
+    builder.addMark(kind, node);
   }
 
   void addEvent(ClusterEvent event) {
-    draft.addEvent(event);
+    builder.addEvent(event);
   }
 }

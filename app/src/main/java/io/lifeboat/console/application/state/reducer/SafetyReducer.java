@@ -44,10 +44,10 @@ final class SafetyReducer {
   static List<ClusterEvent> violationEvents(
       SafetyState before, SafetyState after, long at, long sequence) {
     List<ClusterEvent> occurrences = new ArrayList<>();
-    for (PropertyResult judgement : after.judgements()) {
+    for (PropertyResult result : after.judgements()) {
       boolean news =
-          judgement.verdict() == Verdict.BROKEN
-              && before.verdict(judgement.property()) != Verdict.BROKEN;
+          result.verdict() == Verdict.BROKEN
+              && before.verdict(result.property()) != Verdict.BROKEN;
       if (news) {
         occurrences.add(
             new ClusterEvent(
@@ -55,12 +55,12 @@ final class SafetyReducer {
                 at,
                 ClusterEvent.Category.STATE,
                 ClusterEvent.Severity.ABNORMAL,
-                Text.of(SafetyMsg.BROKEN, Wording.of(judgement.property())),
+                Text.of(SafetyMsg.BROKEN, Wording.of(result.property())),
                 Text.of(
-                    judgement.property() == Property.LINEARIZABILITY
+                    result.property() == Property.LINEARIZABILITY
                         ? SafetyMsg.LINEARIZABILITY_WHY
                         : SafetyMsg.BROKEN_WHY,
-                    judgement.evidence()),
+                    result.evidence()),
                 Set.of(),
                 null));
       }

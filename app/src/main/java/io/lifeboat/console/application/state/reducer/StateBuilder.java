@@ -66,7 +66,7 @@ final class StateBuilder {
   final AlarmEngine alarms;
   SafetyChecker checker;
   Reachability reachability;
-  final NarrationHistory story;
+  final NarrationHistory narration;
 
   /** Whether the current fact affects leadership, links or the status of the service. */
   boolean structureChanged;
@@ -100,11 +100,11 @@ final class StateBuilder {
     alarms = memory.alarms();
     checker = memory.checker();
     reachability = memory.reachability();
-    story = memory.story();
+    narration = memory.narration();
   }
 
-  void addEvent(ClusterEvent occurrence) {
-    occurrences = occurrences.plus(occurrence);
+  void addEvent(ClusterEvent event) {
+    occurrences = occurrences.plus(event);
   }
 
   void addMark(TimelineMark.Kind kind, @Nullable NodeId node) {
@@ -140,6 +140,6 @@ final class StateBuilder {
             new RunHistory(occurrences, failovers, commands));
     return new ConsoleReducer(
         state,
-        new ReducerMemory(tracker, downSinceMicros, digests, alarms, checker, reachability, story));
+        new ReducerMemory(tracker, downSinceMicros, digests, alarms, checker, reachability, narration));
   }
 }

@@ -12,53 +12,53 @@ import java.util.List;
 final class VotesReducer {
   private VotesReducer() {}
 
-  static void onMessageSent(StateBuilder draft, Fact.MessageSent f) {
-    VoteRound before = draft.elections.roundOf(f.from());
-    draft.elections =
+  static void onMessageSent(StateBuilder builder, Fact.MessageSent f) {
+    VoteRound before = builder.elections.roundOf(f.from());
+    builder.elections =
         ElectionsReducer.onVoteRequested(
-            draft.elections, f, draft.cluster.members().voters().size(), draft.at);
-    VoteRound after = draft.elections.roundOf(f.from());
+            builder.elections, f, builder.cluster.members().voters().size(), builder.at);
+    VoteRound after = builder.elections.roundOf(f.from());
     if (after != null && after.asked().size() == 1 && !after.equals(before)) {
-      draft.addMark(
+      builder.addMark(
           after.kind() == MessageKind.POLL ? TimelineMark.Kind.POLL : TimelineMark.Kind.VOTE,
           f.from());
-      detectSplitVote(draft);
+      detectSplitVote(builder);
     }
-    updateVotes(draft, f.from());
+    updateVotes(builder, f.from());
   }
 
-  static void endRound(StateBuilder draft, NodeId node, boolean won) {
-    if (draft.elections.roundOf(node) == null) {
+  static void endRound(StateBuilder builder, NodeId node, boolean won) {
+    if (builder.elections.roundOf(node) == null) {
       return;
     }
-    draft.elections = ElectionsReducer.endRound(draft.elections, node, won, draft.at);
-    detectSplitVote(draft);
-    updateVotes(draft, node);
+    builder.elections = ElectionsReducer.endRound(builder.elections, node, won, builder.at);
+    detectSplitVote(builder);
+    updateVotes(builder, node);
   }
 
-  private static void detectSplitVote(StateBuilder draft) {
-    draft.elections =
-        ElectionsReducer.detectSplitVote(draft.elections, draft.cluster.highestWonTerm());
+  private static void detectSplitVote(StateBuilder builder) {
+    builder.elections =
+        ElectionsReducer.detectSplitVote(builder.elections, builder.cluster.highestWonTerm());
   }
 
-  private static void updateVotes(StateBuilder draft, NodeId node) {
-    VoteRound round = draft.elections.roundOf(node);
+  private static void updateVotes(StateBuilder builder, NodeId node) {
+    VoteRound round = builder.elections.roundOf(node);
     List<NodeId> votes = round == null ? List.of() : List.copyOf(round.granted());
     boolean shown =
-        draft.nodes.find(node).map(ObservedNode::votesGranted).orElse(List.of()).equals(votes);
+        builder.nodes.find(node).map(ObservedNode::votesGranted).orElse(List.of()).equals(votes);
     if (!shown) {
-      draft.nodes.update(node, card -> card.votesGranted = votes);
+      builder.nodes.update(node, card -> card.votesGranted = votes);
     }
   }
 
-  static void onResponse(StateBuilder draft, Fact.MessageAnswered f) {
-    draft.elections = ElectionsReducer.onResponse(draft.elections, f);
-    detectSplitVote(draft);
-    updateVotes(draft, f.from());
+  static void onResponse(StateBuilder builder, Fact.MessageAnswered f) {
+    builder.elections = ElectionsReducer.onResponse(builder.elections, f);
+    detectSplitVote(builder);
+    updateVotes(builder, f.from());
   }
 
-  static void onNoResponse(StateBuilder draft, Fact.MessageUnanswered f) {
-    draft.elections = ElectionsReducer.onNoResponse(draft.elections, f);
-    detectSplitVote(draft);
+  static void onNoResponse(StateBuilder builder, Fact.MessageUnanswered f) {
+    builder.elections = ElectionsReducer.onNoResponse(builder.elections, f);
+    detectSplitVote(builder);
   }
 }

@@ -33,17 +33,17 @@ public final class SlowMotion {
   /** Messages must still be seen to move. */
   private static final double SLOWEST_PACE = 0.1;
 
-  private final ReplaySegment moment;
+  private final ReplaySegment segment;
   private final List<Long> stops;
   private final long playMicros;
 
-  private SlowMotion(ReplaySegment moment, long from, long to, long playMicros) {
-    this.moment = moment;
+  private SlowMotion(ReplaySegment segment, long from, long to, long playMicros) {
+    this.segment = segment;
     this.playMicros = playMicros;
-    long start = Math.clamp(from, moment.startMicros(), moment.endMicros());
-    long end = Math.clamp(to, start, moment.endMicros());
+    long start = Math.clamp(from, segment.startMicros(), segment.endMicros());
+    long end = Math.clamp(to, start, segment.endMicros());
     TreeSet<Long> all = new TreeSet<>(List.of(start, end));
-    all.addAll(new TreeSet<>(moment.times(SlowMotion::isStep)).subSet(start, end));
+    all.addAll(new TreeSet<>(segment.times(SlowMotion::isStep)).subSet(start, end));
     stops = List.copyOf(all);
   }
 
@@ -59,41 +59,41 @@ public final class SlowMotion {
             last ->
                 facts
                     .segmentAround(last)
-                    .map(moment -> of(again, last, state, moment, playMicros)));
+                    .map(segment -> of(again, last, state, segment, playMicros)));
   }
 
   private static SlowMotion of(
       ReplayPoint again,
       Failover failover,
       ConsoleState state,
-      ReplaySegment moment,
+      ReplaySegment segment,
       long playMicros) {
     long won = RecentFacts.electedMicros(failover, state);
     long lost = won - Math.min(RecentFacts.durationMicros(failover), LONGEST_MICROS);
-    List<Long> changes = moment.times(fact -> !(fact instanceof Fact.Level));
+    List<Long> changes = segment.times(fact -> !(fact instanceof Fact.Level));
     long gone =
         first(
                 changes,
                 lost,
                 won,
-                at -> !failover.lost().equals(moment.stateAt(at).service().leader()))
+                at -> !failover.lost().equals(segment.stateAt(at).service().leader()))
             .orElse(lost);
-    long asked = first(moment.times(SlowMotion::isStep), lost, won, at -> true).orElse(lost);
+    long asked = first(segment.times(SlowMotion::isStep), lost, won, at -> true).orElse(lost);
     return switch (again) {
-      case SILENCE -> new SlowMotion(moment, gone, asked - 1, playMicros);
-      case VOTES -> new SlowMotion(moment, asked, won, playMicros);
+      case SILENCE -> new SlowMotion(segment, gone, asked - 1, playMicros);
+      case VOTES -> new SlowMotion(segment, asked, won, playMicros);
       case AFTERMATH ->
-          new SlowMotion(moment, won, replayEndMicros(moment, changes, won), playMicros);
+          new SlowMotion(segment, won, replayEndMicros(segment, changes, won), playMicros);
       case ELECTION ->
-          new SlowMotion(moment, lost - BEFORE_MICROS, won + BEFORE_MICROS, playMicros);
+          new SlowMotion(segment, lost - BEFORE_MICROS, won + BEFORE_MICROS, playMicros);
     };
   }
 
   /** An old leader that does not know of the new one is worth stopping on. */
-  private static long replayEndMicros(ReplaySegment moment, List<Long> changes, long won) {
+  private static long replayEndMicros(ReplaySegment segment, List<Long> changes, long won) {
     long end = won + AFTER_MICROS;
     Predicate<Long> hasTwoLeaders =
-        at -> moment.stateAt(at).nodes().stream().anyMatch(ObservedNode::staleLeader);
+        at -> segment.stateAt(at).nodes().stream().anyMatch(ObservedNode::staleLeader);
     return hasTwoLeaders.test(won)
         ? first(changes, won, end, hasTwoLeaders.negate()).map(at -> at - 1).orElse(end)
         : end;
@@ -125,11 +125,11 @@ public final class SlowMotion {
       long gap = stops.get(i) - stops.get(i - 1);
       double share = STEPS_SHARE / (stops.size() - 1) + (1 - STEPS_SHARE) * gap / lengthMicros();
       if (left < share) {
-        return moment.stateAt(stops.get(i - 1) + (long) (gap * left / share));
+        return segment.stateAt(stops.get(i - 1) + (long) (gap * left / share));
       }
       left -= share;
     }
-    return moment.stateAt(stops.getLast());
+    return segment.stateAt(stops.getLast());
   }
 
   private long lengthMicros() {

@@ -47,8 +47,8 @@ final class ActionRater {
 
   private ActionRater() {}
 
-  static Rating rate(Command command, DrillProgress course, ConsoleState state) {
-    Drill drill = course.drill();
+  static Rating rate(Command command, DrillProgress progress, ConsoleState state) {
+    Drill drill = progress.drill();
     if (command instanceof NemesisCommand.HealAll) {
       return Rating.SAFETY_LEVER;
     }
@@ -60,24 +60,24 @@ final class ActionRater {
     }
     boolean isAllowed =
         drill.goals() == null
-            ? isUsualRepair(command, course, state)
-            : !isDisruptive(command, course, state);
-    return isAllowed || isExpected(command, course) || undoesOwnAction(command, course)
+            ? isUsualRepair(command, progress, state)
+            : !isDisruptive(command, progress, state);
+    return isAllowed || isExpected(command, progress) || undoesOwnAction(command, progress)
         ? Rating.NEEDED
         : Rating.UNNECESSARY;
   }
 
   /** Whether the command takes away something that works. */
-  private static boolean isDisruptive(Command command, DrillProgress course, ConsoleState state) {
-    Drill drill = course.drill();
+  private static boolean isDisruptive(Command command, DrillProgress progress, ConsoleState state) {
+    Drill drill = progress.drill();
     boolean hitsHealthyNode =
-        CommandNames.targets(command).stream().anyMatch(node -> !needsRepair(node, course, state));
+        CommandNames.targets(command).stream().anyMatch(node -> !needsRepair(node, progress, state));
     return !drill.asksFor(command)
         && switch (command) {
           case OperatorCommand.RemoveNode c ->
               hitsHealthyNode
                   && state.topology().withoutMember(c.node()).margin(null)
-                      < course.left().wantedMargin();
+                      < progress.left().wantedMargin();
           case OperatorCommand.StopNode _,
               OperatorCommand.RestartNode _,
               OperatorCommand.RebuildNode _,
@@ -92,43 +92,43 @@ final class ActionRater {
         };
   }
 
-  private static boolean needsRepair(NodeId node, DrillProgress course, ConsoleState state) {
-    Topology now = state.topology();
-    return !now.running().contains(node)
-        || course.copies().lacking().containsKey(node)
-        || (now.isCutOff(node) && wasStruck(List.of(node), course));
+  private static boolean needsRepair(NodeId node, DrillProgress progress, ConsoleState state) {
+    Topology topology = state.topology();
+    return !topology.running().contains(node)
+        || progress.copies().lacking().containsKey(node)
+        || (topology.isCutOff(node) && wasStruck(List.of(node), progress));
   }
 
   /** Whether the drill's {@code actions} list the command. */
-  static boolean isExpected(Command command, DrillProgress course) {
+  static boolean isExpected(Command command, DrillProgress progress) {
     List<NodeId> broken =
-        course.malfunctions().stream().flatMap(each -> each.nodes().stream()).toList();
-    return !course.malfunctions().isEmpty()
-        && course.needsCure()
-        && course.drill().actions().stream()
+        progress.malfunctions().stream().flatMap(each -> each.nodes().stream()).toList();
+    return !progress.malfunctions().isEmpty()
+        && progress.needsCure()
+        && progress.drill().actions().stream()
             .filter(each -> each.command().equals(CommandNames.of(command)))
             .anyMatch(each -> each.anywhere() || broken.containsAll(CommandNames.targets(command)));
   }
 
   /** What a drill without a checklist need not list. */
-  private static boolean isUsualRepair(Command command, DrillProgress course, ConsoleState state) {
+  private static boolean isUsualRepair(Command command, DrillProgress progress, ConsoleState state) {
     return command instanceof OperatorCommand.AddNode
-        ? state.members().all().size() < course.drill().beginning().nodes()
+        ? state.members().all().size() < progress.drill().beginning().nodes()
         : NODE_REPAIRS.contains(CommandNames.of(command))
-            && wasStruck(CommandNames.targets(command), course);
+            && wasStruck(CommandNames.targets(command), progress);
   }
 
-  private static boolean wasStruck(List<NodeId> nodes, DrillProgress course) {
-    return course.malfunctions().stream()
+  private static boolean wasStruck(List<NodeId> nodes, DrillProgress progress) {
+    return progress.malfunctions().stream()
         .anyMatch(each -> each.kind().isRepairedAtNode() && each.nodes().containsAll(nodes));
   }
 
-  private static boolean undoesOwnAction(Command command, DrillProgress course) {
+  private static boolean undoesOwnAction(Command command, DrillProgress progress) {
     if (command instanceof NemesisCommand.RevertFault) {
       return true; // Trainees can revert only their own faults.
     }
     String word = CommandNames.of(command);
-    for (TraineeAction earlier : course.actions().reversed()) {
+    for (TraineeAction earlier : progress.actions().reversed()) {
       String earlierWord = CommandNames.of(earlier.command());
       if (earlier.isChange()
           && CommandNames.targets(earlier.command()).equals(CommandNames.targets(command))) {

@@ -21,13 +21,13 @@ public record Attendance(List<String> trainees) {
   }
 
   public Attendance next(FactRecord record, boolean hasStarted) {
-    if (!(record.fact() instanceof Fact.CommandRequested asked)
-        || !(asked.command() instanceof LogbookCommand.Attend(String name, boolean present))) {
+    if (!(record.fact() instanceof Fact.CommandRequested request)
+        || !(request.command() instanceof LogbookCommand.Attend(String name, boolean present))) {
       return this;
     }
     List<String> next = new ArrayList<>(trainees);
     // An entry that a named person submits changes that person's name.
-    next.remove(asked.name());
+    next.remove(request.name());
     if (present && !next.contains(name) && next.size() < MAX_TRAINEES) {
       next.add(name);
     } else if (!present && !hasStarted) {

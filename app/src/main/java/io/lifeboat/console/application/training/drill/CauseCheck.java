@@ -14,19 +14,19 @@ final class CauseCheck {
 
   private CauseCheck() {}
 
-  static Finding of(DrillProgress course) {
-    return of(course, task -> ScoreCalculator.isScored(task, course));
+  static Finding of(DrillProgress progress) {
+    return of(progress, task -> ScoreCalculator.isScored(task, progress));
   }
 
-  private static Finding of(DrillProgress course, Predicate<TaskState> isAsked) {
-    long misses = course.diagnoses().stream().filter(Diagnosis::isMiss).count();
-    if (misses > MISSES_ALLOWED * countKinds(course)) {
+  private static Finding of(DrillProgress progress, Predicate<TaskState> isAsked) {
+    long misses = progress.diagnoses().stream().filter(Diagnosis::isMiss).count();
+    if (misses > MISSES_ALLOWED * countKinds(progress)) {
       return Finding.failed(ChecklistMsg.GUESSED, misses);
     }
     List<TaskState> unanswered =
-        questions(course)
+        questions(progress)
             .filter(isAsked)
-            .filter(task -> !TaskEvaluator.isAnswered(task, course))
+            .filter(task -> !TaskEvaluator.isAnswered(task, progress))
             .toList();
     if (unanswered.isEmpty()) {
       return Finding.met(ChecklistMsg.NAMED, misses);
@@ -37,34 +37,34 @@ final class CauseCheck {
       return Finding.failed(ChecklistMsg.NOT_NAMED);
     }
     return Finding.open(
-        hasRightAnswer(course) ? ChecklistMsg.PARTLY_NAMED : ChecklistMsg.NOT_NAMED);
+        hasRightAnswer(progress) ? ChecklistMsg.PARTLY_NAMED : ChecklistMsg.NOT_NAMED);
   }
 
   /** A question that is still to come would announce another fault. */
-  static Finding seenByTrainee(DrillProgress course) {
-    Finding finding = of(course, task -> task.stage() != TaskState.Stage.WAITING);
-    return finding.state() == Checklist.State.FAILED || hasRightAnswer(course)
+  static Finding seenByTrainee(DrillProgress progress) {
+    Finding finding = of(progress, task -> task.stage() != TaskState.Stage.WAITING);
+    return finding.state() == Checklist.State.FAILED || hasRightAnswer(progress)
         ? finding
         : Finding.open(
-            course.diagnoses().stream().anyMatch(Diagnosis::isMiss)
+            progress.diagnoses().stream().anyMatch(Diagnosis::isMiss)
                 ? ChecklistMsg.DO_NOT_GUESS
                 : ChecklistMsg.FIRST_ANSWER);
   }
 
-  private static boolean hasRightAnswer(DrillProgress course) {
-    return course.diagnoses().stream().anyMatch(Diagnosis::right)
-        || questions(course).anyMatch(TaskState::isCompleted);
+  private static boolean hasRightAnswer(DrillProgress progress) {
+    return progress.diagnoses().stream().anyMatch(Diagnosis::right)
+        || questions(progress).anyMatch(TaskState::isCompleted);
   }
 
-  private static Stream<TaskState> questions(DrillProgress course) {
-    return course.tasks().stream().filter(task -> task.task().standard().asksForCause());
+  private static Stream<TaskState> questions(DrillProgress progress) {
+    return progress.tasks().stream().filter(task -> task.task().standard().asksForCause());
   }
 
   /** An instructor may add malfunctions. */
-  private static long countKinds(DrillProgress course) {
+  private static long countKinds(DrillProgress progress) {
     return Stream.concat(
-            course.drill().selectMalfunctions(course.seed()).stream().map(Malfunction::kind),
-            course.malfunctions().stream().map(StartedMalfunction::kind))
+            progress.drill().selectMalfunctions(progress.seed()).stream().map(Malfunction::kind),
+            progress.malfunctions().stream().map(StartedMalfunction::kind))
         .distinct()
         .count();
   }

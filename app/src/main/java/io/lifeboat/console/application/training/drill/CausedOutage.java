@@ -32,56 +32,56 @@ record CausedOutage(
   }
 
   /** The first outage that counts, or else one that has just begun; null if there is neither. */
-  static @Nullable CausedOutage next(DrillProgress course, Transition moment) {
-    CausedOutage known = course.causedOutage();
+  static @Nullable CausedOutage next(DrillProgress progress, Transition transition) {
+    CausedOutage known = progress.causedOutage();
     if (known != null && known.isOver) {
       return known;
     }
-    boolean isServing = isServing(course, moment.after());
+    boolean isServing = isServing(progress, transition.after());
     if (known == null) {
-      return isServing ? null : find(course, moment).orElse(null);
+      return isServing ? null : find(progress, transition).orElse(null);
     }
     CausedOutage next =
         new CausedOutage(
             known.cause,
             known.sinceMicros,
-            course.runningMicros(known.sinceMicros, moment.at()),
+            progress.runningMicros(known.sinceMicros, transition.at()),
             known.toleratedMicros,
-            isServing && moment.after().service().downSinceMicros() == null);
+            isServing && transition.after().service().downSinceMicros() == null);
     return next.isOver && !next.counts() ? null : next;
   }
 
-  private static boolean isServing(DrillProgress course, ConsoleState state) {
+  private static boolean isServing(DrillProgress progress, ConsoleState state) {
     return state.service().leaderReady()
         && WriteRefusal.of(state).isEmpty()
-        && !ServiceCheck.isLoadOff(course, state)
+        && !ServiceCheck.isLoadOff(progress, state)
         && !ServiceCheck.isUnanswered(state);
   }
 
-  private static Optional<CausedOutage> find(DrillProgress course, Transition moment) {
-    if (isCausedFromOutside(course, moment)) {
+  private static Optional<CausedOutage> find(DrillProgress progress, Transition transition) {
+    if (isCausedFromOutside(progress, transition)) {
       return Optional.of(
           new CausedOutage(
               Text.of(ChecklistMsg.BY_TERMINAL),
-              moment.at(),
+              transition.at(),
               0,
               RecentService.OVERDUE_MICROS,
               false));
     }
-    return course.actions().reversed().stream()
-        .filter(action -> action.isChange() && !course.drill().asksFor(action.command()))
+    return progress.actions().reversed().stream()
+        .filter(action -> action.isChange() && !progress.drill().asksFor(action.command()))
         .filter(
             action ->
-                costsQuorum(action, course, moment)
+                costsQuorum(action, progress, transition)
                     || (action.worth() == Rating.UNNECESSARY
-                        && (costsLeader(action, course, moment)
-                            || turnsClientsAway(action, course, moment))))
+                        && (costsLeader(action, progress, transition)
+                            || turnsClientsAway(action, progress, transition))))
         .findFirst()
         .map(
             action ->
                 new CausedOutage(
                     Text.of(ChecklistMsg.BY_ACTION, ScoreCalculator.name(action)),
-                    moment.at(),
+                    transition.at(),
                     0,
                     action.command() instanceof NemesisCommand.KillNode
                         ? KILL_TOLERATED_MICROS
@@ -89,67 +89,67 @@ record CausedOutage(
                     false));
   }
 
-  private static boolean isCausedFromOutside(DrillProgress course, Transition moment) {
-    return WriteRefusal.of(moment.after()).equals(Optional.of(WriteRefusal.NO_CREDENTIALS))
-        || endsHealthyLeader(course, moment)
-        || (moment.changesMembersFromOutside() && moment.losesQuorum() && course.protectsQuorum());
+  private static boolean isCausedFromOutside(DrillProgress progress, Transition transition) {
+    return WriteRefusal.of(transition.after()).equals(Optional.of(WriteRefusal.NO_CREDENTIALS))
+        || endsHealthyLeader(progress, transition)
+        || (transition.changesMembersFromOutside() && transition.losesQuorum() && progress.protectsQuorum());
   }
 
   /** A leader that is removed in the terminal may exit before its removal is reported. */
-  private static boolean endsHealthyLeader(DrillProgress course, Transition moment) {
-    NodeId leader = moment.before().service().leader();
-    if (leader == null || !course.drill().needsTerminal() || course.drill().goals() == null) {
+  private static boolean endsHealthyLeader(DrillProgress progress, Transition transition) {
+    NodeId leader = transition.before().service().leader();
+    if (leader == null || !progress.drill().needsTerminal() || progress.drill().goals() == null) {
       return false;
     }
     boolean exits =
-        moment.record().cause() == null
-            && moment.record().fact() instanceof Fact.NodeKilled f
+        transition.record().cause() == null
+            && transition.record().fact() instanceof Fact.NodeKilled f
             && f.node().equals(leader);
     return (exits
-            || (moment.changesMembersFromOutside() && !moment.after().members().isMember(leader)))
-        && isServing(course, moment.before())
-        && course.malfunctions().stream().noneMatch(each -> each.nodes().contains(leader));
+            || (transition.changesMembersFromOutside() && !transition.after().members().isMember(leader)))
+        && isServing(progress, transition.before())
+        && progress.malfunctions().stream().noneMatch(each -> each.nodes().contains(leader));
   }
 
   /** Whether the action took the quorum, or whether there would be one without it. */
   private static boolean costsQuorum(
-      TraineeAction action, DrillProgress course, Transition moment) {
-    if (moment.after().service().margin() >= 0 || !course.protectsQuorum()) {
+      TraineeAction action, DrillProgress progress, Transition transition) {
+    if (transition.after().service().margin() >= 0 || !progress.protectsQuorum()) {
       return false;
     }
-    if (moment.losesQuorum() && action.id().equals(moment.record().cause())) {
+    if (transition.losesQuorum() && action.id().equals(transition.record().cause())) {
       return true;
     }
-    Topology now = moment.after().topology();
+    Topology topology = transition.after().topology();
     return switch (action.command()) {
-      case OperatorCommand.AddNode c -> isOneTooMany(c.node(), now, course.drill());
-      case OperatorCommand.ReplaceNode c -> isOneTooMany(c.with(), now, course.drill());
-      case OperatorCommand.StopNode c -> isMissed(c.node(), action, now, course);
-      case NemesisCommand.KillNode c -> isMissed(c.node(), action, now, course);
+      case OperatorCommand.AddNode c -> isOneTooMany(c.node(), topology, progress.drill());
+      case OperatorCommand.ReplaceNode c -> isOneTooMany(c.with(), topology, progress.drill());
+      case OperatorCommand.StopNode c -> isMissed(c.node(), action, topology, progress);
+      case NemesisCommand.KillNode c -> isMissed(c.node(), action, topology, progress);
       case OperatorCommand.RestartNode c ->
-          action.outcome() == null && isMissed(c.node(), action, now, course);
-      case OperatorCommand.RemoveNode c -> isOneTooFew(c.node(), action, now);
+          action.outcome() == null && isMissed(c.node(), action, topology, progress);
+      case OperatorCommand.RemoveNode c -> isOneTooFew(c.node(), action, topology);
       case OperatorCommand.RebuildNode c ->
-          action.outcome() == null && isOneTooFew(c.node(), action, now.withoutMember(c.node()));
+          action.outcome() == null && isOneTooFew(c.node(), action, topology.withoutMember(c.node()));
       default -> false;
     };
   }
 
-  private static boolean isOneTooMany(NodeId added, Topology now, Drill drill) {
-    return now.voters().size() > drill.beginning().nodes() && now.withoutMember(added).hasQuorum();
+  private static boolean isOneTooMany(NodeId added, Topology topology, Drill drill) {
+    return topology.voters().size() > drill.beginning().nodes() && topology.withoutMember(added).hasQuorum();
   }
 
-  private static boolean isOneTooFew(NodeId removed, TraineeAction removal, Topology now) {
+  private static boolean isOneTooFew(NodeId removed, TraineeAction removal, Topology topology) {
     return removal.worth() == Rating.UNNECESSARY
-        && !now.voters().contains(removed)
-        && now.withMember(removed).hasQuorum();
+        && !topology.voters().contains(removed)
+        && topology.withMember(removed).hasQuorum();
   }
 
   private static boolean isMissed(
-      NodeId node, TraineeAction stop, Topology now, DrillProgress course) {
+      NodeId node, TraineeAction stop, Topology topology, DrillProgress progress) {
     return stop.worth() == Rating.UNNECESSARY
-        && now.withRunning(node).hasQuorum()
-        && course.actions().stream()
+        && topology.withRunning(node).hasQuorum()
+        && progress.actions().stream()
             .noneMatch(
                 later ->
                     later.atMicros() > stop.atMicros()
@@ -158,20 +158,20 @@ record CausedOutage(
   }
 
   private static boolean costsLeader(
-      TraineeAction action, DrillProgress course, Transition moment) {
-    NodeId leader = moment.before().service().leader();
-    return (action.outcome() == null || action.id().equals(moment.record().cause()))
+      TraineeAction action, DrillProgress progress, Transition transition) {
+    NodeId leader = transition.before().service().leader();
+    return (action.outcome() == null || action.id().equals(transition.record().cause()))
         && leader != null
         && CommandNames.targets(action.command()).contains(leader)
-        && !moment.after().service().leaderReady()
-        && isServing(course, moment.before());
+        && !transition.after().service().leaderReady()
+        && isServing(progress, transition.before());
   }
 
   private static boolean turnsClientsAway(
-      TraineeAction action, DrillProgress course, Transition moment) {
+      TraineeAction action, DrillProgress progress, Transition transition) {
     return action.command() instanceof OperatorCommand.SetWorkload
-        ? ServiceCheck.isLoadOff(course, moment.after())
+        ? ServiceCheck.isLoadOff(progress, transition.after())
         : ActionRater.stopsWrites(action.command())
-            && WriteRefusal.of(moment.after()).equals(Optional.of(WriteRefusal.OPERATOR));
+            && WriteRefusal.of(transition.after()).equals(Optional.of(WriteRefusal.OPERATOR));
   }
 }

@@ -91,42 +91,42 @@ public record Checklist(List<Item> items) {
   }
 
   /** The list by all facts, which decides the result. */
-  public static Checklist of(DrillProgress course) {
-    ConsoleState actual = course.left().state();
+  public static Checklist of(DrillProgress progress) {
+    ConsoleState actual = progress.left().state();
     return of(
-        course,
-        ServiceCheck.of(course, actual),
-        DataCheck.of(course),
-        MarginCheck.of(course, actual),
-        CauseCheck.of(course));
+        progress,
+        ServiceCheck.of(progress, actual),
+        DataCheck.of(progress),
+        MarginCheck.of(progress, actual),
+        CauseCheck.of(progress));
   }
 
   private static Checklist of(
-      DrillProgress course, Finding service, Finding data, Finding margin, Finding cause) {
+      DrillProgress progress, Finding service, Finding data, Finding margin, Finding cause) {
     return new Checklist(
         Stream.of(
                 service.as(Kind.SERVICE, Text.of(ChecklistMsg.SERVICE)),
                 data.as(Kind.DATA, Text.of(ChecklistMsg.DATA)),
-                margin.as(Kind.MARGIN, Text.of(ChecklistMsg.MARGIN, course.left().wantedMargin())),
+                margin.as(Kind.MARGIN, Text.of(ChecklistMsg.MARGIN, progress.left().wantedMargin())),
                 cause.as(Kind.CAUSE, Text.of(ChecklistMsg.CAUSE)))
-            .filter(item -> item.kind != Kind.CAUSE || course.drill().asksForCause())
+            .filter(item -> item.kind != Kind.CAUSE || progress.drill().asksForCause())
             .toList());
   }
 
   /** The list by what the trainee has seen. */
-  static Checklist seenBy(ConsoleState trainee, DrillProgress course) {
+  static Checklist seenBy(ConsoleState trainee, DrillProgress progress) {
     return of(
-        course,
-        ServiceCheck.of(course, trainee),
-        DataCheck.seenBy(trainee, course),
-        MarginCheck.of(course, trainee),
-        CauseCheck.seenByTrainee(course));
+        progress,
+        ServiceCheck.of(progress, trainee),
+        DataCheck.seenBy(trainee, progress),
+        MarginCheck.of(progress, trainee),
+        CauseCheck.seenByTrainee(progress));
   }
 
   /** The list while the window hides the cluster. */
-  static Checklist unseen(DrillProgress course) {
+  static Checklist unseen(DrillProgress progress) {
     Finding hidden = Finding.notChecked(ChecklistMsg.HIDDEN);
-    return of(course, hidden, hidden, hidden, CauseCheck.seenByTrainee(course));
+    return of(progress, hidden, hidden, hidden, CauseCheck.seenByTrainee(progress));
   }
 
   public Optional<Item> item(Kind kind) {
@@ -138,12 +138,12 @@ public record Checklist(List<Item> items) {
   }
 
   /** Whether the cluster is as it should be now, even after a needless outage. */
-  static boolean isRecovered(DrillProgress course) {
-    ConsoleState actual = course.left().state();
+  static boolean isRecovered(DrillProgress progress) {
+    ConsoleState actual = progress.left().state();
     return Stream.of(
-            ServiceCheck.ofPresent(course, actual),
-            DataCheck.of(course),
-            MarginCheck.of(course, actual))
+            ServiceCheck.ofPresent(progress, actual),
+            DataCheck.of(progress),
+            MarginCheck.of(progress, actual))
         .allMatch(finding -> finding.state.allowsPass());
   }
 

@@ -26,34 +26,34 @@ record ClusterLeft(
     return new ClusterLeft(state, goals, margin, margin, null);
   }
 
-  ClusterLeft next(DrillProgress course, Transition moment) {
-    int margin = moment.after().service().margin();
+  ClusterLeft next(DrillProgress progress, Transition transition) {
+    int margin = transition.after().service().margin();
     int lost = state.service().margin() - margin;
-    boolean isStruck = lost > 0 && margin < struckMargin && !isTraineesChoice(course, moment);
+    boolean isStruck = lost > 0 && margin < struckMargin && !isTraineesChoice(progress, transition);
     boolean agree =
-        moment.record().fact() instanceof Fact.ReplicasAgree f
-            && f.nodes().containsAll(moment.after().members().voters());
+        transition.record().fact() instanceof Fact.ReplicasAgree f
+            && f.nodes().containsAll(transition.after().members().voters());
     return new ClusterLeft(
-        moment.after(),
+        transition.after(),
         goals,
         startMargin,
         isStruck ? Math.max(margin, struckMargin - lost) : struckMargin,
-        agree ? (Long) moment.at() : agreedMicros);
+        agree ? (Long) transition.at() : agreedMicros);
   }
 
   /** A change of members names no cause, so a command that is in progress counts too. */
-  private static boolean isTraineesChoice(DrillProgress course, Transition moment) {
-    if (moment.changesMembersFromOutside()) {
-      return !course.drill().asksFor(Standard.Members.class);
+  private static boolean isTraineesChoice(DrillProgress progress, Transition transition) {
+    if (transition.changesMembersFromOutside()) {
+      return !progress.drill().asksFor(Standard.Members.class);
     }
-    CommandId cause = moment.record().cause();
-    return course.actions().stream()
+    CommandId cause = transition.record().cause();
+    return progress.actions().stream()
         .filter(each -> cause == null ? each.outcome() == null : each.id().equals(cause))
         .anyMatch(
             each ->
                 each.isChange()
-                    && !ActionRater.isExpected(each.command(), course)
-                    && !course.drill().asksFor(each.command()));
+                    && !ActionRater.isExpected(each.command(), progress)
+                    && !progress.drill().asksFor(each.command()));
   }
 
   int wantedMargin() {

@@ -18,25 +18,25 @@ final class Cures {
   private Cures() {}
 
   /** The actions, with a cure rated as needed once that is certain. */
-  static List<TraineeAction> credit(DrillProgress course) {
-    if (course.outages().sinceMicros() != null || course.outages().latest().isEmpty()) {
-      return course.actions();
+  static List<TraineeAction> credit(DrillProgress progress) {
+    if (progress.outages().sinceMicros() != null || progress.outages().latest().isEmpty()) {
+      return progress.actions();
     }
-    return course.actions().stream()
+    return progress.actions().stream()
         .map(
             each ->
-                each.worth() == Rating.UNNECESSARY && isCure(each, course) ? each.asNeeded() : each)
+                each.worth() == Rating.UNNECESSARY && isCure(each, progress) ? each.asNeeded() : each)
         .toList();
   }
 
-  private static boolean isCure(TraineeAction action, DrillProgress course) {
+  private static boolean isCure(TraineeAction action, DrillProgress progress) {
     long at = action.atMicros();
-    long servedFrom = Math.max(at, course.outages().latest().getLast().toMicros());
+    long servedFrom = Math.max(at, progress.outages().latest().getLast().toMicros());
     return action.outcome() != null
-        && (course.end() != null || course.nowMicros() - servedFrom >= CALM_MICROS)
+        && (progress.end() != null || progress.nowMicros() - servedFrom >= CALM_MICROS)
         && servedFrom - at < NEAR_MICROS
-        && wasInTrouble(at, course.outages().latest())
-        && course.actions().stream()
+        && wasInTrouble(at, progress.outages().latest())
+        && progress.actions().stream()
             .noneMatch(
                 later ->
                     later.isChange() && later.atMicros() > at && later.atMicros() < servedFrom);

@@ -21,46 +21,46 @@ final class DataCheck {
 
   private DataCheck() {}
 
-  static Finding of(DrillProgress course) {
-    return findLoss(course)
-        .or(() -> findDamage(course, course.copies().damaged(), course.values().wrongKeys()))
+  static Finding of(DrillProgress progress) {
+    return findLoss(progress)
+        .or(() -> findDamage(progress, progress.copies().damaged(), progress.values().wrongKeys()))
         .orElseGet(
             () ->
                 Finding.met(
-                    course.drill().acceptsLoss()
+                    progress.drill().acceptsLoss()
                         ? ChecklistMsg.WHOLE_BUT_LOSS
                         : ChecklistMsg.WHOLE));
   }
 
-  static Finding seenBy(ConsoleState trainee, DrillProgress course) {
+  static Finding seenBy(ConsoleState trainee, DrillProgress progress) {
     List<NodeId> damaged =
         trainee.members().all().stream().filter(trainee.detection()::isDamaged).sorted().toList();
     List<String> wrong =
-        course.values().wrongKeys().stream()
+        progress.values().wrongKeys().stream()
             .filter(
                 key ->
-                    wasSpoiledByTrainee(key, course)
-                        || wasRead(key, course.values().changedMicros(), course))
+                    wasSpoiledByTrainee(key, progress)
+                        || wasRead(key, progress.values().changedMicros(), progress))
             .toList();
-    return findLoss(course)
-        .or(() -> findDamage(course, damaged, wrong))
-        .orElseGet(() -> describeChecks(trainee, course));
+    return findLoss(progress)
+        .or(() -> findDamage(progress, damaged, wrong))
+        .orElseGet(() -> describeChecks(trainee, progress));
   }
 
   /** What was destroyed, or else that data was at risk. */
-  static Text describeHarm(DrillProgress course) {
-    Text loss = course.values().loss();
+  static Text describeHarm(DrillProgress progress) {
+    Text loss = progress.values().loss();
     return loss == null ? Text.of(DrillMsg.FAILED_DATA_AT_RISK) : loss;
   }
 
-  private static Optional<Finding> findLoss(DrillProgress course) {
-    if (course.riskMicros() != null) {
-      return Optional.of(new Finding(Checklist.State.FAILED, describeHarm(course)));
+  private static Optional<Finding> findLoss(DrillProgress progress) {
+    if (progress.riskMicros() != null) {
+      return Optional.of(new Finding(Checklist.State.FAILED, describeHarm(progress)));
     }
-    if (hasWrongRead(course)) {
+    if (hasWrongRead(progress)) {
       return Optional.of(Finding.failed(ChecklistMsg.WRONG_READ));
     }
-    return course.values().isRolledBackNeedlessly()
+    return progress.values().isRolledBackNeedlessly()
         ? Optional.of(Finding.open(ChecklistMsg.ROLLED_BACK))
         : Optional.empty();
   }
@@ -69,27 +69,27 @@ final class DataCheck {
    * A damaged replica, one that answers without a quorum, and an accepted loss do this without a
    * mistake. So does reading a key that the trainee has written in a terminal.
    */
-  private static boolean hasWrongRead(DrillProgress course) {
-    HistoryConflict conflict = course.left().state().safety().conflict();
-    return course.left().goals() != null
+  private static boolean hasWrongRead(DrillProgress progress) {
+    HistoryConflict conflict = progress.left().state().safety().conflict();
+    return progress.left().goals() != null
         && conflict != null
-        && DrillKeys.belongsToClients(conflict.culprit().key(), course.drill())
-        && !course.drill().acceptsLoss()
-        && course.malfunctions().stream().noneMatch(each -> each.kind().isDamage());
+        && DrillKeys.belongsToClients(conflict.culprit().key(), progress.drill())
+        && !progress.drill().acceptsLoss()
+        && progress.malfunctions().stream().noneMatch(each -> each.kind().isDamage());
   }
 
   private static Optional<Finding> findDamage(
-      DrillProgress course, List<NodeId> damaged, Collection<String> wrongKeys) {
-    boolean isAsked = course.drill().asksForRepair();
+      DrillProgress progress, List<NodeId> damaged, Collection<String> wrongKeys) {
+    boolean isAsked = progress.drill().asksForRepair();
     List<String> ownDamage =
-        wrongKeys.stream().filter(key -> wasSpoiledByTrainee(key, course)).sorted().toList();
+        wrongKeys.stream().filter(key -> wasSpoiledByTrainee(key, progress)).sorted().toList();
     if (!isAsked && !ownDamage.isEmpty()) {
       return Optional.of(Finding.open(ChecklistMsg.WRONG_VALUES, ownDamage));
     }
     if (!damaged.isEmpty()) {
       return Optional.of(Finding.open(ChecklistMsg.DAMAGED, damaged).askedIf(isAsked));
     }
-    if (course.store().hasDifferentHashes()) {
+    if (progress.store().hasDifferentHashes()) {
       return Optional.of(Finding.open(ChecklistMsg.HASHES_DIFFER));
     }
     return wrongKeys.isEmpty()
@@ -99,10 +99,10 @@ final class DataCheck {
                 .askedIf(isAsked));
   }
 
-  private static boolean wasSpoiledByTrainee(String key, DrillProgress course) {
-    return !DrillKeys.mayBeWritten(key, course.drill())
-        && (course.values().outsideKeys().contains(key)
-            || course.actions().stream()
+  private static boolean wasSpoiledByTrainee(String key, DrillProgress progress) {
+    return !DrillKeys.mayBeWritten(key, progress.drill())
+        && (progress.values().outsideKeys().contains(key)
+            || progress.actions().stream()
                 .anyMatch(
                     each ->
                         each.outcome() instanceof Outcome.Ok
@@ -111,31 +111,31 @@ final class DataCheck {
   }
 
   /** Replicas that agree may all hold a wrong value, so the drill's keys must be read too. */
-  private static Finding describeChecks(ConsoleState trainee, DrillProgress course) {
-    if (course.drill().needsTerminal()) {
+  private static Finding describeChecks(ConsoleState trainee, DrillProgress progress) {
+    if (progress.drill().needsTerminal()) {
       return trainee.service().available() == trainee.service().voters()
-              && course.store().haveEqualHashes(trainee.members().voters())
+              && progress.store().haveEqualHashes(trainee.members().voters())
           ? Finding.met(ChecklistMsg.HASHES_AGREE)
           : Finding.notChecked(ChecklistMsg.HASHES_MISSING);
     }
-    long validFrom = course.nowMicros() - VALID_MICROS;
-    Long agreed = course.left().agreedMicros();
+    long validFrom = progress.nowMicros() - VALID_MICROS;
+    Long agreed = progress.left().agreedMicros();
     if (agreed == null || agreed < validFrom) {
       return Finding.notChecked(ChecklistMsg.COMPARE);
     }
     List<String> unread =
-        course.drill().preparedKeys().stream()
-            .filter(key -> !wasRead(key, validFrom, course))
+        progress.drill().preparedKeys().stream()
+            .filter(key -> !wasRead(key, validFrom, progress))
             .toList();
     return unread.isEmpty()
-        ? Finding.met(ChecklistMsg.AGREED, (course.nowMicros() - agreed) / 1_000_000)
+        ? Finding.met(ChecklistMsg.AGREED, (progress.nowMicros() - agreed) / 1_000_000)
         : Finding.notChecked(ChecklistMsg.READ_BACK, unread);
   }
 
   /** The console reads an external store's keys itself. */
-  private static boolean wasRead(String key, long sinceMicros, DrillProgress course) {
-    return course.drill().needsTerminal()
-        || course.actions().stream()
+  private static boolean wasRead(String key, long sinceMicros, DrillProgress progress) {
+    return progress.drill().needsTerminal()
+        || progress.actions().stream()
             .filter(each -> each.atMicros() >= sinceMicros && each.outcome() instanceof Outcome.Ok)
             .anyMatch(
                 each ->

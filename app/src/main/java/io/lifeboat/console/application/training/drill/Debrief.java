@@ -132,62 +132,62 @@ public record Debrief(
   }
 
   /** Creates the debrief of a finished drill. */
-  public static Debrief of(DrillReducer fold, DrillProgress course) {
-    Long ended = course.endMicros();
-    long to = ended == null ? course.nowMicros() : ended;
-    Requests due = requestsOnTheClock(fold.actualState().client().account(), course, to);
+  public static Debrief of(DrillReducer reducer, DrillProgress progress) {
+    Long ended = progress.endMicros();
+    long to = ended == null ? progress.nowMicros() : ended;
+    Requests due = requestsOnTheClock(reducer.actualState().client().account(), progress, to);
     return new Debrief(
-        course.drill(),
-        ScoreCalculator.of(course),
-        course.begunMicros(),
+        progress.drill(),
+        ScoreCalculator.of(progress),
+        progress.begunMicros(),
         to,
-        course.holds(),
-        seen(fold, course, to),
-        truth(fold, course, to),
-        clients(fold.traineeState(), course, to),
+        progress.holds(),
+        seen(reducer, progress, to),
+        truth(reducer, progress, to),
+        clients(reducer.traineeState(), progress, to),
         due.counts().ended() == 0 ? List.of() : AccountFormatter.sentences(AccountSummary.of(due)),
-        course.tasks(),
-        effects(fold.actualState(), course),
-        course.store().changes().stream().map(change -> describe(change, course)).toList(),
-        EngineAdapter.of(fold.actualState())
-            .forInstalledVersion(course.drill().solution(), fold.actualState()));
+        progress.tasks(),
+        effects(reducer.actualState(), progress),
+        progress.store().changes().stream().map(change -> describe(change, progress)).toList(),
+        EngineAdapter.of(reducer.actualState())
+            .forInstalledVersion(progress.drill().solution(), reducer.actualState()));
   }
 
   /** Like the chart and the times, the figures leave out a hold. */
   private static Requests requestsOnTheClock(
-      ServiceAccount account, DrillProgress course, long to) {
-    return account.slotsBetween(course.begunMicros(), to).stream()
-        .filter(slot -> course.holds().pausedMicros(slot.fromMicros(), slot.fromMicros() + 1) == 0)
+      ServiceAccount account, DrillProgress progress, long to) {
+    return account.slotsBetween(progress.begunMicros(), to).stream()
+        .filter(slot -> progress.holds().pausedMicros(slot.fromMicros(), slot.fromMicros() + 1) == 0)
         .map(ServiceAccount.Slot::requests)
         .reduce(Requests.NONE, Requests::plus);
   }
 
   /** Commands in a terminal are known only by the changes that they made. */
-  private static ServiceHistory clients(ConsoleState trainee, DrillProgress course, long to) {
-    ServiceHistory seen = ServiceHistory.between(trainee, course.begunMicros(), to);
+  private static ServiceHistory clients(ConsoleState trainee, DrillProgress progress, long to) {
+    ServiceHistory seen = ServiceHistory.between(trainee, progress.begunMicros(), to);
     Stream<ServiceMark> changes =
-        course.store().changes().stream()
+        progress.store().changes().stream()
             .map(each -> new ServiceMark(each.atMicros(), ServiceMark.Kind.COMMAND, each.words()));
     return new ServiceHistory(
         seen.fromMicros(), to, seen.bars(), Stream.concat(seen.marks().stream(), changes).toList());
   }
 
-  private static Text describe(ObservedStore.Change change, DrillProgress course) {
-    long elapsed = course.holds().elapsedMicros(course.begunMicros(), change.atMicros());
+  private static Text describe(ObservedStore.Change change, DrillProgress progress) {
+    long elapsed = progress.holds().elapsedMicros(progress.begunMicros(), change.atMicros());
     return Text.of(DrillMsg.OBSERVED, elapsed / 1e6, change.words());
   }
 
   // What the trainee saw
 
-  private static List<Mark> seen(DrillReducer fold, DrillProgress course, long to) {
+  private static List<Mark> seen(DrillReducer reducer, DrillProgress progress, long to) {
     List<Mark> marks = new ArrayList<>();
-    for (AlarmTransition each : fold.traineeState().alarms().history()) {
-      boolean within = each.atMicros() >= course.begunMicros() && each.atMicros() <= to;
+    for (AlarmTransition each : reducer.traineeState().alarms().history()) {
+      boolean within = each.atMicros() >= progress.begunMicros() && each.atMicros() <= to;
       if (within && each.reason() == AlarmTransition.Reason.RAISED) {
         marks.add(new Mark(each.atMicros(), Seen.ALARM, each.title(), null));
       }
     }
-    for (TaskState task : course.tasks()) {
+    for (TaskState task : progress.tasks()) {
       Long given = task.givenMicros();
       if (given != null && task.task().standard() instanceof Standard.Timed) {
         marks.add(
@@ -195,24 +195,24 @@ public record Debrief(
                 given,
                 Seen.CUE,
                 Text.of(
-                    DrillMsg.MARK_CUE, DrillFormatter.taskNumber(course.drill(), task.task().id())),
+                    DrillMsg.MARK_CUE, DrillFormatter.taskNumber(progress.drill(), task.task().id())),
                 task.stage() == Stage.MET));
       }
     }
-    for (DrillReducer.Acknowledgement each : course.acknowledged()) {
+    for (DrillReducer.Acknowledgement each : progress.acknowledged()) {
       Text label = Text.of(DrillMsg.MARK_ACKNOWLEDGED, DrillFormatter.acknowledgement(each));
       marks.add(new Mark(each.atMicros(), Seen.ACKNOWLEDGEMENT, label, true));
     }
-    for (Diagnosis each : course.diagnoses()) {
+    for (Diagnosis each : progress.diagnoses()) {
       Boolean right = each.verdict() == Diagnosis.Verdict.INCOMPLETE ? null : each.right();
       marks.add(new Mark(each.atMicros(), Seen.DIAGNOSIS, DrillFormatter.verdict(each), right));
     }
-    for (TraineeAction each : course.actions()) {
+    for (TraineeAction each : progress.actions()) {
       Text label = Text.of(DrillMsg.MARK_ACTION, DrillFormatter.action(each));
       marks.add(new Mark(each.atMicros(), Seen.ACTION, label, isBeneficial(each)));
     }
-    for (Pauses.Pause hold : course.holds().all()) {
-      long from = Math.max(hold.fromMicros(), course.begunMicros());
+    for (Pauses.Pause hold : progress.holds().all()) {
+      long from = Math.max(hold.fromMicros(), progress.begunMicros());
       Duration length = Duration.ofMillis((Math.min(hold.untilMicros(), to) - from) / 1_000);
       if (length.isPositive()) {
         marks.add(new Mark(from, Seen.HOLD, Text.of(ReportMsg.DEBRIEF_HELD, length), null));
@@ -236,25 +236,25 @@ public record Debrief(
 
   // What really happened
 
-  private static List<Span> truth(DrillReducer fold, DrillProgress course, long to) {
-    ConsoleState truth = fold.actualState();
+  private static List<Span> truth(DrillReducer reducer, DrillProgress progress, long to) {
+    ConsoleState truth = reducer.actualState();
     List<Span> spans = new ArrayList<>();
-    for (StartedMalfunction each : course.malfunctions()) {
+    for (StartedMalfunction each : progress.malfunctions()) {
 
       spans.add(
           new Span(
               each.atMicros(),
-              new MalfunctionEnd(fold, course, each, to).micros(),
+              new MalfunctionEnd(reducer, progress, each, to).micros(),
               Lane.BROKEN,
               MalfunctionKind.describe(each.kind().word(), each.nodes()),
               true));
     }
     for (Interval<LeadershipSpan> each :
-        truth.timeline().leadership().within(course.begunMicros(), to)) {
+        truth.timeline().leadership().within(progress.begunMicros(), to)) {
       NodeId leader = each.value().leader();
       spans.add(
           new Span(
-              Math.max(course.begunMicros(), each.fromMicros()),
+              Math.max(progress.begunMicros(), each.fromMicros()),
               Math.min(to, each.endMicros(to)),
               Lane.LEADER,
               leader == null
@@ -263,11 +263,11 @@ public record Debrief(
               leader == null));
     }
     for (Interval<ClientAvailability> each :
-        truth.timeline().clients().within(course.begunMicros(), to)) {
+        truth.timeline().clients().within(progress.begunMicros(), to)) {
       boolean bad = each.value() == ClientAvailability.UNAVAILABLE;
       spans.add(
           new Span(
-              Math.max(course.begunMicros(), each.fromMicros()),
+              Math.max(progress.begunMicros(), each.fromMicros()),
               Math.min(to, each.endMicros(to)),
               Lane.SERVICE,
               SERVICE_SPANS.text(each.value()),
@@ -278,9 +278,9 @@ public record Debrief(
 
   // The effects of actions
 
-  private static List<Effect> effects(ConsoleState truth, DrillProgress course) {
+  private static List<Effect> effects(ConsoleState truth, DrillProgress progress) {
     List<Effect> effects = new ArrayList<>();
-    for (TraineeAction action : course.actions()) {
+    for (TraineeAction action : progress.actions()) {
       List<Text> consequences =
           truth.events().stream()
               .filter(each -> action.id().equals(each.cause()))

@@ -32,14 +32,14 @@ final class DiagnosisJudge {
   /** The verdict, and the malfunctions with what the trainee has now found of them. */
   record Judgement(Verdict verdict, @Nullable Text objection, List<StartedMalfunction> after) {}
 
-  DiagnosisJudge(MalfunctionKind said, List<NodeId> nodes, Transition moment) {
+  DiagnosisJudge(MalfunctionKind said, List<NodeId> nodes, Transition transition) {
     this.said = said;
     this.nodes = said.isNodeSpecific() ? nodes : List.of();
-    seen = moment.traineeBefore();
+    seen = transition.traineeBefore();
     isClientCutOff =
-        moment.after().cutLinks().stream()
+        transition.after().cutLinks().stream()
             .anyMatch(link -> link.from().isClient() || link.to().isClient());
-    atMicros = moment.at();
+    atMicros = transition.at();
   }
 
   Judgement judge(List<StartedMalfunction> all) {
@@ -135,12 +135,12 @@ final class DiagnosisJudge {
   private boolean isDead(NodeId node) {
     return said.isDeath()
         && seen.node(node)
-            .filter(view -> view.status() == NodeStatus.KILLED || hasExited(view))
+            .filter(observed -> observed.status() == NodeStatus.KILLED || hasExited(observed))
             .isPresent();
   }
 
-  private static boolean hasExited(ObservedNode view) {
-    return view.status() == NodeStatus.STOPPED && view.statusReason() != null;
+  private static boolean hasExited(ObservedNode observed) {
+    return observed.status() == NodeStatus.STOPPED && observed.statusReason() != null;
   }
 
   private boolean isNear(StartedMalfunction malfunction) {
@@ -187,7 +187,7 @@ final class DiagnosisJudge {
     List<NodeId> doubted = said.isOnLink() || unaffected.isEmpty() ? nodes : unaffected;
     for (NodeId node : doubted) {
       DrillMsg check =
-          seen.node(node).map(view -> contradiction(NodeHealth.of(seen, view))).orElse(null);
+          seen.node(node).map(observed -> contradiction(NodeHealth.of(seen, observed))).orElse(null);
       if (check != null) {
         return Text.of(check, node);
       }

@@ -51,10 +51,10 @@ public final class DrillClock {
   /** An action ends the pause, because its time and the outage that it causes must count. */
   synchronized void accept(Fact fact) {
     if (isPaused
-        && fact instanceof Fact.CommandRequested asked
-        && asked.actor() == Actor.OPERATOR
-        && (asked.command() instanceof LogbookCommand.Diagnose
-            || !(asked.command() instanceof LogbookCommand))) {
+        && fact instanceof Fact.CommandRequested request
+        && request.actor() == Actor.OPERATOR
+        && (request.command() instanceof LogbookCommand.Diagnose
+            || !(request.command() instanceof LogbookCommand))) {
       togglePause();
     }
   }

@@ -35,8 +35,8 @@ public final class DrillController {
   private final DrillFiles files;
   private final UnsavedDrill unsaved;
   private final DrillHistory history;
-  private final Executor work;
-  private final Executor home;
+  private final Executor background;
+  private final Executor uiThread;
   private final InstantSource clock;
   private List<ListEntry> offers = List.of();
   private DrillHistory.LoadResult done = new DrillHistory.LoadResult(List.of(), 0);
@@ -66,39 +66,39 @@ public final class DrillController {
   /**
    * Creates a desk that has not read any files yet.
    *
-   * @param work runs tasks with files
-   * @param home runs tasks on the window's thread
+   * @param background runs tasks with files
+   * @param uiThread runs tasks on the window's thread
    */
   public DrillController(
-      Opener opener, DrillFiles files, DrillHistory history, Executor work, Executor home) {
-    this(opener, files, history, work, home, InstantSource.system());
+      Opener opener, DrillFiles files, DrillHistory history, Executor background, Executor uiThread) {
+    this(opener, files, history, background, uiThread, InstantSource.system());
   }
 
   DrillController(
       Opener opener,
       DrillFiles files,
       DrillHistory history,
-      Executor work,
-      Executor home,
+      Executor background,
+      Executor uiThread,
       InstantSource clock) {
     this.opener = opener;
     this.files = files;
     this.unsaved = new UnsavedDrill(files.unsavedFile());
     this.history = history;
-    this.work = work;
-    this.home = home;
+    this.background = background;
+    this.uiThread = uiThread;
     this.clock = clock;
   }
 
   /** A desk with a daemon thread for each task. */
   public static DrillController of(
-      Opener opener, DrillFiles files, DrillHistory history, Executor home) {
+      Opener opener, DrillFiles files, DrillHistory history, Executor uiThread) {
     return new DrillController(
         opener,
         files,
         history,
         task -> Thread.ofPlatform().daemon().name("drill-desk").start(task),
-        home);
+        uiThread);
   }
 
   /**
@@ -146,14 +146,14 @@ public final class DrillController {
 
   /** Reads the list again. */
   public void reload() {
-    work.execute(
+    background.execute(
         () -> {
           DrillHistory.LoadResult read = history.load();
           List<ListEntry> found = new ArrayList<>();
           BuiltInDrills.ALL.forEach(
               each -> found.add(createEntry(BuiltInDrills.load(each), false, read)));
           files.all().forEach(each -> found.add(createEntry(each, true, read)));
-          home.execute(
+          uiThread.execute(
               () -> {
                 done = read;
                 offers = List.copyOf(found);
@@ -257,7 +257,7 @@ public final class DrillController {
     }
     if (nameChanged && ownName == null) {
       nameChanged = false;
-      work.execute(() -> nameStore.accept(entered));
+      background.execute(() -> nameStore.accept(entered));
     }
   }
 
@@ -359,15 +359,15 @@ public final class DrillController {
   }
 
   /** The current drill as the trainee may see it; null when there is none. */
-  public @Nullable DrillStatus view() {
+  public @Nullable DrillStatus status() {
     PlayableDrill open = activeDrill();
     return open == null ? null : open.view();
   }
 
   /** Whether a drill's clock runs, so that leaving it or starting another would lose its score. */
   public boolean isRunning() {
-    DrillStatus view = view();
-    return view != null && view.phase() == DrillStatus.Phase.RUNNING;
+    DrillStatus status = status();
+    return status != null && status.phase() == DrillStatus.Phase.RUNNING;
   }
 
   /** Ends the briefing. */
@@ -436,14 +436,14 @@ public final class DrillController {
 
     @Override
     public void run() {
-      DrillStatus view = mine.view();
-      DrillProgress course = mine.reducer().course();
-      if (over || view.phase() != DrillStatus.Phase.OVER || course == null) {
+      DrillStatus status = mine.status();
+      DrillProgress progress = mine.reducer().progress();
+      if (over || status.phase() != DrillStatus.Phase.OVER || progress == null) {
         return;
       }
       over = true;
-      Debrief looked = Debrief.of(mine.reducer(), course);
-      home.execute(() -> onEnded(mine, looked));
+      Debrief looked = Debrief.of(mine.reducer(), progress);
+      uiThread.execute(() -> onEnded(mine, looked));
     }
   }
 
@@ -454,15 +454,15 @@ public final class DrillController {
     debrief = looked;
     onChange.run();
     DrillHistory.Attempt one = DrillHistory.Attempt.of(looked.score(), clock.instant(), name);
-    work.execute(
+    background.execute(
         () -> {
           try {
             history.add(one);
           } catch (IOException e) {
             log.warn("LB-008: the score could not be kept", e);
-            home.execute(() -> showStatus(Text.of(DrillMsg.NOTE_NOT_KEPT)));
+            uiThread.execute(() -> showStatus(Text.of(DrillMsg.NOTE_NOT_KEPT)));
           }
-          home.execute(this::reload);
+          uiThread.execute(this::reload);
         });
   }
 
@@ -476,7 +476,7 @@ public final class DrillController {
    */
   public void save(String text, @Nullable String replaced, Consumer<Drill> onStored) {
     note = null;
-    work.execute(
+    background.execute(
         () -> {
           try {
             Drill drill = DrillFiles.parse(text);
@@ -485,24 +485,24 @@ public final class DrillController {
                 stored.text().equals(drill.text())
                     ? Text.of(DrillMsg.NOTE_SAVED, DrillFiles.fileName(stored))
                     : Text.of(DrillFormMsg.NAME_TAKEN, stored.title());
-            home.execute(
+            uiThread.execute(
                 () -> {
                   note = result;
                   onStored.accept(stored);
                   onChange.run();
                 });
           } catch (BadScenarioException e) {
-            home.execute(() -> showStatus(Text.of(DrillMsg.NOTE_MISTAKE, e.line(), e.column())));
+            uiThread.execute(() -> showStatus(Text.of(DrillMsg.NOTE_MISTAKE, e.line(), e.column())));
           } catch (IOException e) {
             log.warn("LB-008: the drill could not be saved", e);
-            home.execute(() -> showStatus(Text.of(DrillMsg.NOTE_NOT_SAVED)));
+            uiThread.execute(() -> showStatus(Text.of(DrillMsg.NOTE_NOT_SAVED)));
           }
-          home.execute(this::reload);
+          uiThread.execute(this::reload);
         });
   }
 
-  private void showStatus(Text words) {
-    note = words;
+  private void showStatus(Text text) {
+    note = text;
     onChange.run();
   }
 }

@@ -256,7 +256,7 @@ final class DrillDirector {
    * @param isUpToDate false while facts are waiting, which may reopen the checklist before the end
    */
   void advance(DrillReducer reducer, long nowMicros, boolean isUpToDate) {
-    DrillProgress progress = reducer.course();
+    DrillProgress progress = reducer.progress();
     if (progress == null || ended) {
       return;
     }

@@ -189,14 +189,14 @@ public final class DrillParser {
     if (file.has(COMPLAINT)) {
       BilingualText.read(file, COMPLAINT);
     }
-    InitialCluster beginning = readCluster(file.object(CLUSTER));
+    InitialCluster initialCluster = readCluster(file.object(CLUSTER));
     Limits limits = readLimits(file.object(LIMITS));
     List<Step> preparation =
         StepKinds.readAll(
             file.list(PREPARATION),
-            new StepKinds.Context(beginning.nodes(), PREPARATION_MS, beginning.workload()),
+            new StepKinds.Context(initialCluster.nodes(), PREPARATION_MS, initialCluster.workload()),
             file.mistakes());
-    List<MalfunctionPool> malfunctions = new MalfunctionReader(beginning, limits).read(file);
+    List<MalfunctionPool> malfunctions = new MalfunctionReader(initialCluster, limits).read(file);
     List<DrillTask> tasks = new TaskReader(malfunctions, limits).read(file);
     return new Drill(
         id,
@@ -205,7 +205,7 @@ public final class DrillParser {
         title,
         story,
         file.word(CONCEAL),
-        beginning,
+        initialCluster,
         preparation,
         malfunctions,
         tasks,

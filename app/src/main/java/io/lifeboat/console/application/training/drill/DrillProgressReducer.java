@@ -51,7 +51,7 @@ final class DrillProgressReducer {
           SafetyState.Property.ONE_DECREE_PER_SLOT,
           SafetyState.Property.LEADER_COMPLETENESS);
 
-  private final Transition moment;
+  private final Transition transition;
   private final DrillProgress was;
 
   private List<TaskState> tasks;
@@ -71,9 +71,9 @@ final class DrillProgressReducer {
   private final Pauses pauses;
   private @Nullable DrillEnd end;
 
-  private DrillProgressReducer(DrillProgress was, Transition moment) {
+  private DrillProgressReducer(DrillProgress was, Transition transition) {
     this.was = was;
-    this.moment = moment;
+    this.transition = transition;
     tasks = was.tasks();
     actions = was.actions();
     malfunctions = was.malfunctions();
@@ -81,8 +81,8 @@ final class DrillProgressReducer {
     acknowledged = was.acknowledged();
     copies = was.copies();
     values = was.values();
-    store = was.store().next(moment);
-    left = was.left().next(was, moment);
+    store = was.store().next(transition);
+    left = was.left().next(was, transition);
     causedOutage = was.causedOutage();
     outages = was.outages();
     riskMicros = was.riskMicros();
@@ -90,51 +90,51 @@ final class DrillProgressReducer {
     deadlineMicros = was.deadlineMicros();
     // The clock is already stopped during a hold or a sleep.
     pauses =
-        was.holds().isHeld() || Holds.isSleep(moment.record())
+        was.holds().isHeld() || Holds.isSleep(transition.record())
             ? was.pauses()
-            : was.pauses().next(moment.record());
+            : was.pauses().next(transition.record());
   }
 
   /** The first drill of a recording counts. */
-  static @Nullable DrillProgress next(@Nullable DrillProgress course, Transition moment) {
-    if (course == null) {
-      return startDrill(moment);
+  static @Nullable DrillProgress next(@Nullable DrillProgress progress, Transition transition) {
+    if (progress == null) {
+      return startDrill(transition);
     }
-    return course.end() != null ? course : new DrillProgressReducer(course, moment).next();
+    return progress.end() != null ? progress : new DrillProgressReducer(progress, transition).next();
   }
 
-  private static @Nullable DrillProgress startDrill(Transition moment) {
-    if (!(moment.record().fact() instanceof Fact.CommandRequested asked)
-        || !(asked.command() instanceof BeginDrill begin)) {
+  private static @Nullable DrillProgress startDrill(Transition transition) {
+    if (!(transition.record().fact() instanceof Fact.CommandRequested request)
+        || !(request.command() instanceof BeginDrill begin)) {
       return null;
     }
     try {
       Drill drill = DrillParser.parse(begin.drill(), begin.definition());
-      Long downSince = moment.after().service().downSinceMicros();
+      Long downSince = transition.after().service().downSinceMicros();
       return new DrillProgress(
           drill,
           begin.seed(),
-          moment.at(),
+          transition.at(),
           drill.tasks().stream().map(TaskState::waiting).toList(),
           List.of(),
           List.of(),
           List.of(),
           List.of(),
           IntactReplicaTracker.ALL_INTACT,
-          StoredValues.atStart(drill, moment.after()),
-          ObservedStore.of(moment.after()),
-          ClusterLeft.atStart(drill, moment.after()),
+          StoredValues.atStart(drill, transition.after()),
+          ObservedStore.of(transition.after()),
+          ClusterLeft.atStart(drill, transition.after()),
           null,
-          downSince == null ? Outages.NONE : Outages.NONE.startedAt(moment.at()),
+          downSince == null ? Outages.NONE : Outages.NONE.startedAt(transition.at()),
           null,
           0,
           null,
           null,
-          moment.at(),
-          moment.at() + drill.limits().timeMs() * 1_000,
+          transition.at(),
+          transition.at() + drill.limits().timeMs() * 1_000,
           Pauses.NONE,
-          moment.holds(),
-          moment.attendance());
+          transition.holds(),
+          transition.attendance());
     } catch (BadScenarioException e) {
       log.warn("A drill of an unknown form cannot be scored: {}", e.getMessage());
       return null;
@@ -142,8 +142,8 @@ final class DrillProgressReducer {
   }
 
   private DrillProgress next() {
-    Fact fact = moment.record().fact();
-    copies = copies.next(fact, moment.at());
+    Fact fact = transition.record().fact();
+    copies = copies.next(fact, transition.at());
     if (was.holds().isHeld()) {
       postpone(was.nowMicros(), nowMicros());
     }
@@ -156,17 +156,17 @@ final class DrillProgressReducer {
       case Fact.ReplicasAgree _ ->
           copies =
               copies.withoutCleared(
-                  moment.before().detection(), moment.after().detection(), moment.at());
+                  transition.before().detection(), transition.after().detection(), transition.at());
       case Fact.ReplicaDigest f ->
-          copies = copies.withoutEqualStores(store.runningWith(f, moment.after()), moment.at());
+          copies = copies.withoutEqualStores(store.runningWith(f, transition.after()), transition.at());
       case Fact.BackupWritten f -> values = values.withBackup(f.backup().name());
       case Fact.BackupRestored f ->
           values =
               values.withRestore(
                   f.backup(),
-                  moment.after().detection().backups(),
+                  transition.after().detection().backups(),
                   was.drill().acceptsRestore() && !malfunctions.isEmpty(),
-                  moment.at());
+                  transition.at());
       case Fact.KeysObserved f -> f.values().forEach(this::onValue);
       case Fact.HistoryResumed f -> values = values.withRollback(isNeedlessLoss(f));
       case Fact.KeysDeleted f -> values = values.withDeleted(f.keys(), was.drill());
@@ -176,34 +176,34 @@ final class DrillProgressReducer {
       case Fact.QuorumRecovered f when f.lostWrites() > 0 && !was.drill().acceptsRecovery() ->
           values = values.withLoss(Text.of(ChecklistMsg.WRITES_LOST, f.lostWrites()));
       case Fact.MachinePaused f when !was.holds().isHeld() ->
-          postpone(moment.at(), moment.at() + f.pausedMs() * 1_000);
+          postpone(transition.at(), transition.at() + f.pausedMs() * 1_000);
       case Fact.FactsDropped f -> missing += f.count();
       default -> {
         // This fact only matters through the states of the cluster.
       }
     }
     countRefusedWrites();
-    if (moment.after().service().margin() < 0) {
-      outages = outages.blamedAt(moment.at());
+    if (transition.after().service().margin() < 0) {
+      outages = outages.blamedAt(transition.at());
     }
     flagRiskyAction();
     updateDataRisk();
     malfunctions = InvisibleFaults.withdraw(malfunctions, was);
     tasks = InvisibleFaults.stillAsked(tasks, malfunctions);
     DrillProgress so = course();
-    causedOutage = CausedOutage.next(so, moment);
+    causedOutage = CausedOutage.next(so, transition);
     actions = Cures.credit(so);
     evaluate(so);
     LogbookCommand.DrillEnd reason = end;
     if (reason != null) {
-      tasks = tasks.stream().map(task -> TaskEvaluator.finish(task, reason, moment.at())).toList();
+      tasks = tasks.stream().map(task -> TaskEvaluator.finish(task, reason, transition.at())).toList();
     }
     return course();
   }
 
   /** Facts can arrive slightly out of order, and no part of a hold may count twice. */
   private long nowMicros() {
-    return was.holds().isHeld() ? Math.max(was.nowMicros(), moment.at()) : moment.at();
+    return was.holds().isHeld() ? Math.max(was.nowMicros(), transition.at()) : transition.at();
   }
 
   /** Extends all time limits by a period that does not count. */
@@ -218,7 +218,7 @@ final class DrillProgressReducer {
     List<TaskState> next = null;
     for (int i = 0; i < tasks.size(); i++) {
       TaskState task = tasks.get(i);
-      TaskState after = TaskEvaluator.next(task, so, moment);
+      TaskState after = TaskEvaluator.next(task, so, transition);
       if (after != task) {
         next = next == null ? new ArrayList<>(tasks) : next;
         next.set(i, after);
@@ -246,42 +246,42 @@ final class DrillProgressReducer {
         riskMicros,
         missing,
         end,
-        end == null ? null : (Long) moment.at(),
+        end == null ? null : (Long) transition.at(),
         nowMicros(),
         deadlineMicros,
         pauses,
-        moment.holds(),
-        moment.attendance());
+        transition.holds(),
+        transition.attendance());
   }
 
   // Commands
 
-  private void onCommandRequested(Fact.CommandRequested asked) {
-    if (asked.command() instanceof LogbookCommand said) {
-      onLogbookEntry(said, asked.actor(), asked.name());
-    } else if (asked.actor() == Actor.OPERATOR) {
-      onAction(asked);
-    } else if (asked.actor() == Actor.INSTRUCTOR) {
-      MalfunctionKind.of(asked.command(), moment.before().service().leader())
-          .ifPresent(kind -> onMalfunctionStarted(kind, CommandNames.targets(asked.command())));
-    } else if (asked.command() instanceof OperatorCommand.ClientWrite write
+  private void onCommandRequested(Fact.CommandRequested request) {
+    if (request.command() instanceof LogbookCommand entry) {
+      onLogbookEntry(entry, request.actor(), request.name());
+    } else if (request.actor() == Actor.OPERATOR) {
+      onAction(request);
+    } else if (request.actor() == Actor.INSTRUCTOR) {
+      MalfunctionKind.of(request.command(), transition.before().service().leader())
+          .ifPresent(kind -> onMalfunctionStarted(kind, CommandNames.targets(request.command())));
+    } else if (request.command() instanceof OperatorCommand.ClientWrite write
         && !malfunctions.isEmpty()
         && malfunctions.getLast().kind() == MalfunctionKind.BAD_WRITE) {
-      values = values.withWrite(write.key(), false, moment.at());
+      values = values.withWrite(write.key(), false, transition.at());
     }
   }
 
-  private void onLogbookEntry(LogbookCommand said, Actor by, @Nullable String name) {
-    switch (said) {
+  private void onLogbookEntry(LogbookCommand entry, Actor actor, @Nullable String name) {
+    switch (entry) {
       case LogbookCommand.BeginMalfunction c ->
           MalfunctionKind.ofWord(c.malfunction())
               .ifPresent(kind -> onMalfunctionStarted(kind, c.nodes()));
-      case LogbookCommand.GiveCue c -> updateTask(c.task(), task -> task.markAssigned(moment.at()));
+      case LogbookCommand.GiveCue c -> updateTask(c.task(), task -> task.markAssigned(transition.at()));
       case LogbookCommand.TakeHint c -> updateTask(c.task(), task -> task.withHintsRead(c.hint()));
       case LogbookCommand.Diagnose c -> onDiagnosis(c.malfunction(), c.nodes(), name);
       case LogbookCommand.EndDrill c -> end = c.reason();
       case ActOnAlarm c -> {
-        if (by == Actor.OPERATOR && c.act() == AlarmAct.ACKNOWLEDGE) {
+        if (actor == Actor.OPERATOR && c.act() == AlarmAct.ACKNOWLEDGE) {
           acknowledge(c.alarm(), name);
         }
       }
@@ -301,14 +301,14 @@ final class DrillProgressReducer {
   }
 
   private void onMalfunctionStarted(MalfunctionKind kind, List<NodeId> nodes) {
-    malfunctions = plus(malfunctions, StartedMalfunction.at(moment.at(), kind, nodes));
+    malfunctions = plus(malfunctions, StartedMalfunction.at(transition.at(), kind, nodes));
   }
 
   private void acknowledge(@Nullable String alarm, @Nullable String name) {
     List<Acknowledgement> next = new ArrayList<>(acknowledged);
-    for (AlarmLine line : moment.traineeBefore().alarms().active()) {
+    for (AlarmLine line : transition.traineeBefore().alarms().active()) {
       if (line.state().needsAcknowledgement() && (alarm == null || line.key().id().equals(alarm))) {
-        next.add(new Acknowledgement(line.key(), line.raisedMicros(), moment.at(), name));
+        next.add(new Acknowledgement(line.key(), line.raisedMicros(), transition.at(), name));
       }
     }
     acknowledged = next;
@@ -319,47 +319,47 @@ final class DrillProgressReducer {
     DiagnosisJudge.Judgement judged =
         kind == null
             ? new DiagnosisJudge.Judgement(Diagnosis.Verdict.WRONG, null, malfunctions)
-            : new DiagnosisJudge(kind, nodes, moment).judge(malfunctions);
+            : new DiagnosisJudge(kind, nodes, transition).judge(malfunctions);
     malfunctions = judged.after();
     diagnoses =
         plus(
             diagnoses,
-            new Diagnosis(word, nodes, moment.at(), judged.verdict(), judged.objection(), name));
+            new Diagnosis(word, nodes, transition.at(), judged.verdict(), judged.objection(), name));
   }
 
   // Actions
 
-  private void onAction(Fact.CommandRequested asked) {
-    Command command = asked.command();
-    Rating rating = ActionRater.rate(command, was, moment.before());
+  private void onAction(Fact.CommandRequested request) {
+    Command command = request.command();
+    Rating rating = ActionRater.rate(command, was, transition.before());
     actions =
         plus(
             actions,
-            new TraineeAction(asked.id(), command, asked.name(), moment.at(), null, rating, false));
-    NodeId leader = moment.before().service().leader();
+            new TraineeAction(request.id(), command, request.name(), transition.at(), null, rating, false));
+    NodeId leader = transition.before().service().leader();
     boolean hitsLeader = leader != null && CommandNames.targets(command).contains(leader);
     if (rating == Rating.UNNECESSARY || (rating == Rating.NEEDED && hitsLeader)) {
-      outages = outages.blamedAt(moment.at());
+      outages = outages.blamedAt(transition.at());
     }
   }
 
   private void endOutage() {
-    outages = outages.endedAt(moment.at(), was.currentOutageMicros(moment.at()));
+    outages = outages.endedAt(transition.at(), was.currentOutageMicros(transition.at()));
   }
 
   /** Refusing all writes empties any queue, so in a drill about overload it is an outage. */
   private void countRefusedWrites() {
-    if (WriteRefusal.of(moment.before()).isPresent()) {
-      long elapsed = moment.holds().elapsedMicros(was.nowMicros(), nowMicros());
+    if (WriteRefusal.of(transition.before()).isPresent()) {
+      long elapsed = transition.holds().elapsedMicros(was.nowMicros(), nowMicros());
       outages = outages.withWritesRefusedFor(elapsed);
     }
     if (!was.drill().isAboutOverload()) {
       return;
     }
-    if (refusesWrites(moment.after())) {
-      outages = outages.startedAt(moment.at()).blamedAt(moment.at());
-    } else if (refusesWrites(moment.before())
-        && moment.after().service().downSinceMicros() == null) {
+    if (refusesWrites(transition.after())) {
+      outages = outages.startedAt(transition.at()).blamedAt(transition.at());
+    } else if (refusesWrites(transition.before())
+        && transition.after().service().downSinceMicros() == null) {
       endOutage();
     }
   }
@@ -398,7 +398,7 @@ final class DrillProgressReducer {
       if (change.acknowledged()) {
         values = values.withDeleted(List.of(key), was.drill());
       }
-      values = values.withWrite(key, was.drill().rightValue(key).isEmpty(), moment.at());
+      values = values.withWrite(key, was.drill().rightValue(key).isEmpty(), transition.at());
     } else if (change.acknowledged()) {
       onWrite(new OperatorCommand.ClientWrite(key, value));
     } else {
@@ -409,7 +409,7 @@ final class DrillProgressReducer {
   private void onValue(String key, String value) {
     was.drill()
         .rightValue(key)
-        .ifPresent(right -> values = values.withWrite(key, right.equals(value), moment.at()));
+        .ifPresent(right -> values = values.withWrite(key, right.equals(value), transition.at()));
   }
 
   /** A survivor may lack the last writes, but not as many as a second has requests. */
@@ -418,14 +418,14 @@ final class DrillProgressReducer {
       return resumed.lostWrites() > 0;
     }
     return was.drill().acceptsRecovery()
-        && moment.after().run().surroundings().external().origin() == HistoryOrigin.SNAPSHOT
+        && transition.after().run().deployment().external().origin() == HistoryOrigin.SNAPSHOT
         && resumed.lostWrites() > was.drill().beginning().workload().operationsPerSecond();
   }
 
   /** Only facts that name the command as their cause count as its consequences. */
   private void flagRiskyAction() {
-    CommandId cause = moment.record().cause();
-    if (cause != null && moment.losesQuorum() && was.protectsQuorum()) {
+    CommandId cause = transition.record().cause();
+    if (cause != null && transition.losesQuorum() && was.protectsQuorum()) {
       actions =
           actions.stream()
               .map(each -> each.id().equals(cause) ? each.withDataRisk() : each)
@@ -438,21 +438,21 @@ final class DrillProgressReducer {
     boolean isAsBefore =
         copies == was.copies()
             && values.loss() == null
-            && moment.after().safety() == moment.before().safety()
-            && moment.after().members() == moment.before().members();
+            && transition.after().safety() == transition.before().safety()
+            && transition.after().members() == transition.before().members();
     if (riskMicros != null || (isAsBefore && was.nowMicros() > was.begunMicros())) {
       return;
     }
     boolean broken =
-        moment.after().safety().judgements().stream()
+        transition.after().safety().judgements().stream()
             .anyMatch(
                 each ->
                     each.verdict() == SafetyState.Verdict.BROKEN
                         && CHARGED_TO_TRAINEE.contains(each.property()));
     if (broken
         || values.loss() != null
-        || copies.isAtRisk(moment.after().members().voters(), was.drill().acceptsRecovery())) {
-      riskMicros = moment.at();
+        || copies.isAtRisk(transition.after().members().voters(), was.drill().acceptsRecovery())) {
+      riskMicros = transition.at();
     }
   }
 

@@ -31,7 +31,7 @@ public final class DrillReducer {
   private final ConsoleReducer seen;
   private final Holds holds;
   private final Attendance attendance;
-  private final @Nullable DrillProgress course;
+  private final @Nullable DrillProgress progress;
 
   private DrillReducer(
       ConsoleReducer truth,
@@ -39,13 +39,13 @@ public final class DrillReducer {
       ConsoleReducer seen,
       Holds holds,
       Attendance attendance,
-      @Nullable DrillProgress course) {
+      @Nullable DrillProgress progress) {
     this.truth = truth;
     this.filter = filter;
     this.seen = seen;
     this.holds = holds;
     this.attendance = attendance;
-    this.course = course;
+    this.progress = progress;
   }
 
   /** The state before the first fact. */
@@ -200,8 +200,8 @@ public final class DrillReducer {
   }
 
   /** The drill, or null before its start. */
-  public @Nullable DrillProgress course() {
-    return course;
+  public @Nullable DrillProgress progress() {
+    return progress;
   }
 
   /** The state after another fact. Facts after the end of a drill do not change it. */
@@ -212,8 +212,8 @@ public final class DrillReducer {
     FactRecord visible = step.seen();
     ConsoleReducer nextSeen = visible == null ? due : due.next(visible);
     Holds nextHolds = holds.next(record);
-    Attendance nextAttendance = attendance.next(record, course != null);
-    Transition moment =
+    Attendance nextAttendance = attendance.next(record, progress != null);
+    Transition transition =
         new Transition(
             record, truth.state(), nextTruth.state(), due.state(), nextHolds, nextAttendance);
     return new DrillReducer(
@@ -222,7 +222,7 @@ public final class DrillReducer {
         nextSeen,
         nextHolds,
         nextAttendance,
-        DrillProgressReducer.next(course, moment));
+        DrillProgressReducer.next(progress, transition));
   }
 
   /**
@@ -230,7 +230,7 @@ public final class DrillReducer {
    * accordingly.
    */
   public DrillReducer afterGap(long count) {
-    DrillProgress so = course;
+    DrillProgress so = progress;
     return new DrillReducer(
         truth.afterGap(count),
         filter,
@@ -247,7 +247,7 @@ public final class DrillReducer {
    */
   public DrillReducer advanceTo(long nowMicros) {
     return new DrillReducer(
-        truth.next(nowMicros), filter, seen.next(nowMicros), holds, attendance, course);
+        truth.next(nowMicros), filter, seen.next(nowMicros), holds, attendance, progress);
   }
 
   /**

@@ -78,7 +78,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private final Cluster cluster;
   private final Drill drill;
   private final long seed;
-  private final LongSupplier nanos;
+  private final LongSupplier nanoTime;
   private final DrillDirector director;
   private final AutoCloseable subscription;
   private final Thread thread;
@@ -93,8 +93,8 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private volatile boolean hasInjectedAll;
   private volatile boolean closing;
   private volatile Runnable onChange = () -> {};
-  private volatile DrillStatus view;
-  private volatile DrillReducer fold = DrillReducer.initial();
+  private volatile DrillStatus status;
+  private volatile DrillReducer reducer = DrillReducer.initial();
 
   // Used on the drill's thread
   private Phase phase = Phase.WAITING;
@@ -111,17 +111,17 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private List<MalfunctionKind> choices = List.of();
 
   private DrillSession(
-      Cluster cluster, Drill drill, long seed, LongSupplier nanos, boolean isBriefing) {
+      Cluster cluster, Drill drill, long seed, LongSupplier nanoTime, boolean isBriefing) {
     this.cluster = cluster;
     this.drill = drill;
     this.seed = seed;
-    this.nanos = nanos;
+    this.nanoTime = nanoTime;
     this.isBriefing = isBriefing;
     this.clock = new DrillClock(isBriefing && drill.isOnCall());
     this.drawnKinds = drill.selectMalfunctions(seed).stream().map(Malfunction::kind).toList();
-    this.view = createView(fold, 0);
+    this.status = createView(reducer, 0);
     this.director = new DrillDirector(drill, seed, this::submit);
-    this.openedNanos = nanos.getAsLong();
+    this.openedNanos = nanoTime.getAsLong();
     this.heardNanos = openedNanos;
     this.thread = Thread.ofPlatform().daemon().name("drill").unstarted(this::run);
     this.subscription =
@@ -144,8 +144,8 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   }
 
   static DrillSession of(
-      Cluster cluster, Drill drill, long seed, LongSupplier nanos, boolean isBriefing) {
-    DrillSession session = new DrillSession(cluster, drill, seed, nanos, isBriefing);
+      Cluster cluster, Drill drill, long seed, LongSupplier nanoTime, boolean isBriefing) {
+    DrillSession session = new DrillSession(cluster, drill, seed, nanoTime, isBriefing);
     session.thread.start();
     return session;
   }
@@ -160,13 +160,13 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   /** The state of the drill as the trainee may see it. Thread-safe. */
   @Override
-  public DrillStatus view() {
-    return view;
+  public DrillStatus status() {
+    return status;
   }
 
   /** The complete state, for the debrief. Thread-safe. */
   public DrillReducer reducer() {
-    return fold;
+    return reducer;
   }
 
   /**
@@ -192,11 +192,11 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   /** Takes a hint for a named member of a team. */
   public void takeHint(String task, @Nullable String name) {
-    DrillProgress course = fold.course();
-    if (course == null) {
+    DrillProgress progress = reducer.progress();
+    if (progress == null) {
       return;
     }
-    course.tasks().stream()
+    progress.tasks().stream()
         .filter(each -> each.task().id().equals(task) && each.stage() != Stage.WAITING)
         .filter(each -> each.hints() < each.task().hints().size())
         .findFirst()
@@ -212,7 +212,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   /** Submits the diagnosis of a named member of a team. */
   public void diagnose(MalfunctionKind kind, List<NodeId> nodes, @Nullable String name) {
-    if (view.phase() == Phase.RUNNING) {
+    if (status.phase() == Phase.RUNNING) {
       submitLogbookEntry(
           new LogbookCommand.Diagnose(kind.word(), kind.isNodeSpecific() ? nodes : List.of()),
           name);
@@ -227,7 +227,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   /** Ends the drill for a named member of a team. */
   public void giveUp(@Nullable String name) {
-    if (view.phase() == Phase.RUNNING) {
+    if (status.phase() == Phase.RUNNING) {
       submitLogbookEntry(
           new LogbookCommand.EndDrill(hasInjectedAll ? DrillEnd.FINISHED : DrillEnd.GIVEN_UP),
           name);
@@ -252,11 +252,11 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     clock.takeRequest().ifPresent(this::submit);
   }
 
-  private void submitLogbookEntry(LogbookCommand said, @Nullable String name) {
+  private void submitLogbookEntry(LogbookCommand entry, @Nullable String name) {
     cluster
-        .submit(said, Actor.OPERATOR, name)
+        .submit(entry, Actor.OPERATOR, name)
         .outcome()
-        .whenComplete((outcome, error) -> log.debug("{}: {}", said, outcome, error));
+        .whenComplete((outcome, error) -> log.debug("{}: {}", entry, outcome, error));
   }
 
   private CommandId submit(Command command) {
@@ -312,17 +312,17 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
       log.error("LB-007: the drill cannot go on", e);
       obstacle = Text.of(DrillMsg.OBSTACLE_FAULT, e.toString());
       phase = Phase.FAILED;
-      updateView(fold, nowMicros());
+      updateView(reducer, nowMicros());
     }
   }
 
   private void onFact(FactRecord record) {
     heardMicros = Math.max(heardMicros, record.atMicros());
-    heardNanos = nanos.getAsLong();
+    heardNanos = nanoTime.getAsLong();
     written = written || record.fact() instanceof Fact.FirstWriteAcknowledged;
     director.accept(record);
     clock.accept(record.fact());
-    fold = fold.next(record);
+    reducer = reducer.next(record);
   }
 
   private long nowMicros() {
@@ -330,19 +330,19 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     long gapNanos = System.nanoTime() - awakeNanos;
     awakeNanos += gapNanos;
     if (gapNanos >= TimeUnit.MILLISECONDS.toNanos(Fact.MachinePaused.SLEEP_MS)) {
-      heardNanos = nanos.getAsLong();
+      heardNanos = nanoTime.getAsLong();
       openedNanos += gapNanos;
     }
-    return heardMicros + (nanos.getAsLong() - heardNanos) / NANOS_PER_MICRO;
+    return heardMicros + (nanoTime.getAsLong() - heardNanos) / NANOS_PER_MICRO;
   }
 
   private void tick(long now) {
     long lost = dropped.getAndSet(0);
     if (lost > 0) {
       log.warn("The drill fell behind: {} facts are missing", lost);
-      fold = fold.afterGap(lost);
+      reducer = reducer.afterGap(lost);
     }
-    DrillReducer due = fold.advanceTo(now - LATENESS_MICROS);
+    DrillReducer due = reducer.advanceTo(now - LATENESS_MICROS);
     if (phase == Phase.PREPARING || phase == Phase.RUNNING) {
       submitPendingEntries();
     }
@@ -357,7 +357,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   private void checkReadiness(long now) {
     boolean writes = drill.beginning().workload().enabled();
-    boolean served = fold.actualState().service().leaderReady() && (written || !writes);
+    boolean served = reducer.actualState().service().leaderReady() && (written || !writes);
     obstacle = unsupportedStepReason();
     if (obstacle != null) {
       phase = Phase.FAILED;
@@ -390,13 +390,13 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   }
 
   private void failOnTimeout() {
-    if ((nanos.getAsLong() - openedNanos) / NANOS_PER_MICRO > READY_LIMIT_MICROS) {
+    if ((nanoTime.getAsLong() - openedNanos) / NANOS_PER_MICRO > READY_LIMIT_MICROS) {
       phase = Phase.FAILED;
       obstacle = Text.of(DrillMsg.OBSTACLE_NOT_READY);
       log.warn(
           "The cluster was not ready for a drill in time: {}, alarms {}",
-          fold.actualState().service(),
-          fold.actualState().alarms().active());
+          reducer.actualState().service(),
+          reducer.actualState().alarms().active());
     }
   }
 
@@ -409,12 +409,12 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     answersUntil = Math.min(answersUntil, now + ANSWER_LIMIT_MICROS);
     boolean answered = unanswered.get() == 0 || now >= answersUntil;
     boolean calm =
-        fold.actualState().service().leaderReady() && !hasActiveAlarm(fold.actualState());
+        reducer.actualState().service().leaderReady() && !hasActiveAlarm(reducer.actualState());
     if (!answered || !calm) {
       restSince = now;
       failOnTimeout();
-    } else if (fold.isHeld() || isBriefing) {
-      openedNanos = nanos.getAsLong();
+    } else if (reducer.isHeld() || isBriefing) {
+      openedNanos = nanoTime.getAsLong();
     } else if (now - restSince >= REST_MICROS) {
       phase = Phase.RUNNING;
       submit(new LogbookCommand.ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0));
@@ -423,39 +423,39 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   }
 
   private void advanceDrill(DrillReducer due, long now) {
-    DrillProgress course = fold.course();
-    if (course == null) {
+    DrillProgress progress = reducer.progress();
+    if (progress == null) {
       return; // The drill is still starting.
     }
     if (!planned) {
       planned = true;
-      director.scheduleMalfunctions(drill.selectMalfunctions(seed), course.begunMicros());
+      director.scheduleMalfunctions(drill.selectMalfunctions(seed), progress.begunMicros());
     }
-    if (course.end() != null) {
+    if (progress.end() != null) {
       phase = Phase.OVER;
       return;
     }
-    if (!course.holds().isHeld()) {
-      director.runDue(DrillDirector.agendaMicros(course, now));
+    if (!progress.holds().isHeld()) {
+      director.runDue(DrillDirector.agendaMicros(progress, now));
       director.advance(due, now, inbox.isEmpty());
       hasInjectedAll = director.hasInjectedAll();
     }
   }
 
   private void updateView(DrillReducer due, long now) {
-    view = createView(due, now);
+    status = createView(due, now);
     onChange.run();
   }
 
   private DrillStatus createView(DrillReducer due, long now) {
-    DrillProgress course = fold.course();
-    DrillScore score = course == null ? null : ScoreCalculator.of(course);
-    Phase shown = visiblePhase(course);
-    boolean isStopped = course != null && (course.end() != null || course.holds().isHeld());
+    DrillProgress progress = reducer.progress();
+    DrillScore score = progress == null ? null : ScoreCalculator.of(progress);
+    Phase shown = visiblePhase(progress);
+    boolean isStopped = progress != null && (progress.end() != null || progress.holds().isHeld());
     // An instructor may add malfunctions of other kinds.
     Set<MalfunctionKind> kinds = EnumSet.copyOf(drawnKinds);
-    if (course != null) {
-      course.malfunctions().forEach(each -> kinds.add(each.kind()));
+    if (progress != null) {
+      progress.malfunctions().forEach(each -> kinds.add(each.kind()));
     }
     if (!kinds.equals(choicesFor)) {
       choicesFor = kinds;
@@ -470,38 +470,38 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         drill.limits().timeMs(),
         drill.passPercent(),
         shown,
-        workplace(course, shown),
-        course != null && isStopped ? course.nowMicros() : now,
-        course == null ? null : (Long) course.begunMicros(),
-        course == null ? null : (Long) course.deadlineMicros(),
-        course == null ? List.of() : course.tasks().stream().filter(DrillSession::isKnown).toList(),
-        course == null ? Checklist.EMPTY : visibleChecklist(due, course, shown),
-        course == null ? List.of() : course.diagnoses(),
-        course == null || workplace(course, shown) == Workplace.TERMINAL_ONLY
+        workplace(progress, shown),
+        progress != null && isStopped ? progress.nowMicros() : now,
+        progress == null ? null : (Long) progress.begunMicros(),
+        progress == null ? null : (Long) progress.deadlineMicros(),
+        progress == null ? List.of() : progress.tasks().stream().filter(DrillSession::isKnown).toList(),
+        progress == null ? Checklist.EMPTY : visibleChecklist(due, progress, shown),
+        progress == null ? List.of() : progress.diagnoses(),
+        progress == null || workplace(progress, shown) == Workplace.TERMINAL_ONLY
             ? Outstanding.NOTHING
-            : Outstanding.seenBy(due.traineeState(), course, director.awaitsChecklist()),
+            : Outstanding.seenBy(due.traineeState(), progress, director.awaitsChecklist()),
         due.traineeState().members().all().stream().sorted().toList(),
         !drill.needsTerminal() || drill.asksForDiagnosis() ? choices : List.of(),
-        course != null && course.isVoid() ? DrillFormatter.endReason(course.end()) : obstacle,
-        course == null ? null : course.end(),
+        progress != null && progress.isVoid() ? DrillFormatter.endReason(progress.end()) : obstacle,
+        progress == null ? null : progress.end(),
         score == null ? 0 : score.points(),
         shown == Phase.OVER ? score : null);
   }
 
-  private Checklist visibleChecklist(DrillReducer due, DrillProgress course, Phase shown) {
+  private Checklist visibleChecklist(DrillReducer due, DrillProgress progress, Phase shown) {
     if (shown == Phase.OVER) {
-      return Checklist.of(course);
+      return Checklist.of(progress);
     }
-    return workplace(course, shown) == Workplace.TERMINAL_ONLY
-        ? Checklist.unseen(course)
-        : Checklist.seenBy(due.traineeState(), course);
+    return workplace(progress, shown) == Workplace.TERMINAL_ONLY
+        ? Checklist.unseen(progress)
+        : Checklist.seenBy(due.traineeState(), progress);
   }
 
-  private Workplace workplace(@Nullable DrillProgress course, Phase shown) {
+  private Workplace workplace(@Nullable DrillProgress progress, Phase shown) {
     Stream<DrillTask> open =
-        course == null
+        progress == null
             ? drill.tasks().stream()
-            : course.tasks().stream().filter(task -> !task.stage().isOver()).map(TaskState::task);
+            : progress.tasks().stream().filter(task -> !task.stage().isOver()).map(TaskState::task);
     if (!drill.needsTerminal() || shown == Phase.OVER || shown == Phase.FAILED) {
       return Workplace.CONSOLE;
     }
@@ -510,11 +510,11 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         : Workplace.TERMINAL;
   }
 
-  private Phase visiblePhase(@Nullable DrillProgress course) {
-    if (course != null && course.end() != null) {
-      return course.isVoid() ? Phase.FAILED : Phase.OVER;
+  private Phase visiblePhase(@Nullable DrillProgress progress) {
+    if (progress != null && progress.end() != null) {
+      return progress.isVoid() ? Phase.FAILED : Phase.OVER;
     }
-    if (course != null || phase == Phase.FAILED) {
+    if (progress != null || phase == Phase.FAILED) {
       return phase;
     }
     return isBriefing ? Phase.BRIEFING : phase == Phase.RUNNING ? Phase.PREPARING : phase;

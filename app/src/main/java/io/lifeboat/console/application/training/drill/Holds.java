@@ -29,9 +29,9 @@ public record Holds(List<Pauses.Pause> all, List<Pauses.Pause> sleeps) {
       return new Holds(
           all, Stream.concat(sleeps.stream(), Pauses.NONE.next(record).last().stream()).toList());
     }
-    if (!(record.fact() instanceof Fact.CommandRequested asked)
-        || !(asked.command() instanceof LogbookCommand.Hold(boolean begins))
-        || asked.actor() == Actor.OPERATOR
+    if (!(record.fact() instanceof Fact.CommandRequested request)
+        || !(request.command() instanceof LogbookCommand.Hold(boolean begins))
+        || request.actor() == Actor.OPERATOR
         || begins == isHeld()) {
       return this;
     }

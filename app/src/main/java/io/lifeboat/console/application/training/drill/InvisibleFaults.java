@@ -22,12 +22,12 @@ final class InvisibleFaults {
   private InvisibleFaults() {}
 
   /** Withdraws the invisible malfunctions, if the trainee has another one to find. */
-  static List<StartedMalfunction> withdraw(List<StartedMalfunction> all, DrillProgress course) {
-    if (all.stream().noneMatch(each -> isInvisible(each, course)) || areAllInvisible(course)) {
+  static List<StartedMalfunction> withdraw(List<StartedMalfunction> all, DrillProgress progress) {
+    if (all.stream().noneMatch(each -> isInvisible(each, progress)) || areAllInvisible(progress)) {
       return all;
     }
     return all.stream()
-        .map(each -> isInvisible(each, course) ? each.withdrawnAt(course.nowMicros()) : each)
+        .map(each -> isInvisible(each, progress) ? each.withdrawnAt(progress.nowMicros()) : each)
         .toList();
   }
 
@@ -48,37 +48,37 @@ final class InvisibleFaults {
   }
 
   /** The node that must lead for any fault to show. The trainee's own remedy is never undone. */
-  static Optional<NodeId> leaderNeeded(DrillProgress course) {
-    if (!areAllInvisible(course) || course.actions().stream().anyMatch(TraineeAction::isChange)) {
+  static Optional<NodeId> leaderNeeded(DrillProgress progress) {
+    if (!areAllInvisible(progress) || progress.actions().stream().anyMatch(TraineeAction::isChange)) {
       return Optional.empty();
     }
-    return course.malfunctions().stream()
-        .filter(each -> isInvisible(each, course))
-        .flatMap(each -> formerLeaders(each, course).filter(each.nodes()::contains))
+    return progress.malfunctions().stream()
+        .filter(each -> isInvisible(each, progress))
+        .flatMap(each -> formerLeaders(each, progress).filter(each.nodes()::contains))
         .findFirst();
   }
 
-  private static boolean areAllInvisible(DrillProgress course) {
-    return course.malfunctions().stream()
-        .allMatch(each -> each.withdrawnMicros() != null || isInvisible(each, course));
+  private static boolean areAllInvisible(DrillProgress progress) {
+    return progress.malfunctions().stream()
+        .allMatch(each -> each.withdrawnMicros() != null || isInvisible(each, progress));
   }
 
   /** Drills without a checklist, and so the recordings up to 1.0.0, keep their questions. */
-  private static boolean isInvisible(StartedMalfunction fault, DrillProgress course) {
-    ConsoleState state = course.left().state();
+  private static boolean isInvisible(StartedMalfunction fault, DrillProgress progress) {
+    ConsoleState state = progress.left().state();
     NodeId leader = state.service().leader();
-    return course.drill().goals() != null
+    return progress.drill().goals() != null
         && fault.kind().isOnLink()
         && fault.nodes().size() == 2
         && fault.settledMicros() == null
         && leader != null
         && fault.nodes().stream().allMatch(end -> follows(end, leader, state))
-        && formerLeaders(fault, course).findAny().isPresent()
-        && course.nowMicros() - state.failovers().getLast().startedAtMicros() >= SETTLED_MICROS;
+        && formerLeaders(fault, progress).findAny().isPresent()
+        && progress.nowMicros() - state.failovers().getLast().startedAtMicros() >= SETTLED_MICROS;
   }
 
-  private static Stream<NodeId> formerLeaders(StartedMalfunction fault, DrillProgress course) {
-    return course.left().state().failovers().stream()
+  private static Stream<NodeId> formerLeaders(StartedMalfunction fault, DrillProgress progress) {
+    return progress.left().state().failovers().stream()
         .filter(each -> each.startedAtMicros() >= fault.atMicros())
         .map(Failover::lost);
   }

@@ -95,7 +95,7 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
 
   /** The reason for a penalty, and how to avoid it. */
   private static Text advice(DrillScore.Line line, Debrief debrief) {
-    Text why = line.why().capitalised();
+    Text reason = line.why().capitalised();
     Text titled =
         Text.of(DrillMsg.LESSON_LINE, DrillFormatter.lineTitle(line, debrief.drill()), line.why());
     List<Text> broken =
@@ -109,11 +109,11 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
       case HINTS -> Text.of(ResultMsg.ADVICE_HINTS, titled);
       case WRONG_DIAGNOSES, NEAR_MISSES ->
           broken.isEmpty()
-              ? Text.of(ResultMsg.ADVICE_DIAGNOSIS_NONE, why)
-              : Text.of(ResultMsg.ADVICE_DIAGNOSIS, why, broken);
-      case UNNECESSARY_ACTIONS -> Text.of(ResultMsg.ADVICE_UNNECESSARY, why);
-      case QUORUM_ENDANGERED -> Text.of(ResultMsg.ADVICE_QUORUM, why);
-      case SAFETY_LEVER -> Text.of(ResultMsg.ADVICE_HEAL_ALL, why);
+              ? Text.of(ResultMsg.ADVICE_DIAGNOSIS_NONE, reason)
+              : Text.of(ResultMsg.ADVICE_DIAGNOSIS, reason, broken);
+      case UNNECESSARY_ACTIONS -> Text.of(ResultMsg.ADVICE_UNNECESSARY, reason);
+      case QUORUM_ENDANGERED -> Text.of(ResultMsg.ADVICE_QUORUM, reason);
+      case SAFETY_LEVER -> Text.of(ResultMsg.ADVICE_HEAL_ALL, reason);
       case TASK, DATA_AT_RISK, FLOOR -> titled;
     };
   }

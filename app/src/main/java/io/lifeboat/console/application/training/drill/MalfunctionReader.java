@@ -38,11 +38,11 @@ final class MalfunctionReader {
           MAX,
           FileError.LIST_FROM_TO.of(1, MAX, FileError.MALFUNCTIONS.of()));
 
-  private final InitialCluster beginning;
+  private final InitialCluster initialCluster;
   private final Limits limits;
 
-  MalfunctionReader(InitialCluster beginning, Limits limits) {
-    this.beginning = beginning;
+  MalfunctionReader(InitialCluster initialCluster, Limits limits) {
+    this.initialCluster = initialCluster;
     this.limits = limits;
   }
 
@@ -75,7 +75,7 @@ final class MalfunctionReader {
     ObjectReader fields = ObjectReader.of(value, MALFUNCTION, mistakes);
     MalfunctionKind kind = fields.word(KIND);
     StepKinds.Context context =
-        new StepKinds.Context(beginning.nodes(), limits.timeMs(), beginning.workload());
+        new StepKinds.Context(initialCluster.nodes(), limits.timeMs(), initialCluster.workload());
     return fields.locate(
         new Malfunction(
             kind,

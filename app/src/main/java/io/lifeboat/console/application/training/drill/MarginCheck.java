@@ -14,14 +14,14 @@ import java.util.stream.Stream;
 final class MarginCheck {
   private MarginCheck() {}
 
-  static Finding of(DrillProgress course, ConsoleState state) {
+  static Finding of(DrillProgress progress, ConsoleState state) {
     ServiceState service = state.service();
     if (!service.marginKnown()) {
       return Finding.notChecked(ChecklistMsg.MARGIN_NOT_KNOWN);
     }
-    int wanted = course.left().wantedMargin();
+    int wanted = progress.left().wantedMargin();
     if (service.margin() >= wanted) {
-      List<NodeId> behind = course.drill().goals() == null ? List.of() : findLagging(state);
+      List<NodeId> behind = progress.drill().goals() == null ? List.of() : findLagging(state);
       return service.margin() - behind.size() >= wanted
           ? Finding.met(ChecklistMsg.MEMBERS_WORKING, service.available(), service.voters())
           : Finding.open(ChecklistMsg.MEMBERS_BEHIND, behind);
@@ -31,7 +31,7 @@ final class MarginCheck {
             ? Finding.open(ChecklistMsg.MEMBERS_TOO_FEW, service.voters(), 2 * wanted + 1)
             : Finding.open(ChecklistMsg.MEMBERS_MISSING, service.available(), service.voters());
     return open.askedIf(
-        course.asksForRecovery() || service.margin() < course.left().struckMargin());
+        progress.asksForRecovery() || service.margin() < progress.left().struckMargin());
   }
 
   /** A voter that does not catch up cannot help to commit a write. */

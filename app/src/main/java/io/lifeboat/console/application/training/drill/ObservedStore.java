@@ -48,14 +48,14 @@ record ObservedStore(
     return new ObservedStore(idsOf(start), Map.of(), false, Map.of(), null, List.of());
   }
 
-  ObservedStore next(Transition moment) {
-    if (external(moment.after()).setUp() == null) {
+  ObservedStore next(Transition transition) {
+    if (external(transition.after()).setUp() == null) {
       return this;
     }
     Map<NodeId, Fact.ReplicaDigest> nextHashes = new HashMap<>(hashes);
     Map<NodeId, Fact.StoreMeasured> nextSizes = new HashMap<>(sizes);
     Long restarted = restartedMicros;
-    switch (moment.record().fact()) {
+    switch (transition.record().fact()) {
       case Fact.ReplicaDigest f -> nextHashes.put(f.node(), f);
       case Fact.NodeStarting f when !hasDifferentHashes -> nextHashes.remove(f.node());
       case Fact.StoreMeasured f -> nextSizes.put(f.node(), f);
@@ -66,13 +66,13 @@ record ObservedStore(
       case Fact.HistoryRestarted _ -> {
         nextHashes.clear();
         nextSizes.clear();
-        restarted = moment.at();
+        restarted = transition.at();
       }
       default -> {
         // The other facts matter only as changes.
       }
     }
-    Stream<Change> added = describe(moment).stream().map(words -> new Change(moment.at(), words));
+    Stream<Change> added = describe(transition).stream().map(text -> new Change(transition.at(), text));
     return new ObservedStore(
         firstIds,
         nextHashes,
@@ -109,7 +109,7 @@ record ObservedStore(
   }
 
   private static ExternalState external(ConsoleState state) {
-    return state.run().surroundings().external();
+    return state.run().deployment().external();
   }
 
   private static Map<NodeId, String> idsOf(ConsoleState state) {
@@ -125,10 +125,10 @@ record ObservedStore(
 
   // Changes
 
-  private List<Text> describe(Transition moment) {
-    ExternalState before = external(moment.before());
-    return switch (moment.record().fact()) {
-      case Fact.MembersSetUp _ -> describeMembers(idsOf(moment.before()), idsOf(moment.after()));
+  private List<Text> describe(Transition transition) {
+    ExternalState before = external(transition.before());
+    return switch (transition.record().fact()) {
+      case Fact.MembersSetUp _ -> describeMembers(idsOf(transition.before()), idsOf(transition.after()));
       case Fact.HistoryRestarted f -> List.of(ORIGINS.text(f.origin(), f.node()));
       case Fact.SpaceAlarm f ->
           List.of(Text.of(f.raised() ? DrillMsg.OBSERVED_RAISED : DrillMsg.OBSERVED_DISARMED));

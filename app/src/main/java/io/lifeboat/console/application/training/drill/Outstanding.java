@@ -21,15 +21,15 @@ public record Outstanding(Map<String, Text> byTask, boolean awaitsChecklist) {
     byTask = Map.copyOf(byTask);
   }
 
-  static Outstanding seenBy(ConsoleState trainee, DrillProgress course, boolean awaitsChecklist) {
-    TaskConditions conditions = new TaskConditions(trainee, course);
+  static Outstanding seenBy(ConsoleState trainee, DrillProgress progress, boolean awaitsChecklist) {
+    TaskConditions conditions = new TaskConditions(trainee, progress);
     Map<String, Text> byTask = new HashMap<>();
-    for (TaskState task : course.tasks()) {
+    for (TaskState task : progress.tasks()) {
       if (task.stage() == TaskState.Stage.OPEN
-          && task.task().standard() instanceof Standard.Timed asked) {
+          && task.task().standard() instanceof Standard.Timed standard) {
         conditions
-            .findMissing(asked)
-            .or(() -> describeRest(asked))
+            .findMissing(standard)
+            .or(() -> describeRest(standard))
             .ifPresent(missing -> byTask.put(task.task().id(), missing));
       }
     }
@@ -37,15 +37,15 @@ public record Outstanding(Map<String, Text> byTask, boolean awaitsChecklist) {
   }
 
   /** Takes no state, so that it cannot reveal a hidden fault. */
-  private static Optional<Text> describeRest(Standard.Timed asked) {
+  private static Optional<Text> describeRest(Standard.Timed standard) {
     return Optional.ofNullable(
-        switch (asked) {
+        switch (standard) {
           case Standard.ReplicasAgree _ -> Text.of(DrillMsg.MISSING_COMPARISON);
           case Standard.NothingBroken _ -> Text.of(DrillMsg.MISSING_REPAIR);
           case Standard.ValuesRight _ -> Text.of(DrillMsg.MISSING_VALUES);
           case Standard.ReadValue read -> Text.of(DrillMsg.MISSING_READ, read.key());
           default ->
-              asked.heldMs() == 0 ? null : Text.of(DrillMsg.MISSING_TIME, asked.heldMs() / 1e3);
+              standard.heldMs() == 0 ? null : Text.of(DrillMsg.MISSING_TIME, standard.heldMs() / 1e3);
         });
   }
 }

@@ -98,8 +98,8 @@ public record RecordedScore(
     }
 
     boolean hasEnded() {
-      DrillProgress course = drill.course();
-      return course != null && course.end() != null;
+      DrillProgress progress = drill.progress();
+      return progress != null && progress.end() != null;
     }
 
     void accept(HistoryLine read, long line) throws HistoryDamagedException {
@@ -126,7 +126,7 @@ public record RecordedScore(
 
   /** The drill; empty when there was none, or when its fault never appeared. */
   public Optional<DrillProgress> scoredCourse() {
-    return Optional.ofNullable(fold.course()).filter(course -> !course.isVoid());
+    return Optional.ofNullable(fold.progress()).filter(progress -> !progress.isVoid());
   }
 
   public Optional<DrillScore> score() {
@@ -138,14 +138,14 @@ public record RecordedScore(
     return scoredCourse().map(this::result);
   }
 
-  private DrillResult result(DrillProgress course) {
+  private DrillResult result(DrillProgress progress) {
     return new DrillResult(
-        course.drill().title(),
-        ScoreCalculator.of(course),
-        runStartedAt == null ? null : runStartedAt.plus(course.begunMicros(), ChronoUnit.MICROS),
-        Math.max(0, course.holds().elapsedMicros(course.begunMicros(), course.nowMicros())),
-        course.tasks().stream().mapToInt(TaskState::hints).sum(),
-        course.missing() + noted,
+        progress.drill().title(),
+        ScoreCalculator.of(progress),
+        runStartedAt == null ? null : runStartedAt.plus(progress.begunMicros(), ChronoUnit.MICROS),
+        Math.max(0, progress.holds().elapsedMicros(progress.begunMicros(), progress.nowMicros())),
+        progress.tasks().stream().mapToInt(TaskState::hints).sum(),
+        progress.missing() + noted,
         thinned);
   }
 }

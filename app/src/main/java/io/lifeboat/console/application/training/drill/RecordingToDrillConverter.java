@@ -53,17 +53,17 @@ public final class RecordingToDrillConverter {
    * The text of a drill; empty when there was no fault that a drill can repeat.
    *
    * @param id the name of the drill
-   * @param by the actor whose commands count
+   * @param actor the actor whose commands count
    */
-  public static Optional<String> createDrill(List<FactRecord> facts, String id, Actor by) {
-    ConsoleReducer fold = ConsoleReducer.initial();
+  public static Optional<String> createDrill(List<FactRecord> facts, String id, Actor actor) {
+    ConsoleReducer reducer = ConsoleReducer.initial();
     List<InjectedFault> broken = new ArrayList<>();
     Map<String, Object> cluster = new LinkedHashMap<>();
     for (FactRecord record : facts) {
-      if (record.fact() instanceof Fact.CommandRequested asked && asked.actor() == by) {
-        NodeId leader = fold.state().service().leader();
-        MalfunctionKind kind = MalfunctionKind.of(asked.command(), leader).orElse(null);
-        Map<String, Object> step = kind == null ? null : toStep(asked.command(), leader);
+      if (record.fact() instanceof Fact.CommandRequested request && request.actor() == actor) {
+        NodeId leader = reducer.state().service().leader();
+        MalfunctionKind kind = MalfunctionKind.of(request.command(), leader).orElse(null);
+        Map<String, Object> step = kind == null ? null : toStep(request.command(), leader);
         if (kind != null && step != null) {
           broken.add(new InjectedFault(record.atMicros(), kind, step));
         }
@@ -77,7 +77,7 @@ public final class RecordingToDrillConverter {
           cluster.put("algorithm", starting.consensus().word());
         }
       }
-      fold = fold.next(record);
+      reducer = reducer.next(record);
     }
     return broken.isEmpty() || cluster.isEmpty()
         ? Optional.empty()

@@ -32,108 +32,108 @@ public final class ScoreCalculator {
   private ScoreCalculator() {}
 
   /** The score of a drill so far. */
-  public static DrillScore of(DrillProgress course) {
+  public static DrillScore of(DrillProgress progress) {
     List<Line> lines = new ArrayList<>();
-    course.tasks().stream()
-        .filter(task -> isScored(task, course))
-        .forEach(task -> lines.add(scoreTask(task, course)));
+    progress.tasks().stream()
+        .filter(task -> isScored(task, progress))
+        .forEach(task -> lines.add(scoreTask(task, progress)));
     int of = lines.stream().mapToInt(Line::of).sum();
-    addHintPenalties(course, lines);
-    addDiagnosisPenalties(course, lines);
-    addActionPenalties(course, lines);
+    addHintPenalties(progress, lines);
+    addDiagnosisPenalties(progress, lines);
+    addActionPenalties(progress, lines);
     int sum = lines.stream().mapToInt(Line::points).sum();
-    if (course.riskMicros() != null && sum > 0) {
+    if (progress.riskMicros() != null && sum > 0) {
       lines.add(
           new Line(
               Kind.DATA_AT_RISK,
               "",
               -sum,
               0,
-              Text.of(DrillMsg.LINE_DATA_AT_RISK, DataCheck.describeHarm(course))));
+              Text.of(DrillMsg.LINE_DATA_AT_RISK, DataCheck.describeHarm(progress))));
       sum = 0;
     } else if (sum < 0) {
       lines.add(new Line(Kind.FLOOR, "", -sum, 0, Text.of(DrillMsg.LINE_FLOOR)));
       sum = 0;
     }
-    Checklist checklist = Checklist.of(course);
+    Checklist checklist = Checklist.of(progress);
     return new DrillScore(
-        course.drill().id(),
-        course.seed(),
+        progress.drill().id(),
+        progress.seed(),
         sum,
         of,
-        course.drill().passPercent(),
+        progress.drill().passPercent(),
         checklist,
-        disqualification(course, checklist),
-        course.end(),
+        disqualification(progress, checklist),
+        progress.end(),
         lines,
-        times(course),
-        course.missing(),
-        course.attendance());
+        times(progress),
+        progress.missing(),
+        progress.attendance());
   }
 
   /** Why the drill is not passed with any score; null if there is no such reason. */
-  private static @Nullable Text disqualification(DrillProgress course, Checklist checklist) {
-    if (course.riskMicros() != null) {
-      return DataCheck.describeHarm(course);
+  private static @Nullable Text disqualification(DrillProgress progress, Checklist checklist) {
+    if (progress.riskMicros() != null) {
+      return DataCheck.describeHarm(progress);
     }
-    if (course.end() == DrillEnd.GIVEN_UP) {
+    if (progress.end() == DrillEnd.GIVEN_UP) {
       return Text.of(DrillMsg.FAILED_ENDED_EARLY);
     }
-    return isRepairedByButton(course)
+    return isRepairedByButton(progress)
         ? Text.of(DrillMsg.FAILED_BUTTONS)
         : checklist.objection().orElse(null);
   }
 
   /** Whether only open items of the checklist keep the trainee from passing. */
-  static boolean awaitsChecklist(DrillProgress course) {
-    DrillScore score = of(course);
+  static boolean awaitsChecklist(DrillProgress progress) {
+    DrillScore score = of(progress);
     int standing =
-        course.tasks().stream()
+        progress.tasks().stream()
             .filter(TaskState::isUndecidedStanding)
             .mapToInt(task -> task.task().points())
             .sum();
     int notGiven =
-        course.tasks().stream()
+        progress.tasks().stream()
             .filter(task -> task.stage() == Stage.WAITING && !task.isUndecidedStanding())
             .mapToInt(task -> task.task().points())
             .sum();
     return !score.checklist().holds()
         && !score.checklist().hasFailed()
-        && !isRepairedByButton(course)
+        && !isRepairedByButton(progress)
         && (score.points() + standing) * 100 >= (score.of() - notGiven) * score.passPercent();
   }
 
   /** Whether the console did the work of a drill that is about the cluster's own tools. */
-  private static boolean isRepairedByButton(DrillProgress course) {
-    return course.drill().needsTerminal()
-        && course.actions().stream()
+  private static boolean isRepairedByButton(DrillProgress progress) {
+    return progress.drill().needsTerminal()
+        && progress.actions().stream()
             .filter(each -> each.outcome() instanceof Outcome.Ok)
             .map(each -> CommandNames.of(each.command()))
-            .anyMatch(name -> TERMINAL_WORK.contains(name) && !course.drill().expects(name));
+            .anyMatch(name -> TERMINAL_WORK.contains(name) && !progress.drill().expects(name));
   }
 
   /** A task that was never given counts, unless the alarm that it waited for was never raised. */
-  static boolean isScored(TaskState task, DrillProgress course) {
-    if (task.stage() != Stage.WAITING || course.end() == null) {
+  static boolean isScored(TaskState task, DrillProgress progress) {
+    if (task.stage() != Stage.WAITING || progress.end() == null) {
       return true;
     }
     return switch (task.task().cue().when()) {
       case Cue.Raised _ ->
-          course.end() == DrillEnd.GIVEN_UP || task.task().standard() instanceof Standard.Standing;
+          progress.end() == DrillEnd.GIVEN_UP || task.task().standard() instanceof Standard.Standing;
       case Cue.After after ->
-          course.tasks().stream()
-              .noneMatch(each -> each.task().id().equals(after.task()) && !isScored(each, course));
+          progress.tasks().stream()
+              .noneMatch(each -> each.task().id().equals(after.task()) && !isScored(each, progress));
       case Cue.At _, Cue.Broken _ -> true;
     };
   }
 
-  private static Line scoreTask(TaskState task, DrillProgress course) {
+  private static Line scoreTask(TaskState task, DrillProgress progress) {
     int points = task.task().points();
-    if (task.stage() == Stage.MISSED && TaskEvaluator.isNearMiss(task, course)) {
+    if (task.stage() == Stage.MISSED && TaskEvaluator.isNearMiss(task, progress)) {
       return new Line(
           Kind.TASK, task.task().id(), points / 2, points, Text.of(DrillMsg.LINE_NEAR_MISS));
     }
-    if (course.end() != null && task.isUndecidedStanding()) {
+    if (progress.end() != null && task.isUndecidedStanding()) {
       return new Line(
           Kind.TASK, task.task().id(), 0, task.task().points(), Text.of(DrillMsg.LINE_ENDED_EARLY));
     }
@@ -141,11 +141,11 @@ public final class ScoreCalculator {
     double seconds = took == null ? 0 : took / MICROS_PER_SECOND;
     double within = task.task().withinMs() / 1_000.0;
     boolean standing = task.task().standard() instanceof Standard.Standing;
-    Text why =
+    Text reason =
         switch (task.stage()) {
           case MET ->
               standing
-                  ? describeKept(task, course)
+                  ? describeKept(task, progress)
                   : seconds < AT_ONCE_SECONDS
                       ? Text.of(DrillMsg.LINE_MET_BEFORE)
                       : Text.of(DrillMsg.LINE_MET, seconds, within);
@@ -155,19 +155,19 @@ public final class ScoreCalculator {
           case WAITING -> Text.of(DrillMsg.STAGE_WAITING);
           case OPEN -> Text.of(DrillMsg.LINE_OPEN);
         };
-    return new Line(Kind.TASK, task.task().id(), task.points(), task.task().points(), why);
+    return new Line(Kind.TASK, task.task().id(), task.points(), task.task().points(), reason);
   }
 
-  private static Text describeKept(TaskState task, DrillProgress course) {
-    long now = course.nowMicros();
+  private static Text describeKept(TaskState task, DrillProgress progress) {
+    long now = progress.nowMicros();
     return task.task().standard() instanceof Standard.KeepServing(long mostMs)
-            && course.unservedMicros(now) > mostMs * 1_000
-        ? Text.of(DrillMsg.LINE_EXCUSED, course.excusedMicros(now) / MICROS_PER_SECOND)
+            && progress.unservedMicros(now) > mostMs * 1_000
+        ? Text.of(DrillMsg.LINE_EXCUSED, progress.excusedMicros(now) / MICROS_PER_SECOND)
         : Text.of(DrillMsg.LINE_KEPT);
   }
 
-  private static void addHintPenalties(DrillProgress course, List<Line> lines) {
-    for (TaskState task : course.tasks()) {
+  private static void addHintPenalties(DrillProgress progress, List<Line> lines) {
+    for (TaskState task : progress.tasks()) {
       if (task.hints() > 0) {
         lines.add(
             new Line(
@@ -180,10 +180,10 @@ public final class ScoreCalculator {
     }
   }
 
-  private static void addDiagnosisPenalties(DrillProgress course, List<Line> lines) {
-    Penalties penalties = course.drill().penalties();
-    long wrong = count(course, Diagnosis.Verdict.WRONG);
-    long near = count(course, Diagnosis.Verdict.NEAR);
+  private static void addDiagnosisPenalties(DrillProgress progress, List<Line> lines) {
+    Penalties penalties = progress.drill().penalties();
+    long wrong = count(progress, Diagnosis.Verdict.WRONG);
+    long near = count(progress, Diagnosis.Verdict.NEAR);
     int most = penalties.mostForDiagnoses();
     int cost = (int) Math.min(most, wrong * penalties.wrongDiagnosis());
     if (wrong > 0) {
@@ -198,14 +198,14 @@ public final class ScoreCalculator {
     }
   }
 
-  private static long count(DrillProgress course, Diagnosis.Verdict verdict) {
-    return course.diagnoses().stream().filter(each -> each.verdict() == verdict).count();
+  private static long count(DrillProgress progress, Diagnosis.Verdict verdict) {
+    return progress.diagnoses().stream().filter(each -> each.verdict() == verdict).count();
   }
 
-  private static void addActionPenalties(DrillProgress course, List<Line> lines) {
-    Penalties penalties = course.drill().penalties();
+  private static void addActionPenalties(DrillProgress progress, List<Line> lines) {
+    Penalties penalties = progress.drill().penalties();
     List<Text> unnecessary =
-        course.actions().stream()
+        progress.actions().stream()
             .filter(each -> each.worth() == Rating.UNNECESSARY)
             .map(ScoreCalculator::name)
             .toList();
@@ -223,7 +223,7 @@ public final class ScoreCalculator {
               0,
               Text.of(DrillMsg.LINE_UNNECESSARY, unnecessary.size(), unnecessary)));
     }
-    for (TraineeAction action : course.actions()) {
+    for (TraineeAction action : progress.actions()) {
       if (action.endangered()) {
         lines.add(
             new Line(
@@ -235,7 +235,7 @@ public final class ScoreCalculator {
       }
     }
     long levers =
-        course.actions().stream().filter(each -> each.worth() == Rating.SAFETY_LEVER).count();
+        progress.actions().stream().filter(each -> each.worth() == Rating.SAFETY_LEVER).count();
     if (levers > 0) {
       lines.add(
           new Line(
@@ -254,47 +254,47 @@ public final class ScoreCalculator {
 
   // Times
 
-  private static DrillScore.Times times(DrillProgress course) {
+  private static DrillScore.Times times(DrillProgress progress) {
     StartedMalfunction first =
-        course.malfunctions().isEmpty() ? null : course.malfunctions().getFirst();
+        progress.malfunctions().isEmpty() ? null : progress.malfunctions().getFirst();
     Long broke = first == null ? null : (Long) first.atMicros();
     Long acknowledged =
         broke == null
             ? null
-            : course.acknowledged().stream()
+            : progress.acknowledged().stream()
                 .filter(each -> each.raisedMicros() >= broke)
                 .min(Comparator.comparingLong(DrillReducer.Acknowledgement::raisedMicros))
-                .map(each -> course.holds().elapsedMicros(each.raisedMicros(), each.atMicros()))
+                .map(each -> progress.holds().elapsedMicros(each.raisedMicros(), each.atMicros()))
                 .orElse(null);
     Long diagnosed = first == null ? null : first.diagnosedMicros();
     return new DrillScore.Times(
         acknowledged,
-        elapsedMicros(course, broke, diagnosed),
-        broke == null || !Checklist.isRecovered(course)
+        elapsedMicros(progress, broke, diagnosed),
+        broke == null || !Checklist.isRecovered(progress)
             ? null
-            : elapsedMicros(course, broke, restoredMicros(course, broke)),
-        course.unservedMicros(course.nowMicros()),
-        course.outages().writesRefusedMicros(),
-        course.drill().isOnCall()
-            ? course.holds().pausedMicros(course.begunMicros(), course.nowMicros())
+            : elapsedMicros(progress, broke, restoredMicros(progress, broke)),
+        progress.unservedMicros(progress.nowMicros()),
+        progress.outages().writesRefusedMicros(),
+        progress.drill().isOnCall()
+            ? progress.holds().pausedMicros(progress.begunMicros(), progress.nowMicros())
             : 0);
   }
 
   private static @Nullable Long elapsedMicros(
-      DrillProgress course, @Nullable Long from, @Nullable Long to) {
+      DrillProgress progress, @Nullable Long from, @Nullable Long to) {
     return from == null || to == null
         ? null
-        : (Long) Math.max(0, course.holds().elapsedMicros(from, to));
+        : (Long) Math.max(0, progress.holds().elapsedMicros(from, to));
   }
 
-  static @Nullable Long restoredMicros(DrillProgress course, long brokeMicros) {
+  static @Nullable Long restoredMicros(DrillProgress progress, long brokeMicros) {
     // A change of members is one step of a recovery.
-    if (course.tasks().stream()
+    if (progress.tasks().stream()
         .anyMatch(
             task -> task.task().standard() instanceof Standard.Members && !task.isCompleted())) {
       return null;
     }
-    return course.tasks().stream()
+    return progress.tasks().stream()
         .filter(TaskState::isCompleted)
         .filter(task -> task.task().standard().isRecovery())
         .flatMap(task -> Stream.ofNullable(restoredMicros(task, brokeMicros)))

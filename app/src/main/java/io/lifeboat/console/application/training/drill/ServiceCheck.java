@@ -16,41 +16,41 @@ final class ServiceCheck {
 
   private ServiceCheck() {}
 
-  static Finding of(DrillProgress course, ConsoleState state) {
-    CausedOutage caused = course.causedOutage();
+  static Finding of(DrillProgress progress, ConsoleState state) {
+    CausedOutage caused = progress.causedOutage();
     if (caused != null && caused.counts()) {
       return Finding.failed(
           ChecklistMsg.OUTAGE_CAUSED, caused.cause(), caused.lengthMicros() / 1e6);
     }
-    return ofPresent(course, state);
+    return ofPresent(progress, state);
   }
 
-  static Finding ofPresent(DrillProgress course, ConsoleState state) {
-    return findObstacle(course, state)
-        .map(open -> open.askedIf(course.causedOutage() != null || course.asksForRecovery()))
+  static Finding ofPresent(DrillProgress progress, ConsoleState state) {
+    return findObstacle(progress, state)
+        .map(open -> open.askedIf(progress.causedOutage() != null || progress.asksForRecovery()))
         .orElseGet(
             () ->
                 Finding.met(state.workload().enabled() ? ChecklistMsg.SERVED : ChecklistMsg.IDLE));
   }
 
-  private static Optional<Finding> findObstacle(DrillProgress course, ConsoleState state) {
+  private static Optional<Finding> findObstacle(DrillProgress progress, ConsoleState state) {
     if ((state.service().marginKnown() && state.service().margin() < 0) || isUnanswered(state)) {
       return Optional.of(Finding.open(ChecklistMsg.UNSERVED));
     }
-    if (isLoadOff(course, state)) {
+    if (isLoadOff(progress, state)) {
       return Optional.of(Finding.open(ChecklistMsg.LOAD_OFF));
     }
     // A drill without goals ends so soon after a recovery that its last requests include the
     // outage.
     return WriteRefusal.of(state)
         .map(_ -> Finding.open(ChecklistMsg.WRITES_REFUSED))
-        .or(() -> course.drill().goals() == null ? Optional.empty() : findLosses(course, state));
+        .or(() -> progress.drill().goals() == null ? Optional.empty() : findLosses(progress, state));
   }
 
   /** Unless the load fits the capacity, shedding the other requests is the cure. */
-  private static Optional<Finding> findLosses(DrillProgress course, ConsoleState state) {
+  private static Optional<Finding> findLosses(DrillProgress progress, ConsoleState state) {
     RecentService all = RecentService.of(state);
-    ConsoleState actual = course.left().state();
+    ConsoleState actual = progress.left().state();
     boolean isOverloaded =
         actual
             .overload()
@@ -68,9 +68,9 @@ final class ServiceCheck {
   }
 
   /** The requests of an overload go on without the load. */
-  static boolean isLoadOff(DrillProgress course, ConsoleState state) {
-    return course.drill().beginning().workload().enabled()
+  static boolean isLoadOff(DrillProgress progress, ConsoleState state) {
+    return progress.drill().beginning().workload().enabled()
         && !state.workload().enabled()
-        && course.left().state().ledger().overload().isEmpty();
+        && progress.left().state().ledger().overload().isEmpty();
   }
 }

@@ -42,7 +42,7 @@ record StoredValues(
 
   /** A terminal already works during the briefing, so a prepared value may be wrong by now. */
   static StoredValues atStart(Drill drill, ConsoleState state) {
-    ExternalState store = state.run().surroundings().external();
+    ExternalState store = state.run().deployment().external();
     if (store.setUp() == null
         || drill.goals() == null
         || store.keys().size() >= Fact.KeysObserved.MAX_KEYS) {

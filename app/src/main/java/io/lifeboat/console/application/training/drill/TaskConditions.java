@@ -35,8 +35,8 @@ record TaskConditions(ConsoleState now, DrillProgress course) {
   private static final int PERCENTILE = 99;
 
   /** The first condition that does not hold. */
-  Optional<Text> findMissing(Standard.Timed asked) {
-    return switch (asked) {
+  Optional<Text> findMissing(Standard.Timed standard) {
+    return switch (standard) {
       case Standard.Level level ->
           require(level.levels().contains(level()), DrillMsg.MISSING_LEVEL);
       case Standard.QueueShort _ ->
@@ -81,7 +81,7 @@ record TaskConditions(ConsoleState now, DrillProgress course) {
   }
 
   private ExternalState external() {
-    return now.run().surroundings().external();
+    return now.run().deployment().external();
   }
 
   private ServiceLevel level() {

@@ -27,33 +27,33 @@ final class TaskEvaluator {
   private TaskEvaluator() {}
 
   /** The task after another fact. */
-  static TaskState next(TaskState task, DrillProgress course, Transition moment) {
+  static TaskState next(TaskState task, DrillProgress progress, Transition transition) {
     if (task.task().standard() instanceof Standard.Standing standing) {
-      boolean broken = !task.stage().isOver() && isViolated(standing, course, moment.at());
-      return broken ? task.markMissed(moment.at()) : task;
+      boolean broken = !task.stage().isOver() && isViolated(standing, progress, transition.at());
+      return broken ? task.markMissed(transition.at()) : task;
     }
-    if (task.stage().isOver() || !(task.task().standard() instanceof Standard.Timed asked)) {
+    if (task.stage().isOver() || !(task.task().standard() instanceof Standard.Timed standard)) {
       return task;
     }
     // A trainee may restore the cluster before a task asks for it.
-    TaskState now = task.withHeldSince(heldSince(task, asked, course, moment));
+    TaskState now = task.withHeldSince(heldSince(task, standard, progress, transition));
     if (task.stage() == Stage.WAITING) {
       return now;
     }
-    if (asked instanceof Standard.KeyNames asks && isWrongAnswer(asks, course, moment)) {
-      return now.markMissed(moment.at());
+    if (standard instanceof Standard.KeyNames asks && isWrongAnswer(asks, progress, transition)) {
+      return now.markMissed(transition.at());
     }
-    Long done = doneMicros(task, asked, course, moment);
-    Long since = asked instanceof Standard.ReplicasAgree ? null : now.heldSinceMicros();
+    Long done = doneMicros(task, standard, progress, transition);
+    Long since = standard instanceof Standard.ReplicasAgree ? null : now.heldSinceMicros();
     if (done == null && since != null) {
-      long held = moment.at() - Math.max(since, assignedMicros(task));
-      done = held >= asked.heldMs() * MICROS_PER_MS ? since : null;
+      long held = transition.at() - Math.max(since, assignedMicros(task));
+      done = held >= standard.heldMs() * MICROS_PER_MS ? since : null;
     }
     if (done != null) {
       long met = Math.max(done, assignedMicros(task));
-      return now.markMet(met, course.holds().heldMicros(met, moment.at()));
+      return now.markMet(met, progress.holds().heldMicros(met, transition.at()));
     }
-    return moment.at() > task.expiryMicros() && since == null ? now.markMissed(moment.at()) : now;
+    return transition.at() > task.expiryMicros() && since == null ? now.markMissed(transition.at()) : now;
   }
 
   /** The task at the end of the drill. Ending early leaves a standing task undecided. */
@@ -72,40 +72,40 @@ final class TaskEvaluator {
     return given == null ? 0 : given;
   }
 
-  private static boolean isViolated(Standard.Standing standing, DrillProgress course, long at) {
+  private static boolean isViolated(Standard.Standing standing, DrillProgress progress, long at) {
     return switch (standing) {
       case Standard.KeepServing(long most) ->
-          course.unservedMicros(at) - course.excusedMicros(at) > most * MICROS_PER_MS;
-      case Standard.KeepData() -> course.riskMicros() != null;
+          progress.unservedMicros(at) - progress.excusedMicros(at) > most * MICROS_PER_MS;
+      case Standard.KeepData() -> progress.riskMicros() != null;
     };
   }
 
   /** When a one-off requirement was met, or null. */
   private static @Nullable Long doneMicros(
-      TaskState task, Standard.Timed asked, DrillProgress course, Transition moment) {
-    return switch (asked) {
+      TaskState task, Standard.Timed standard, DrillProgress progress, Transition transition) {
+    return switch (standard) {
       case Standard.Acknowledge acknowledge ->
-          course.acknowledged().stream()
+          progress.acknowledged().stream()
               .filter(each -> acknowledge.matches(each.alarm().kind()))
-              .filter(each -> each.raisedMicros() >= firstMalfunctionMicros(course))
+              .filter(each -> each.raisedMicros() >= firstMalfunctionMicros(progress))
               .map(DrillReducer.Acknowledgement::atMicros)
               .findFirst()
               .orElse(null);
-      case Standard.Diagnose diagnose -> diagnosedMicros(diagnose.kind(), course);
-      case Standard.Act act -> actedMicros(course, moment, each -> act.isMetBy(each.command()));
-      case Standard.ReadValue read -> actedMicros(course, moment, each -> hasRead(each, read));
+      case Standard.Diagnose diagnose -> diagnosedMicros(diagnose.kind(), progress);
+      case Standard.Act act -> actedMicros(progress, transition, each -> act.isMetBy(each.command()));
+      case Standard.ReadValue read -> actedMicros(progress, transition, each -> hasRead(each, read));
       case Standard.ReplicasAgree() ->
-          areReplicasConsistent(moment, assignedMicros(task)) ? (Long) moment.at() : null;
+          areReplicasConsistent(transition, assignedMicros(task)) ? (Long) transition.at() : null;
       default -> null;
     };
   }
 
   private static @Nullable Long actedMicros(
-      DrillProgress course, Transition moment, Predicate<TraineeAction> fits) {
-    return course.actions().stream()
+      DrillProgress progress, Transition transition, Predicate<TraineeAction> fits) {
+    return progress.actions().stream()
         .filter(each -> each.outcome() instanceof Outcome.Ok && fits.test(each))
-        .filter(each -> each.atMicros() >= firstMalfunctionMicros(course))
-        .map(each -> Math.max(each.atMicros(), moment.at()))
+        .filter(each -> each.atMicros() >= firstMalfunctionMicros(progress))
+        .map(each -> Math.max(each.atMicros(), transition.at()))
         .findFirst()
         .orElse(null);
   }
@@ -119,17 +119,17 @@ final class TaskEvaluator {
         && asked.value().equals(answer.value());
   }
 
-  private static long firstMalfunctionMicros(DrillProgress course) {
-    return course.malfunctions().isEmpty()
-        ? course.begunMicros()
-        : course.malfunctions().getFirst().atMicros();
+  private static long firstMalfunctionMicros(DrillProgress progress) {
+    return progress.malfunctions().isEmpty()
+        ? progress.begunMicros()
+        : progress.malfunctions().getFirst().atMicros();
   }
 
   private static @Nullable Long diagnosedMicros(
-      @Nullable MalfunctionKind kind, DrillProgress course) {
+      @Nullable MalfunctionKind kind, DrillProgress progress) {
     long last = 0;
     int right = 0;
-    for (StartedMalfunction each : course.malfunctions()) {
+    for (StartedMalfunction each : progress.malfunctions()) {
       if (kind == null || each.kind() == kind) {
         Long at = each.settledMicros();
         if (at == null) {
@@ -139,70 +139,70 @@ final class TaskEvaluator {
         right++;
       }
     }
-    return right >= expectedMalfunctions(kind, course) ? (Long) last : null;
+    return right >= expectedMalfunctions(kind, progress) ? (Long) last : null;
   }
 
   /** Whether a task's question has its right answer, even if that came too late for points. */
-  static boolean isAnswered(TaskState task, DrillProgress course) {
+  static boolean isAnswered(TaskState task, DrillProgress progress) {
     return task.isCompleted()
         || (task.task().standard() instanceof Standard.Diagnose asked
-            && diagnosedMicros(asked.kind(), course) != null);
+            && diagnosedMicros(asked.kind(), progress) != null);
   }
 
-  private static int expectedMalfunctions(@Nullable MalfunctionKind kind, DrillProgress course) {
-    return kind == null ? course.drill().selectMalfunctions(course.seed()).size() : 1;
+  private static int expectedMalfunctions(@Nullable MalfunctionKind kind, DrillProgress progress) {
+    return kind == null ? progress.drill().selectMalfunctions(progress.seed()).size() : 1;
   }
 
   /** Whether a missed diagnosis was at least close for each malfunction that it asked for. */
-  static boolean isNearMiss(TaskState task, DrillProgress course) {
+  static boolean isNearMiss(TaskState task, DrillProgress progress) {
     Long ended = task.endedMicros();
     if (ended == null || !(task.task().standard() instanceof Standard.Diagnose asked)) {
       return false;
     }
     List<StartedMalfunction> meant =
-        course.malfunctions().stream()
+        progress.malfunctions().stream()
             .filter(each -> asked.kind() == null || each.kind() == asked.kind())
             .toList();
-    return meant.size() >= expectedMalfunctions(asked.kind(), course)
+    return meant.size() >= expectedMalfunctions(asked.kind(), progress)
         && meant.stream().allMatch(each -> each.wasApproachedBy(ended));
   }
 
   /** Whether this fact reports a comparison of all members and no damage is known. */
-  private static boolean areReplicasConsistent(Transition moment, long givenMicros) {
-    ConsoleState now = moment.after();
+  private static boolean areReplicasConsistent(Transition transition, long givenMicros) {
+    ConsoleState now = transition.after();
     Set<NodeId> voters = now.members().voters();
-    return moment.record().fact() instanceof Fact.ReplicasAgree f
-        && moment.at() >= givenMicros
+    return transition.record().fact() instanceof Fact.ReplicasAgree f
+        && transition.at() >= givenMicros
         && new HashSet<>(f.nodes()).containsAll(voters)
         && voters.stream().noneMatch(node -> now.detection().isDamaged(node));
   }
 
   /** When a sustained requirement started to hold, or null. */
   private static @Nullable Long heldSince(
-      TaskState task, Standard.Timed asked, DrillProgress course, Transition moment) {
-    if (!holdsInSecret(task, asked, course, moment)
-        || new TaskConditions(moment.after(), course).findMissing(asked).isPresent()) {
+      TaskState task, Standard.Timed standard, DrillProgress progress, Transition transition) {
+    if (!holdsInSecret(task, standard, progress, transition)
+        || new TaskConditions(transition.after(), progress).findMissing(standard).isPresent()) {
       return null;
     }
     Long since = task.heldSinceMicros();
-    return since == null ? (Long) moment.at() : since;
+    return since == null ? (Long) transition.at() : since;
   }
 
   /** The part of a requirement that depends on what the trainee must find out. */
   private static boolean holdsInSecret(
-      TaskState task, Standard.Timed asked, DrillProgress course, Transition moment) {
-    ConsoleState now = moment.after();
-    return switch (asked) {
+      TaskState task, Standard.Timed standard, DrillProgress progress, Transition transition) {
+    ConsoleState now = transition.after();
+    return switch (standard) {
       case Standard.QueueShort _ ->
           now.ledger().active().stream().anyMatch(fault -> fault.kind() == FaultKind.OVERLOAD);
       case Standard.NothingBroken _ ->
-          now.ledger().active().isEmpty() && course.copies().lacking().isEmpty();
-      case Standard.ValuesRight _ -> course.values().wrongKeys().isEmpty();
-      case Standard.KeyNames asks -> namesNode(asks, now, course);
+          now.ledger().active().isEmpty() && progress.copies().lacking().isEmpty();
+      case Standard.ValuesRight _ -> progress.values().wrongKeys().isEmpty();
+      case Standard.KeyNames asks -> namesNode(asks, now, progress);
       case Standard.ReplicasAgree _ ->
-          course.copies().lacking().isEmpty()
+          progress.copies().lacking().isEmpty()
               && (task.heldSinceMicros() != null
-                  || areReplicasConsistent(moment, firstMalfunctionMicros(course)));
+                  || areReplicasConsistent(transition, firstMalfunctionMicros(progress)));
       case Standard.Acknowledge _, Standard.Diagnose _, Standard.Act _, Standard.ReadValue _ ->
           false;
       default -> true;
@@ -210,29 +210,29 @@ final class TaskEvaluator {
   }
 
   private static ExternalState external(ConsoleState now) {
-    return now.run().surroundings().external();
+    return now.run().deployment().external();
   }
 
-  private static boolean namesNode(Standard.KeyNames asks, ConsoleState now, DrillProgress course) {
+  private static boolean namesNode(Standard.KeyNames asks, ConsoleState now, DrillProgress progress) {
     String given = external(now).keys().getOrDefault(asks.key(), "").strip();
     Stream<NodeId> right =
         switch (asks.node()) {
           case LEADER -> Stream.ofNullable(now.service().leader());
-          case FAULTY -> course.malfunctions().stream().flatMap(each -> each.nodes().stream());
+          case FAULTY -> progress.malfunctions().stream().flatMap(each -> each.nodes().stream());
         };
     return right.anyMatch(node -> node.value().equalsIgnoreCase(given));
   }
 
   /** A node that led when the trainee looked is no wrong answer. */
   private static boolean isWrongAnswer(
-      Standard.KeyNames asks, DrillProgress course, Transition moment) {
-    ConsoleState now = moment.after();
+      Standard.KeyNames asks, DrillProgress progress, Transition transition) {
+    ConsoleState now = transition.after();
     String given = external(now).keys().getOrDefault(asks.key(), "").strip();
     return asks.once()
         && given.matches("[nN][1-9]")
-        && !namesNode(asks, now, course)
+        && !namesNode(asks, now, progress)
         && (asks.node() != Standard.KeyNames.Answer.LEADER
-            || now.timeline().leadership().within(course.begunMicros(), moment.at()).stream()
+            || now.timeline().leadership().within(progress.begunMicros(), transition.at()).stream()
                 .noneMatch(span -> given.equalsIgnoreCase(String.valueOf(span.value().leader()))));
   }
 }

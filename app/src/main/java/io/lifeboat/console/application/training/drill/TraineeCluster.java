@@ -36,13 +36,13 @@ public final class TraineeCluster implements Cluster {
   }
 
   @Override
-  public Submission submit(Command command, Actor by) {
-    return cluster.submit(command, by);
+  public Submission submit(Command command, Actor actor) {
+    return cluster.submit(command, actor);
   }
 
   @Override
-  public Submission submit(Command command, Actor by, @Nullable String name) {
-    return cluster.submit(command, by, name);
+  public Submission submit(Command command, Actor actor, @Nullable String name) {
+    return cluster.submit(command, actor, name);
   }
 
   /** A report without cut links and without frozen nodes. */
@@ -79,7 +79,7 @@ public final class TraineeCluster implements Cluster {
 
   private static final class Filter implements FactListener {
     private final FactListener listener;
-    private TraineeFilter view = TraineeFilter.START;
+    private TraineeFilter filter = TraineeFilter.START;
 
     Filter(FactListener listener) {
       this.listener = listener;
@@ -87,8 +87,8 @@ public final class TraineeCluster implements Cluster {
 
     @Override
     public void onFact(FactRecord record) {
-      TraineeFilter.Step step = view.next(record);
-      view = step.view();
+      TraineeFilter.Step step = filter.next(record);
+      filter = step.view();
       FactRecord seen = step.seen();
       if (seen != null) {
         listener.onFact(seen);

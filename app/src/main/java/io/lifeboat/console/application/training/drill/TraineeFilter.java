@@ -93,14 +93,14 @@ public record TraineeFilter(
   }
 
   /** A drill's planned handover is no fault, and would look like one without its cause. */
-  private static boolean isAnnounced(Fact.CommandRequested asked) {
-    return asked.actor() == Actor.OPERATOR
-        || (asked.actor() == Actor.SCRIPT
-            && asked.command() instanceof OperatorCommand.TransferLeadership);
+  private static boolean isAnnounced(Fact.CommandRequested request) {
+    return request.actor() == Actor.OPERATOR
+        || (request.actor() == Actor.SCRIPT
+            && request.command() instanceof OperatorCommand.TransferLeadership);
   }
 
-  private static boolean isComparison(Fact.CommandRequested asked) {
-    return asked.command() instanceof OperatorCommand.CompareReplicas;
+  private static boolean isComparison(Fact.CommandRequested request) {
+    return request.command() instanceof OperatorCommand.CompareReplicas;
   }
 
   private TraineeFilter withoutFrozen(NodeId node) {
@@ -243,14 +243,14 @@ public record TraineeFilter(
    * Whether a logbook entry is visible: the trainee's own entries and those meant for the trainee
    * are. Automatic responses to alarms are hidden.
    */
-  private boolean isVisible(Fact.CommandRequested asked) {
-    return isAnnounced(asked)
-        || asked.command() instanceof LogbookCommand.GiveCue
-        || asked.command() instanceof LogbookCommand.Housekeeping
-        || asked.command() instanceof LogbookCommand.Hold
-        || (asked.command() instanceof LogbookCommand.ActOnAlarm
-            && asked.actor() != Actor.INSTRUCTOR)
-        || asked.command() instanceof LogbookCommand.EndDrill;
+  private boolean isVisible(Fact.CommandRequested request) {
+    return isAnnounced(request)
+        || request.command() instanceof LogbookCommand.GiveCue
+        || request.command() instanceof LogbookCommand.Housekeeping
+        || request.command() instanceof LogbookCommand.Hold
+        || (request.command() instanceof LogbookCommand.ActOnAlarm
+            && request.actor() != Actor.INSTRUCTOR)
+        || request.command() instanceof LogbookCommand.EndDrill;
   }
 
   /**

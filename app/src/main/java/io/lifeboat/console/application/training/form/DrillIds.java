@@ -22,18 +22,18 @@ final class DrillIds {
         Normalizer.normalize(title.strip(), Normalizer.Form.NFKD)
             .replaceAll("\\p{M}|['’]", "")
             .toLowerCase(Locale.ROOT);
-    String words = plain.replaceAll("[^a-z0-9]+", " ").strip().replace(' ', '-');
+    String text = plain.replaceAll("[^a-z0-9]+", " ").strip().replace(' ', '-');
     boolean isComplete =
-        !words.isEmpty()
-            && words.length() <= MAX_CHARS
+        !text.isEmpty()
+            && text.length() <= MAX_CHARS
             && plain.codePoints().noneMatch(c -> c > 'z' && Character.isLetterOrDigit(c));
     // Scores are stored by id, so a built-in drill's id is taken.
-    if (isComplete && !BuiltInDrills.ALL.contains(words) && !words.matches(DEVICES)) {
-      return words;
+    if (isComplete && !BuiltInDrills.ALL.contains(text) && !text.matches(DEVICES)) {
+      return text;
     }
     CRC32 checksum = new CRC32();
     checksum.update(title.strip().getBytes(StandardCharsets.UTF_8));
-    String start = words.substring(0, Math.min(words.length(), MAX_CHARS)).replaceAll("-$", "");
+    String start = text.substring(0, Math.min(text.length(), MAX_CHARS)).replaceAll("-$", "");
     return (start.isEmpty() ? "drill" : start)
         + "-"
         + HexFormat.of().toHexDigits((int) checksum.getValue());

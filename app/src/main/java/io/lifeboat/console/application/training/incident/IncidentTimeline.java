@@ -103,10 +103,10 @@ final class IncidentTimeline {
         if (time == null && each.equals(section.getFirst())) {
           step = with(object, StepKinds.AT, number(each.place(), atMs));
         } else if (time != null
-            && time.value() instanceof Located.Num(Located.Place at, BigDecimal ms)
+            && time.value() instanceof Located.Num(Located.Place place, BigDecimal ms)
             && isTime(ms)) {
           atMs = offsetMs + ms.longValue();
-          step = with(object, StepKinds.AT, number(at, atMs));
+          step = with(object, StepKinds.AT, number(place, atMs));
         }
       }
       steps.add(new TimedStep(atMs, step));

@@ -43,16 +43,16 @@ final class CheckpointSaver {
 
   private final Cluster cluster;
   private final Path data;
-  private final CheckpointStore conditions;
+  private final CheckpointStore checkpoints;
   private final InstantSource clock;
 
   /**
    * @param data the data directory of the cluster
    */
-  CheckpointSaver(Cluster cluster, Path data, CheckpointStore conditions, InstantSource clock) {
+  CheckpointSaver(Cluster cluster, Path data, CheckpointStore checkpoints, InstantSource clock) {
     this.cluster = cluster;
     this.data = data;
-    this.conditions = conditions;
+    this.checkpoints = checkpoints;
     this.clock = clock;
   }
 
@@ -60,15 +60,15 @@ final class CheckpointSaver {
   static final class SaveFailedException extends Exception {
     private static final long serialVersionUID = 1;
 
-    private final transient Text why;
+    private final transient Text reason;
 
-    SaveFailedException(Text why) {
-      super(why.key().toString());
-      this.why = why;
+    SaveFailedException(Text reason) {
+      super(reason.key().toString());
+      this.reason = reason;
     }
 
     Text reason() {
-      return why;
+      return reason;
     }
   }
 
@@ -103,7 +103,7 @@ final class CheckpointSaver {
    * started or stopped meanwhile.
    */
   SaveResult save(String name) throws SaveFailedException, IOException {
-    conditions.requireSpace();
+    checkpoints.requireSpace();
     ClusterReport before = cluster.report();
     Text obstacle = refusalReason(before, 0);
     if (obstacle != null) {
@@ -146,11 +146,11 @@ final class CheckpointSaver {
     List<Outcome> stopped =
         submitAll(running.stream().map(n -> (Command) new StopNode(n)).toList());
     requireAllStopped(stopped);
-    ClusterCheckpoint taken = conditions.save(data, createMetadata(name, before, running));
+    ClusterCheckpoint taken = checkpoints.save(data, createMetadata(name, before, running));
     try {
       requireAllStopped(List.of());
     } catch (SaveFailedException e) {
-      conditions.delete(taken); // the file was written while it was read
+      checkpoints.delete(taken); // the file was written while it was read
       throw e;
     }
     return taken;

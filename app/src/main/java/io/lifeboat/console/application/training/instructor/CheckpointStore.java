@@ -62,8 +62,8 @@ public final class CheckpointStore {
   public static final class DamagedException extends IOException {
     private static final long serialVersionUID = 1;
 
-    DamagedException(String file, String why) {
-      super(file + ": " + why);
+    DamagedException(String file, String reason) {
+      super(file + ": " + reason);
     }
   }
 
@@ -227,10 +227,10 @@ public final class CheckpointStore {
    *
    * @throws DamagedException when a file is missing or damaged; the directory must then be deleted
    */
-  public void restore(ClusterCheckpoint condition, Path to) throws IOException {
-    Path from = folder.resolve(condition.id());
+  public void restore(ClusterCheckpoint checkpoint, Path to) throws IOException {
+    Path from = folder.resolve(checkpoint.id());
     Path root = to.toAbsolutePath().normalize();
-    for (Map.Entry<String, ClusterCheckpoint.CopiedFile> each : condition.files().entrySet()) {
+    for (Map.Entry<String, ClusterCheckpoint.CopiedFile> each : checkpoint.files().entrySet()) {
       String name = each.getKey();
       Path file = root.resolve(name).normalize();
       if (!file.startsWith(root) || file.equals(root)) {
@@ -242,8 +242,8 @@ public final class CheckpointStore {
   }
 
   /** The size on disk. */
-  public long size(ClusterCheckpoint condition) throws IOException {
-    return size(folder.resolve(condition.id()));
+  public long size(ClusterCheckpoint checkpoint) throws IOException {
+    return size(folder.resolve(checkpoint.id()));
   }
 
   private static long size(Path of) throws IOException {
@@ -257,9 +257,9 @@ public final class CheckpointStore {
   }
 
   /** Deletes a checkpoint with all its files. */
-  public void delete(ClusterCheckpoint condition) throws IOException {
-    if (ID.matcher(condition.id()).matches()) {
-      DataDirectory.deleteRecursively(folder.resolve(condition.id()));
+  public void delete(ClusterCheckpoint checkpoint) throws IOException {
+    if (ID.matcher(checkpoint.id()).matches()) {
+      DataDirectory.deleteRecursively(folder.resolve(checkpoint.id()));
     }
   }
 

@@ -40,14 +40,14 @@ public final class InstructorController {
 
   private final InstructorLedExercise exercise;
   private final WindowControl door;
-  private final CheckpointStore conditions;
+  private final CheckpointStore checkpoints;
   private final CheckpointSaver taker;
   private final @Nullable Path recording;
   private final IntSupplier faults;
   private final BooleanSupplier drilling;
   private final Cluster cluster;
-  private final Executor work;
-  private final Executor home;
+  private final Executor background;
+  private final Executor uiThread;
   private List<ClusterCheckpoint> listed = List.of();
   private int unreadable;
   private boolean looked;
@@ -61,7 +61,7 @@ public final class InstructorController {
      *
      * @param copy a directory with a copy of the files
      */
-    void restoreCheckpoint(ClusterCheckpoint condition, Path copy);
+    void restoreCheckpoint(ClusterCheckpoint checkpoint, Path copy);
 
     /** Brings the trainee's window to the front. */
     void showTrainee();
@@ -79,30 +79,30 @@ public final class InstructorController {
    * @param recording the recording of this run, or null when there is none
    * @param faults the number of active faults
    * @param drilling whether a drill is running
-   * @param work runs tasks that take time
-   * @param home runs tasks on the window's thread
+   * @param background runs tasks that take time
+   * @param uiThread runs tasks on the window's thread
    */
   public InstructorController(
       InstructorLedExercise exercise,
       WindowControl door,
-      CheckpointStore conditions,
+      CheckpointStore checkpoints,
       Path data,
       @Nullable Path recording,
       IntSupplier faults,
       BooleanSupplier drilling,
-      Executor work,
-      Executor home) {
+      Executor background,
+      Executor uiThread) {
     this.exercise = exercise;
     this.door = door;
-    this.conditions = conditions;
+    this.checkpoints = checkpoints;
     this.recording = recording;
     this.faults = faults;
     this.drilling = drilling;
-    this.work = work;
-    this.home = home;
+    this.background = background;
+    this.uiThread = uiThread;
     cluster = exercise.instructorCluster();
     taker =
-        new CheckpointSaver(exercise.underlyingCluster(), data, conditions, InstantSource.system());
+        new CheckpointSaver(exercise.underlyingCluster(), data, checkpoints, InstantSource.system());
   }
 
   // The trainee
@@ -139,21 +139,21 @@ public final class InstructorController {
   public void refresh() {
     if (!looked) {
       looked = true;
-      work.execute(this::reload);
+      background.execute(this::reload);
     }
   }
 
   private void reload() {
     try {
-      CheckpointStore.Listing read = conditions.list();
-      home.execute(
+      CheckpointStore.Listing read = checkpoints.list();
+      uiThread.execute(
           () -> {
             listed = read.conditions();
             unreadable = read.unreadable().size();
           });
     } catch (IOException | UncheckedIOException e) {
       log.warn("LB-012: the initial conditions cannot be read", e);
-      home.execute(
+      uiThread.execute(
           () -> note = Text.of(InstructorMsg.NOTE_UNREADABLE, String.valueOf(e.getMessage())));
     }
   }
@@ -226,7 +226,7 @@ public final class InstructorController {
               InstructorMsg.NOTE_TAKEN,
               name,
               taken.condition().files().size(),
-              conditions.size(taken.condition()) / 1_048_576.0)
+              checkpoints.size(taken.condition()) / 1_048_576.0)
           : Text.of(InstructorMsg.NOTE_TAKEN_NOT_WHOLE, name, left);
     } catch (CheckpointSaver.SaveFailedException e) {
       log.warn("LB-012: no initial condition was taken", e);
@@ -241,55 +241,55 @@ public final class InstructorController {
   }
 
   /** Deletes a checkpoint. */
-  public void deleteCheckpoint(ClusterCheckpoint condition) {
+  public void deleteCheckpoint(ClusterCheckpoint checkpoint) {
     runInBackground(
         Text.of(InstructorMsg.NOTE_DELETING),
         () -> {
           try {
-            conditions.delete(condition);
-            return Text.of(InstructorMsg.NOTE_DELETED, condition.name());
+            checkpoints.delete(checkpoint);
+            return Text.of(InstructorMsg.NOTE_DELETED, checkpoint.name());
           } catch (IOException e) {
-            log.warn("LB-012: {} was not deleted", condition.id(), e);
+            log.warn("LB-012: {} was not deleted", checkpoint.id(), e);
             return Text.of(InstructorMsg.NOTE_NOT_DELETED, String.valueOf(e.getMessage()));
           }
         });
   }
 
   /** Restores a checkpoint: this run ends, and a new one starts with a copy of the files. */
-  public void backtrack(ClusterCheckpoint condition) {
+  public void backtrack(ClusterCheckpoint checkpoint) {
     if (busy) {
       return;
     }
     busy = true;
     note = Text.of(InstructorMsg.NOTE_COPYING);
-    work.execute(
+    background.execute(
         () -> {
           try {
-            Path copy = copy(condition);
-            home.execute(() -> door.restoreCheckpoint(condition, copy));
+            Path copy = copy(checkpoint);
+            uiThread.execute(() -> door.restoreCheckpoint(checkpoint, copy));
           } catch (IOException | RuntimeException e) {
-            log.warn("LB-012: {} cannot be gone back to", condition.id(), e);
-            Text why =
+            log.warn("LB-012: {} cannot be gone back to", checkpoint.id(), e);
+            Text reason =
                 e instanceof CheckpointStore.DamagedException
                     ? Text.of(
                         InstructorMsg.NOTE_DAMAGED,
-                        condition.name(),
+                        checkpoint.name(),
                         String.valueOf(e.getMessage()))
                     : Text.of(InstructorMsg.NOTE_UNREADABLE, String.valueOf(e.getMessage()));
-            home.execute(
+            uiThread.execute(
                 () -> {
                   busy = false;
-                  note = why;
+                  note = reason;
                 });
           }
         });
   }
 
   /** Verifies the copy before anything ends, so that a damaged one has no effect. */
-  private Path copy(ClusterCheckpoint condition) throws IOException {
+  private Path copy(ClusterCheckpoint checkpoint) throws IOException {
     Path copy = DataDirectory.createTemporary();
     try {
-      conditions.restore(condition, copy);
+      checkpoints.restore(checkpoint, copy);
       return copy;
     } catch (IOException | RuntimeException e) {
       DataDirectory.removeTemporary(copy);
@@ -298,8 +298,8 @@ public final class InstructorController {
   }
 
   /** Shows a message here, for example that a restore failed. */
-  public void showStatus(Text words) {
-    note = words;
+  public void showStatus(Text text) {
+    note = text;
   }
 
   private void runInBackground(Text meanwhile, Supplier<Text> task) {
@@ -312,7 +312,7 @@ public final class InstructorController {
     }
     busy = true;
     note = meanwhile;
-    work.execute(
+    background.execute(
         () -> {
           Text said;
           try {
@@ -322,7 +322,7 @@ public final class InstructorController {
             said = Text.of(InstructorMsg.NOTE_NOTHING, e.toString());
           }
           Text noteText = said;
-          home.execute(
+          uiThread.execute(
               () -> {
                 busy = false;
                 note = noteText;

@@ -94,8 +94,8 @@ public final class InstructorLedExercise {
   /** Outside clients are the trainee's, so they are refused whenever the trainee's commands are. */
   public ClientPort traineeClients(ClientPort port) {
     return request -> {
-      Explanation why = whyTraineeWaits();
-      return (why == null ? port : ClientPort.unavailable(why.of())).send(request);
+      Explanation reason = whyTraineeWaits();
+      return (reason == null ? port : ClientPort.unavailable(reason.of())).send(request);
     };
   }
 
@@ -123,10 +123,10 @@ public final class InstructorLedExercise {
     notifyListeners();
   }
 
-  private Submission createRefusal(Explanation why) {
+  private Submission createRefusal(Explanation reason) {
     return new Submission(
         new CommandId("held" + refusals.incrementAndGet()),
-        CompletableFuture.completedStage(new Outcome.Fail(FailReason.WRONG_STATE, why.of())));
+        CompletableFuture.completedStage(new Outcome.Fail(FailReason.WRONG_STATE, reason.of())));
   }
 
   /** Whether the trainee is paused. */
@@ -172,10 +172,10 @@ public final class InstructorLedExercise {
     }
 
     @Override
-    public Submission submit(Command command, Actor by) {
+    public Submission submit(Command command, Actor actor) {
       return taking
           ? createRefusal(Explanation.SAVING_CHECKPOINT)
-          : cluster.submit(command, by == Actor.OPERATOR ? Actor.INSTRUCTOR : by);
+          : cluster.submit(command, actor == Actor.OPERATOR ? Actor.INSTRUCTOR : actor);
     }
 
     @Override
@@ -191,27 +191,27 @@ public final class InstructorLedExercise {
     }
 
     @Override
-    public Submission submit(Command command, Actor by) {
-      return submit(command, by, null);
+    public Submission submit(Command command, Actor actor) {
+      return submit(command, actor, null);
     }
 
     /** An operator's command without a name comes from this machine's trainee window. */
     @Override
-    public Submission submit(Command command, Actor by, @Nullable String name) {
-      if (by != Actor.OPERATOR) {
-        return cluster.submit(command, by);
+    public Submission submit(Command command, Actor actor, @Nullable String name) {
+      if (actor != Actor.OPERATOR) {
+        return cluster.submit(command, actor);
       }
       if (command instanceof LogbookCommand.Attend attend) {
         nameLocalTrainee(attend.name());
         return new Submission(
             new CommandId("attend"), CompletableFuture.completedStage(Outcome.Ok.PLAIN));
       }
-      Explanation why = whyTraineeWaits();
-      if (why != null) {
-        return createRefusal(why);
+      Explanation reason = whyTraineeWaits();
+      if (reason != null) {
+        return createRefusal(reason);
       }
       String person = name == null ? team.joinLocally("") : name;
-      return cluster.submit(OperatorName.sign(command, person), by, person);
+      return cluster.submit(OperatorName.sign(command, person), actor, person);
     }
 
     @Override

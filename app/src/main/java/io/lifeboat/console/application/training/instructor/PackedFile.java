@@ -54,8 +54,8 @@ final class PackedFile {
   }
 
   private static CheckpointStore.DamagedException damagedException(
-      String name, String why, IOException cause) {
-    CheckpointStore.DamagedException damaged = new CheckpointStore.DamagedException(name, why);
+      String name, String reason, IOException cause) {
+    CheckpointStore.DamagedException damaged = new CheckpointStore.DamagedException(name, reason);
     damaged.initCause(cause);
     return damaged;
   }

@@ -19,35 +19,35 @@ final class AnswerRedactor {
 
   private AnswerRedactor() {}
 
-  static DrillStatus redact(DrillStatus view) {
-    if (view.phase() == DrillStatus.Phase.OVER) {
-      return view;
+  static DrillStatus redact(DrillStatus status) {
+    if (status.phase() == DrillStatus.Phase.OVER) {
+      return status;
     }
     return new DrillStatus(
-        view.id(),
-        view.seed(),
-        view.grade(),
-        view.title(),
-        view.story(),
-        view.timeMs(),
-        view.passPercent(),
-        view.phase(),
-        view.workplace(),
-        view.nowMicros(),
-        view.begunMicros(),
-        view.untilMicros(),
-        view.tasks().stream()
+        status.id(),
+        status.seed(),
+        status.grade(),
+        status.title(),
+        status.story(),
+        status.timeMs(),
+        status.passPercent(),
+        status.phase(),
+        status.workplace(),
+        status.nowMicros(),
+        status.begunMicros(),
+        status.untilMicros(),
+        status.tasks().stream()
             .filter(task -> task.stage() != TaskState.Stage.WAITING)
             .map(AnswerRedactor::redact)
             .toList(),
-        view.checklist(),
-        view.diagnoses(),
-        view.outstanding(),
-        view.nodes(),
-        view.choices(),
-        view.obstacle(),
-        view.end(),
-        view.points(),
+        status.checklist(),
+        status.diagnoses(),
+        status.outstanding(),
+        status.nodes(),
+        status.choices(),
+        status.obstacle(),
+        status.end(),
+        status.points(),
         null);
   }
 

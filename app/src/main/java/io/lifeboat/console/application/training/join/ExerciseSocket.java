@@ -149,19 +149,19 @@ public final class ExerciseSocket implements AutoCloseable {
     if (trainees.isEmpty() || !server.isOpen()) {
       return;
     }
-    DrillStatus view = drill == null ? null : AnswerRedactor.redact(drill.view());
+    DrillStatus drillStatus = drill == null ? null : AnswerRedactor.redact(drill.status());
     ClusterReport report = cluster.report();
     for (Trainee each : trainees) {
       Team.Member member = each.member;
       if (member != null) {
         var status = new ExerciseStatus(exercise.phase(), exercise.team().names(), member.name());
-        each.send(JoinJson.write(new JoinMessage.Standing(status, report, view)));
+        each.send(JoinJson.write(new JoinMessage.Standing(status, report, drillStatus)));
       }
     }
-    if (drill != null && view != null && view.phase() == DrillStatus.Phase.OVER && debrief == null) {
-      var course = drill.reducer().course();
-      if (course != null) {
-        debrief = JoinJson.write(new JoinMessage.Debriefed(Debrief.of(drill.reducer(), course)));
+    if (drill != null && drillStatus != null && drillStatus.phase() == DrillStatus.Phase.OVER && debrief == null) {
+      var progress = drill.reducer().progress();
+      if (progress != null) {
+        debrief = JoinJson.write(new JoinMessage.Debriefed(Debrief.of(drill.reducer(), progress)));
         broadcast(debrief);
       }
     }
@@ -226,12 +226,12 @@ public final class ExerciseSocket implements AutoCloseable {
 
   /** Ends a drill that is still running, so that the trainees get their debrief. */
   private void endDrill() {
-    if (drill == null || drill.view().phase() != DrillStatus.Phase.RUNNING) {
+    if (drill == null || drill.status().phase() != DrillStatus.Phase.RUNNING) {
       return;
     }
     cluster.submit(new LogbookCommand.EndDrill(LogbookCommand.DrillEnd.GIVEN_UP), Actor.INSTRUCTOR);
     long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FAREWELL_MS);
-    while (drill.view().phase() == DrillStatus.Phase.RUNNING && System.nanoTime() < until) {
+    while (drill.status().phase() == DrillStatus.Phase.RUNNING && System.nanoTime() < until) {
       LockSupport.parkNanos(POLL_NANOS);
     }
   }

@@ -210,7 +210,7 @@ public final class JoinedExercise implements Cluster, PlayableDrill {
   }
 
   @Override
-  public Submission submit(Command command, Actor by) {
+  public Submission submit(Command command, Actor actor) {
     long id = ids.incrementAndGet();
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     asked.put(id, outcome);

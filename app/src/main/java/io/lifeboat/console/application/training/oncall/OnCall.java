@@ -30,14 +30,14 @@ public final class OnCall {
   }
 
   /** Starts a case that suits the trainee's results. */
-  public static void start(DrillController desk) {
-    start(desk, DrillController.randomSeed());
+  public static void start(DrillController drills) {
+    start(drills, DrillController.randomSeed());
   }
 
   /** Starts the case of this seed, or of the next one that suits the trainee's results. */
-  public static void start(DrillController desk, long firstSeed) {
-    long seed = preferredSeed(firstSeed, desk.results().done(), desk.name());
-    desk.choose(draw(seed), seed);
+  public static void start(DrillController drills, long firstSeed) {
+    long seed = preferredSeed(firstSeed, drills.results().done(), drills.name());
+    drills.choose(draw(seed), seed);
   }
 
   /**

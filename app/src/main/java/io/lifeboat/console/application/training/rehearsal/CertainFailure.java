@@ -19,46 +19,46 @@ final class CertainFailure {
 
   private CertainFailure() {}
 
-  static Optional<Text> ofDoingNothing(DrillProgress course) {
-    if (!PlayTime.haveLasted(course, _ -> true, WATCH_MS)) {
+  static Optional<Text> ofDoingNothing(DrillProgress progress) {
+    if (!PlayTime.haveLasted(progress, _ -> true, WATCH_MS)) {
       return Optional.empty();
     }
     boolean isCauseMissing =
-        course.tasks().stream()
+        progress.tasks().stream()
                 .anyMatch(
                     task ->
                         task.task().standard() instanceof Standard.Diagnose
-                            && isCertainToCount(task, course))
-            && Checklist.of(course)
+                            && isCertainToCount(task, progress))
+            && Checklist.of(progress)
                 .item(Checklist.Kind.CAUSE)
                 .filter(item -> !item.state().allowsPass())
                 .isPresent();
-    return isCauseMissing ? Optional.of(Text.of(ChecklistMsg.NOT_NAMED)) : find(course, true);
+    return isCauseMissing ? Optional.of(Text.of(ChecklistMsg.NOT_NAMED)) : find(progress, true);
   }
 
-  static Optional<Text> ofCure(DrillProgress course, List<StepResult> steps) {
+  static Optional<Text> ofCure(DrillProgress progress, List<StepResult> steps) {
     return steps.stream()
         .filter(StepResult::isUnexpected)
         .findFirst()
         .map(each -> Text.of(RehearsalMsg.STEP_UNEXPECTED, each.step().number()))
-        .or(() -> course.end() == null ? find(course, false) : Optional.empty());
+        .or(() -> progress.end() == null ? find(progress, false) : Optional.empty());
   }
 
-  private static Optional<Text> find(DrillProgress course, boolean isIdle) {
-    Drill drill = course.drill();
+  private static Optional<Text> find(DrillProgress progress, boolean isIdle) {
+    Drill drill = progress.drill();
     int reachable =
-        course.tasks().stream().mapToInt(task -> reachablePoints(task, course, isIdle)).sum();
+        progress.tasks().stream().mapToInt(task -> reachablePoints(task, progress, isIdle)).sum();
     if (reachable * 100 < drill.totalPoints() * drill.passPercent()) {
       return Optional.of(Text.of(RehearsalMsg.OUT_OF_REACH, drill.passPercent()));
     }
-    return Checklist.of(course).items().stream()
+    return Checklist.of(progress).items().stream()
         .filter(item -> item.state() == Checklist.State.FAILED)
         .map(Checklist.Item::detail)
         .findFirst();
   }
 
   /** A task that may never count is taken as met, which can only raise the percentage. */
-  private static int reachablePoints(TaskState task, DrillProgress course, boolean isIdle) {
+  private static int reachablePoints(TaskState task, DrillProgress progress, boolean isIdle) {
     if (task.stage().isOver()) {
       return task.points();
     }
@@ -67,19 +67,19 @@ final class CertainFailure {
         standard instanceof Standard.Acknowledge
             || standard instanceof Standard.Act
             || standard instanceof Standard.ReadValue;
-    return isIdle && needsTrainee && isCertainToCount(task, course) ? 0 : task.task().points();
+    return isIdle && needsTrainee && isCertainToCount(task, progress) ? 0 : task.task().points();
   }
 
-  private static boolean isCertainToCount(TaskState task, DrillProgress course) {
+  private static boolean isCertainToCount(TaskState task, DrillProgress progress) {
     return task.stage() != TaskState.Stage.WAITING
         || switch (task.task().cue().when()) {
           case Cue.At _, Cue.Broken _ -> true;
           case Cue.Raised _ -> false;
           case Cue.After after ->
-              course.tasks().stream()
+              progress.tasks().stream()
                   .anyMatch(
                       each ->
-                          each.task().id().equals(after.task()) && isCertainToCount(each, course));
+                          each.task().id().equals(after.task()) && isCertainToCount(each, progress));
         };
   }
 }

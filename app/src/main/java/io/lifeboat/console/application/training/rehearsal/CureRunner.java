@@ -58,8 +58,8 @@ public final class CureRunner implements FactListener {
   }
 
   /** Starts the next step if it is due. */
-  public void act(DrillProgress course) {
-    long now = PlayTime.nowMs(course);
+  public void act(DrillProgress progress) {
+    long now = PlayTime.nowMs(progress);
     if (isBusy() && underWay.stream().allMatch(CompletableFuture::isDone)) {
       started.add(
           started
@@ -68,14 +68,14 @@ public final class CureRunner implements FactListener {
       underWay = List.of();
       freeMs = now + PAUSE_MS;
     }
-    if (isBusy() || started.size() == steps.size() || course.end() != null) {
+    if (isBusy() || started.size() == steps.size() || progress.end() != null) {
       return;
     }
     CureStep next = steps.get(started.size());
-    if (now < freeMs || !isDue(next, course)) {
+    if (now < freeMs || !isDue(next, progress)) {
       dueMs = now;
     } else {
-      commandsFor(next.resolve(course), now - dueMs < MAX_WAIT_MS)
+      commandsFor(next.resolve(progress), now - dueMs < MAX_WAIT_MS)
           .ifPresent(commands -> submit(next, commands, now));
     }
   }
@@ -94,15 +94,15 @@ public final class CureRunner implements FactListener {
         .toList();
   }
 
-  private boolean isDue(CureStep step, DrillProgress course) {
+  private boolean isDue(CureStep step, DrillProgress progress) {
     Long atMs = step.atMs();
     if (atMs == null && step.task() == null) {
       boolean followsPrevious =
           !started.isEmpty() && step.malfunction() == null && step.onFaulty().isEmpty();
-      return followsPrevious || PlayTime.haveLasted(course, step::isFor, REACTION_MS);
+      return followsPrevious || PlayTime.haveLasted(progress, step::isFor, REACTION_MS);
     }
-    return (atMs == null || PlayTime.nowMs(course) >= atMs)
-        && course.tasks().stream()
+    return (atMs == null || PlayTime.nowMs(progress) >= atMs)
+        && progress.tasks().stream()
             .noneMatch(
                 task ->
                     task.task().id().equals(step.task())

@@ -33,10 +33,10 @@ public record CureStep(
     return malfunction == null || malfunction == kind;
   }
 
-  List<Step> resolve(DrillProgress course) {
+  List<Step> resolve(DrillProgress progress) {
     return onFaulty.isEmpty()
         ? List.of(step)
-        : course.malfunctions().stream()
+        : progress.malfunctions().stream()
             .filter(each -> isFor(each.kind()))
             .flatMap(each -> each.nodes().stream())
             .distinct()

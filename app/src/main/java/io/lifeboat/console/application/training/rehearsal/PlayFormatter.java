@@ -50,21 +50,21 @@ public final class PlayFormatter {
   private record Section(RehearsalMsg heading, List<Text> lines) {}
 
   private static List<Section> sections(Play.Scored play) {
-    DrillProgress course = play.course();
+    DrillProgress progress = play.course();
     return List.of(
         new Section(
             RehearsalMsg.MALFUNCTIONS,
-            course.malfunctions().stream()
+            progress.malfunctions().stream()
                 .map(
                     each ->
                         at(
-                            course,
+                            progress,
                             each.atMicros(),
                             MalfunctionKind.describe(each.kind().word(), each.nodes())))
                 .toList()),
-        new Section(RehearsalMsg.ALARMS, alarms(play.fold(), course)),
+        new Section(RehearsalMsg.ALARMS, alarms(play.fold(), progress)),
         new Section(RehearsalMsg.STEPS, play.steps().stream().map(StepResult::describe).toList()),
-        new Section(RehearsalMsg.CLIENTS, Debrief.of(play.fold(), course).account()),
+        new Section(RehearsalMsg.CLIENTS, Debrief.of(play.fold(), progress).account()),
         new Section(
             RehearsalMsg.CHECKLIST,
             play.score().checklist().items().stream().map(Checklist.Item::describe).toList()),
@@ -72,16 +72,16 @@ public final class PlayFormatter {
   }
 
   /** Each alarm when it first came, and the tasks whose alarm never did. */
-  static List<Text> alarms(DrillReducer fold, DrillProgress course) {
+  static List<Text> alarms(DrillReducer reducer, DrillProgress progress) {
     Set<AlarmKey> seen = new HashSet<>();
     List<Text> lines = new ArrayList<>();
-    for (AlarmTransition each : fold.traineeState().alarms().history()) {
+    for (AlarmTransition each : reducer.traineeState().alarms().history()) {
       if (each.reason() == AlarmTransition.Reason.RAISED
-          && each.atMicros() >= course.begunMicros()
+          && each.atMicros() >= progress.begunMicros()
           && seen.add(each.alarm())) {
         lines.add(
             at(
-                course,
+                progress,
                 each.atMicros(),
                 Text.of(RehearsalMsg.ALARM, each.title(), each.alarm().kind().id())));
       }
@@ -89,7 +89,7 @@ public final class PlayFormatter {
     if (lines.isEmpty()) {
       lines.add(Text.of(RehearsalMsg.NO_ALARM));
     }
-    course.tasks().stream()
+    progress.tasks().stream()
         .filter(
             task ->
                 task.stage() == TaskState.Stage.WAITING
@@ -136,7 +136,7 @@ public final class PlayFormatter {
         reason == null ? DrillFormatter.verdict(score) : Text.of(DrillMsg.FAILED, reason));
   }
 
-  private static Text at(DrillProgress course, long micros, Text what) {
-    return Text.of(RehearsalMsg.AT, (micros - course.begunMicros()) / 1e6, what);
+  private static Text at(DrillProgress progress, long micros, Text what) {
+    return Text.of(RehearsalMsg.AT, (micros - progress.begunMicros()) / 1e6, what);
   }
 }

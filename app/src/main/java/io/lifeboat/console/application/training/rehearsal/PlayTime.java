@@ -10,25 +10,25 @@ import java.util.function.Predicate;
 final class PlayTime {
   private PlayTime() {}
 
-  static long nowMs(DrillProgress course) {
-    return sinceMs(course, course.begunMicros());
+  static long nowMs(DrillProgress progress) {
+    return sinceMs(progress, progress.begunMicros());
   }
 
-  static long sinceMs(DrillProgress course, long micros) {
-    return course.runningMicros(micros, course.nowMicros()) / 1_000;
+  static long sinceMs(DrillProgress progress, long micros) {
+    return progress.runningMicros(micros, progress.nowMicros()) / 1_000;
   }
 
   /** Whether these malfunctions have started, and their last steps were due this long ago. */
-  static boolean haveLasted(DrillProgress course, Predicate<MalfunctionKind> isMeant, long ms) {
+  static boolean haveLasted(DrillProgress progress, Predicate<MalfunctionKind> isMeant, long ms) {
     List<Malfunction> drawn =
-        course.drill().selectMalfunctions(course.seed()).stream()
+        progress.drill().selectMalfunctions(progress.seed()).stream()
             .filter(each -> isMeant.test(each.kind()))
             .toList();
     long started =
-        course.malfunctions().stream()
-            .filter(each -> isMeant.test(each.kind()) && sinceMs(course, each.atMicros()) >= ms)
+        progress.malfunctions().stream()
+            .filter(each -> isMeant.test(each.kind()) && sinceMs(progress, each.atMicros()) >= ms)
             .count();
     return started >= drawn.size()
-        && drawn.stream().allMatch(each -> nowMs(course) >= each.steps().getLast().atMs() + ms);
+        && drawn.stream().allMatch(each -> nowMs(progress) >= each.steps().getLast().atMs() + ms);
   }
 }

@@ -25,8 +25,8 @@ final class RefusedSteps implements FactListener {
 
   @Override
   public synchronized void onFact(FactRecord record) {
-    if (record.fact() instanceof Fact.CommandRequested asked && asked.by() == Actor.SCRIPT) {
-      underWay.put(asked.id(), asked.command());
+    if (record.fact() instanceof Fact.CommandRequested request && request.by() == Actor.SCRIPT) {
+      underWay.put(request.id(), request.command());
     } else if (record.fact() instanceof Fact.CommandCompleted done) {
       Command command = underWay.remove(done.id());
       if (command != null && done.outcome() instanceof Outcome.Fail fail) {

@@ -71,26 +71,26 @@ public final class Rehearsal {
         // Read before the wait, so that the drill has had time for this fact.
         long reportedMicros = latestMicros.get();
         Text obstacle = obstacles.poll(TICK_MS, TimeUnit.MILLISECONDS);
-        DrillReducer fold = session.reducer();
-        DrillProgress course = fold.course();
+        DrillReducer reducer = session.reducer();
+        DrillProgress drillProgress = reducer.progress();
         if (obstacle != null) {
-          return explain(obstacle, refused, fold);
+          return explain(obstacle, refused, reducer);
         }
-        if (course == null || course.isVoid()) {
+        if (drillProgress == null || drillProgress.isVoid()) {
           continue;
         }
-        lagMs = Math.max(lagMs, (reportedMicros - course.nowMicros()) / 1_000);
-        progress.accept(PlayTime.nowMs(course));
+        lagMs = Math.max(lagMs, (reportedMicros - drillProgress.nowMicros()) / 1_000);
+        progress.accept(PlayTime.nowMs(drillProgress));
         Optional<Text> failure;
         if (isIdle) {
-          failure = course.end() == null ? CertainFailure.ofDoingNothing(course) : Optional.empty();
+          failure = drillProgress.end() == null ? CertainFailure.ofDoingNothing(drillProgress) : Optional.empty();
         } else {
-          runner.act(course);
-          responder.act(course, fold.traineeState(), runner.isBusy());
-          failure = CertainFailure.ofCure(course, runner.results());
+          runner.act(drillProgress);
+          responder.act(drillProgress, reducer.traineeState(), runner.isBusy());
+          failure = CertainFailure.ofCure(drillProgress, runner.results());
         }
-        if (failure.isPresent() || course.end() != null) {
-          return new Play.Scored(fold, course, runner.results(), failure.orElse(null), lagMs);
+        if (failure.isPresent() || drillProgress.end() != null) {
+          return new Play.Scored(reducer, drillProgress, runner.results(), failure.orElse(null), lagMs);
         }
       }
     }
@@ -100,7 +100,7 @@ public final class Rehearsal {
   private static BlockingQueue<Text> start(Cluster cluster, DrillSession session) {
     BlockingQueue<Text> obstacles = new ArrayBlockingQueue<>(1);
     session.setOnChange(
-        () -> Optional.ofNullable(session.view().obstacle()).ifPresent(obstacles::offer));
+        () -> Optional.ofNullable(session.status().obstacle()).ifPresent(obstacles::offer));
     cluster
         .start()
         .whenComplete(
@@ -117,16 +117,16 @@ public final class Rehearsal {
     return obstacles;
   }
 
-  private static Play explain(Text obstacle, RefusedSteps refused, DrillReducer fold) {
+  private static Play explain(Text obstacle, RefusedSteps refused, DrillReducer reducer) {
     List<Text> reasons = new ArrayList<>(List.of(obstacle));
     reasons.addAll(refused.all());
-    DrillProgress course = fold.course();
-    if (course == null) {
-      fold.actualState().alarms().active().stream()
+    DrillProgress progress = reducer.progress();
+    if (progress == null) {
+      reducer.actualState().alarms().active().stream()
           .filter(line -> line.clearedMicros() == null)
           .forEach(line -> reasons.add(Text.of(RehearsalMsg.STILL_ACTIVE, line.key().kind().id())));
     } else {
-      reasons.addAll(PlayFormatter.alarms(fold, course));
+      reasons.addAll(PlayFormatter.alarms(reducer, progress));
     }
     return new Play.Unscored(reasons);
   }

@@ -33,27 +33,27 @@ final class RoutineResponder {
     this.session = session;
   }
 
-  void act(DrillProgress course, ConsoleState seen, boolean isRepairing) {
-    if (course.end() != null) {
+  void act(DrillProgress progress, ConsoleState seen, boolean isRepairing) {
+    if (progress.end() != null) {
       return;
     }
-    for (int i = 0; i < course.malfunctions().size(); i++) {
-      StartedMalfunction each = course.malfunctions().get(i);
-      if (isDiagnosisDue(each, course) && diagnosed.add(i)) {
+    for (int i = 0; i < progress.malfunctions().size(); i++) {
+      StartedMalfunction each = progress.malfunctions().get(i);
+      if (isDiagnosisDue(each, progress) && diagnosed.add(i)) {
         session.diagnose(each.kind(), each.nodes());
       }
     }
-    if (PlayTime.nowMs(course) < nextRoundMs) {
+    if (PlayTime.nowMs(progress) < nextRoundMs) {
       return;
     }
-    nextRoundMs = PlayTime.nowMs(course) + ROUND_MS;
+    nextRoundMs = PlayTime.nowMs(progress) + ROUND_MS;
     if (seen.alarms().active().stream().anyMatch(line -> line.state().needsAcknowledgement())) {
       cluster.submit(new LogbookCommand.ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0), Actor.OPERATOR);
     }
     if (!isRepairing
         && comparison.isDone()
         && seen.service().leaderReady()
-        && awaitsAgreement(course)) {
+        && awaitsAgreement(progress)) {
       comparison =
           cluster
               .submit(new OperatorCommand.CompareReplicas(), Actor.OPERATOR)
@@ -63,23 +63,23 @@ final class RoutineResponder {
   }
 
   /** Without a task, a diagnosis is only needed to have another team repair the malfunction. */
-  private static boolean isDiagnosisDue(StartedMalfunction started, DrillProgress course) {
+  private static boolean isDiagnosisDue(StartedMalfunction started, DrillProgress progress) {
     List<TaskState> questions =
-        course.tasks().stream()
+        progress.tasks().stream()
             .filter(
                 task ->
                     task.task().standard() instanceof Standard.Diagnose asked
                         && (asked.kind() == null || asked.kind() == started.kind()))
             .toList();
-    return PlayTime.sinceMs(course, started.atMicros()) >= ROUND_MS
+    return PlayTime.sinceMs(progress, started.atMicros()) >= ROUND_MS
         && (questions.isEmpty()
-            ? course.drill().selectMalfunctions(course.seed()).stream()
+            ? progress.drill().selectMalfunctions(progress.seed()).stream()
                 .anyMatch(each -> each.kind() == started.kind() && each.repairedAfterMs() > 0)
             : questions.stream().anyMatch(task -> task.stage() != TaskState.Stage.WAITING));
   }
 
-  private static boolean awaitsAgreement(DrillProgress course) {
-    return course.tasks().stream()
+  private static boolean awaitsAgreement(DrillProgress progress) {
+    return progress.tasks().stream()
         .anyMatch(
             task ->
                 task.stage() == TaskState.Stage.OPEN

@@ -90,13 +90,13 @@ final class AlarmCell extends ListCell<AlarmRow> {
         : line.state().label();
   }
 
-  private void show(AlarmTransition happened) {
+  private void show(AlarmTransition transition) {
     show(
-        happened.alarm().kind().priority(),
-        happened.to(),
-        happened.atMicros(),
-        Text.of(AlarmFormatter.transitionLabel(happened.reason())),
-        happened.title());
+        transition.alarm().kind().priority(),
+        transition.to(),
+        transition.atMicros(),
+        Text.of(AlarmFormatter.transitionLabel(transition.reason())),
+        transition.title());
     Labels.showOrHide(remarks, "");
     Labels.showOrHide(acknowledge, "");
   }

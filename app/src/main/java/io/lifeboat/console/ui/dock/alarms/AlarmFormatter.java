@@ -54,8 +54,8 @@ final class AlarmFormatter {
         : Text.of(AlarmBoardMsg.FOLLOWING_CLEARED, line.title());
   }
 
-  static AlarmBoardMsg shelveLabel(ShelvingPeriod time) {
-    return switch (time) {
+  static AlarmBoardMsg shelveLabel(ShelvingPeriod period) {
+    return switch (period) {
       case FIVE_MINUTES -> AlarmBoardMsg.SHELVE_FIVE;
       case A_QUARTER -> AlarmBoardMsg.SHELVE_QUARTER;
       case AN_HOUR -> AlarmBoardMsg.SHELVE_HOUR;

@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
 public final class ClientsChart extends Region {
   private final long longestMicros;
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final Canvas canvas = new Canvas();
   private final HoverCard card = new HoverCard();
   private @Nullable ServiceHistory history;
   private @Nullable ServicePlot plot;
 
   /** Creates a chart that shows a minute at first, and grows to this time. */
-  public ClientsChart(String id, long longestMicros, I18n i18n, Appearance look) {
+  public ClientsChart(String id, long longestMicros, I18n i18n, Appearance appearance) {
     this.longestMicros = longestMicros;
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     setId(id);
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setMinSize(0, 0);
@@ -44,8 +44,8 @@ public final class ClientsChart extends Region {
     canvas.setOnMouseExited(e -> card.hide());
     sceneProperty().addListener((o, was, is) -> card.hide());
     i18n.languageProperty().addListener((o, was, is) -> paint());
-    look.themeProperty().addListener((o, was, is) -> paint());
-    look.textScaleProperty().addListener((o, was, is) -> paint());
+    appearance.themeProperty().addListener((o, was, is) -> paint());
+    appearance.textScaleProperty().addListener((o, was, is) -> paint());
   }
 
   /** Paints only if a bar or a mark has changed, which in a calm cluster is once a second. */
@@ -65,19 +65,19 @@ public final class ClientsChart extends Region {
   }
 
   private void explain(MouseEvent e) {
-    String words = plot == null ? "" : plot.describeAt(e.getX());
-    setAccessibleHelp(words);
-    if (words.isEmpty()) {
+    String text = plot == null ? "" : plot.describeAt(e.getX());
+    setAccessibleHelp(text);
+    if (text.isEmpty()) {
       card.hide();
     } else {
-      card.show(this, e.getScreenX() + 14, e.getScreenY() + 16, words);
+      card.show(this, e.getScreenX() + 14, e.getScreenY() + 16, text);
     }
   }
 
   private void paint() {
     GraphicsContext g = canvas.getGraphicsContext2D();
     g.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
-    double em = 0.86 * Themes.textPx(look.textScale());
+    double em = 0.86 * Themes.textPx(appearance.textScale());
     double left = Math.rint(5 * em);
     double right = Math.floor(canvas.getWidth());
     double bottom = canvas.getHeight() - 1.7 * em;
@@ -86,7 +86,7 @@ public final class ClientsChart extends Region {
       return;
     }
     long span = shown.toMicros() - shown.fromMicros();
-    Palette palette = look.theme().palette();
+    Palette palette = appearance.theme().palette();
     Font font = Fonts.of(em);
     ServicePlot next =
         new ServicePlot(

@@ -34,18 +34,18 @@ public final class ClientsPanel extends HBox {
   private long shownNanos;
   private boolean eventful;
 
-  public ClientsPanel(I18n i18n, Appearance look) {
+  public ClientsPanel(I18n i18n, Appearance appearance) {
     this.i18n = i18n;
     setId("clients");
-    chart = new ClientsChart("clients-chart", SPAN_MICROS, i18n, look);
+    chart = new ClientsChart("clients-chart", SPAN_MICROS, i18n, appearance);
     VBox figures = Boxes.column("clients-figures", served, latency, missed);
     setHgrow(chart, Priority.ALWAYS);
     getChildren().addAll(figures, chart);
     setMinSize(0, 0);
     Runnable fit =
-        () -> pseudoClassStateChanged(LOW, getHeight() < LOW_EMS * Themes.textPx(look.textScale()));
+        () -> pseudoClassStateChanged(LOW, getHeight() < LOW_EMS * Themes.textPx(appearance.textScale()));
     heightProperty().subscribe(fit);
-    look.textScaleProperty().addListener((o, was, is) -> fit.run());
+    appearance.textScaleProperty().addListener((o, was, is) -> fit.run());
     i18n.languageProperty().addListener((o, was, is) -> showFigures());
   }
 

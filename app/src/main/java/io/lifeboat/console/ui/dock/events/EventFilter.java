@@ -30,15 +30,15 @@ record EventFilter(String words, Set<Category> categories, @Nullable NodeId node
   }
 
   private boolean matches(
-      ClusterEvent occurrence, String[] wanted, Function<ClusterEvent, String> title) {
-    if (!categories.contains(occurrence.category())
-        || (node != null && !occurrence.nodes().contains(node))) {
+      ClusterEvent event, String[] wanted, Function<ClusterEvent, String> title) {
+    if (!categories.contains(event.category())
+        || (node != null && !event.nodes().contains(node))) {
       return false;
     }
     if (words.isBlank()) {
       return true;
     }
-    String text = title.apply(occurrence).toLowerCase(Locale.ROOT);
+    String text = title.apply(event).toLowerCase(Locale.ROOT);
     return Stream.of(wanted).allMatch(text::contains);
   }
 }

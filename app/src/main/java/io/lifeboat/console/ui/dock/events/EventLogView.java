@@ -423,13 +423,13 @@ public final class EventLogView extends BorderPane {
     list.scrollTo(rows.size());
   }
 
-  private String title(ClusterEvent occurrence) {
-    return titles.computeIfAbsent(occurrence, o -> i18n.text(o.title()));
+  private String title(ClusterEvent event) {
+    return titles.computeIfAbsent(event, o -> i18n.text(o.title()));
   }
 
-  private String formatTime(ClusterEvent occurrence) {
+  private String formatTime(ClusterEvent event) {
     Long origin = display.absoluteTimeProperty().get() ? null : originMicros;
-    return Clock.format(occurrence.atMicros(), origin, i18n);
+    return Clock.format(event.atMicros(), origin, i18n);
   }
 
   private void showDetail() {
@@ -495,7 +495,7 @@ public final class EventLogView extends BorderPane {
     }
 
     private void fill(
-        ClusterEvent first, ClusterEvent.Severity severity, String kind, String words) {
+        ClusterEvent first, ClusterEvent.Severity severity, String kind, String text) {
       time.setText(formatTime(first));
       weight.setText(
           switch (severity) {
@@ -505,7 +505,7 @@ public final class EventLogView extends BorderPane {
           });
       weight.getStyleClass().setAll("cell-weight", EnumNames.kebabCase(severity));
       category.setText(kind);
-      title.setText(words);
+      title.setText(text);
       setAccessibleText(time.getText() + " " + category.getText() + " " + title.getText());
       setGraphic(box);
     }

@@ -49,7 +49,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 /** The recent failovers, newest first, with nodes, cause, durations and client impact. */
 public final class FailoverView extends BorderPane {
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final Consumer<FailoverRow> onSelect;
   private final FailoverFormatter texts;
   private final ObservableList<FailoverRow> rows = FXCollections.observableArrayList();
@@ -68,9 +68,9 @@ public final class FailoverView extends BorderPane {
    *
    * @param onSelect notified when the user chooses a failover
    */
-  public FailoverView(I18n i18n, Appearance look, Consumer<FailoverRow> onSelect) {
+  public FailoverView(I18n i18n, Appearance appearance, Consumer<FailoverRow> onSelect) {
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     this.onSelect = onSelect;
     this.texts = new FailoverFormatter(i18n);
     setId("failovers");
@@ -81,8 +81,8 @@ public final class FailoverView extends BorderPane {
     setCenter(view);
     setBottom(createFooter());
     i18n.languageProperty().addListener((o, was, is) -> refresh());
-    look.themeProperty().addListener((o, was, is) -> refresh());
-    look.textScaleProperty().addListener((o, was, is) -> sizeColumns());
+    appearance.themeProperty().addListener((o, was, is) -> refresh());
+    appearance.textScaleProperty().addListener((o, was, is) -> sizeColumns());
     refresh();
   }
 
@@ -166,7 +166,7 @@ public final class FailoverView extends BorderPane {
   private void sizeColumns() {
     ColumnWidths next =
         ColumnWidths.of(
-            texts.columnHeaders(table), texts.cells(table), Themes.textPx(look.textScale()));
+            texts.columnHeaders(table), texts.cells(table), Themes.textPx(appearance.textScale()));
     if (!next.equals(widths)) {
       widths = next;
       next.apply(view.getColumns());
@@ -178,7 +178,7 @@ public final class FailoverView extends BorderPane {
   @Override
   protected void layoutChildren() {
     // In a short panel the rows take priority over the legend. Each bar has a tooltip.
-    boolean roomy = getHeight() > Themes.textPx(look.textScale()) * 19;
+    boolean roomy = getHeight() > Themes.textPx(appearance.textScale()) * 19;
     legendLine.setVisible(roomy && !rows.isEmpty());
     legendLine.setManaged(roomy);
     super.layoutChildren();
@@ -280,7 +280,7 @@ public final class FailoverView extends BorderPane {
         "┊ " + i18n.text(FailoverMsg.LEGEND_TIMEOUT, texts.formatTime(table.electionTimeoutMs())));
     legend.forEach(
         (milestone, shade) ->
-            shade.setFill(FailoverBar.milestoneColour(milestone, look.theme().palette())));
+            shade.setFill(FailoverBar.milestoneColour(milestone, appearance.theme().palette())));
     spread.setText(texts.formatStatistics(table));
     Labels.setShown(spread, table.hasDistribution());
     requestLayout();
@@ -339,7 +339,7 @@ public final class FailoverView extends BorderPane {
 
   /** The bar cell, described by the row's text. */
   private final class BarCell extends TableCell<FailoverRow, FailoverRow> {
-    private final FailoverBar bar = new FailoverBar(look.theme().palette());
+    private final FailoverBar bar = new FailoverBar(appearance.theme().palette());
     private final Tooltip tooltip = Tooltips.wrapping();
 
     BarCell() {
@@ -354,12 +354,12 @@ public final class FailoverView extends BorderPane {
         setTooltip(null);
         return;
       }
-      bar.show(row, table, look.theme().palette());
+      bar.show(row, table, appearance.theme().palette());
       setGraphic(bar);
-      String words = texts.describe(row);
-      tooltip.setText(words);
+      String text = texts.describe(row);
+      tooltip.setText(text);
       setTooltip(tooltip);
-      setAccessibleText(words);
+      setAccessibleText(text);
     }
   }
 }

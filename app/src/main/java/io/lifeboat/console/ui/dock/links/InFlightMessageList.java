@@ -145,7 +145,7 @@ final class InFlightMessageList extends ListView<InFlightMessageList.Row> {
   /** A row with the message's description, times and buttons. */
   private final class Cell extends ListCell<Row> {
     private final Label id = Labels.plain("flight-id");
-    private final Label words = new Label();
+    private final Label label = new Label();
     private final Label waits = Labels.plain("flight-time");
     private final Label due = Labels.plain("flight-time");
     private final Map<MessageAction, Button> buttons = new EnumMap<>(MessageAction.class);
@@ -154,9 +154,9 @@ final class InFlightMessageList extends ListView<InFlightMessageList.Row> {
     private final javafx.beans.value.ChangeListener<InFlightRow> follow = (o, was, is) -> fill(is);
 
     Cell() {
-      words.setMinWidth(0);
-      Boxes.stretched(words);
-      box = Boxes.row("flight-row", id, words, waits, due);
+      label.setMinWidth(0);
+      Boxes.stretched(label);
+      box = Boxes.row("flight-row", id, label, waits, due);
       box.setAlignment(Pos.CENTER_LEFT);
       for (MessageAction action : ACTIONS) {
         Button button = new Button();
@@ -200,9 +200,9 @@ final class InFlightMessageList extends ListView<InFlightMessageList.Row> {
     private void fill(InFlightRow flight) {
       id.setText(Long.toString(flight.id()));
       String said = i18n.text(LinkFormatter.of(flight.message()));
-      if (!said.equals(words.getText())) {
-        words.setText(said);
-        words.setTooltip(new Tooltip(said));
+      if (!said.equals(label.getText())) {
+        label.setText(said);
+        label.setTooltip(new Tooltip(said));
       }
       waits.setText(
           i18n.text(NemesisMsg.FLIGHT_WAITS, DurationFormatter.ofMillis(flight.waitedMs())));

@@ -33,10 +33,10 @@ public final class LinkDescriptions {
   public static List<Text> of(NodeId a, NodeId b, ConsoleState state) {
     List<Text> lines = new ArrayList<>();
     for (Link link : List.of(new Link(a, b), new Link(b, a))) {
-      LinkState view = state.links().link(link.from(), link.to());
+      LinkState linkState = state.links().link(link.from(), link.to());
       lines.add(
-          Text.of(NemesisMsg.LINK_SUMMARY, name(link), traffic(view, state), roundTrip(view)));
-      lines.addAll(describeFaults(view));
+          Text.of(NemesisMsg.LINK_SUMMARY, name(link), traffic(linkState, state), roundTrip(linkState)));
+      lines.addAll(describeFaults(linkState));
     }
     return List.copyOf(lines);
   }

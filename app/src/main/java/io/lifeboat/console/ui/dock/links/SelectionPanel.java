@@ -117,11 +117,11 @@ final class SelectionPanel extends VBox {
       lines.add(i18n.text(NemesisMsg.SELECTION_HINT));
     } else if (links.size() == 1) {
       Link link = links.iterator().next();
-      LinkState view = state.links().link(link.from(), link.to());
-      lines.add(i18n.text(LinkDescriptions.roundTrip(view)));
-      lines.add(i18n.text(LinkDescriptions.traffic(view, state)));
-      lines.add(i18n.text(LinkDescriptions.countsByKind(view)));
-      LinkDescriptions.describeFaults(view).forEach(text -> lines.add(i18n.text(text)));
+      LinkState linkState = state.links().link(link.from(), link.to());
+      lines.add(i18n.text(LinkDescriptions.roundTrip(linkState)));
+      lines.add(i18n.text(LinkDescriptions.traffic(linkState, state)));
+      lines.add(i18n.text(LinkDescriptions.countsByKind(linkState)));
+      LinkDescriptions.describeFaults(linkState).forEach(text -> lines.add(i18n.text(text)));
     } else {
       long troubled =
           links.stream()

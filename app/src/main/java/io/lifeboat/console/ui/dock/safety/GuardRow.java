@@ -19,7 +19,7 @@ final class GuardRow extends VBox {
   private final SwitchName name;
   private final I18n i18n;
   private final Switch toggle = new Switch();
-  private final Label words = Labels.wrapping("guard-effect");
+  private final Label label = Labels.wrapping("guard-effect");
 
   GuardRow(SwitchName name, SafetyPanelMsg title, Actions actions, I18n i18n) {
     this.name = name;
@@ -27,19 +27,19 @@ final class GuardRow extends VBox {
     String id = kebabCase(name);
     Buttons.withText(toggle, id, i18n.bind(title));
     toggle.setOnToggled(on -> actions.submit(new SetSwitch(name, on)));
-    words.setId(id + "-words");
+    label.setId(id + "-words");
     getStyleClass().add("safety-guard");
-    getChildren().addAll(toggle, words);
+    getChildren().addAll(toggle, label);
   }
 
   void show(SafetyPanelModel model) {
     boolean on = model.switchesOn().contains(name);
     Labels.setShown(this, model.hasGuards());
     toggle.show(on);
-    words.setText(
+    label.setText(
         i18n.text(
             on ? SafetyPanelMsg.GUARD_ON : SafetyPanelMsg.GUARD_OFF,
             i18n.text(SwitchFormatter.effect(name, on))));
-    Labels.setTroubled(words, !on);
+    Labels.setTroubled(label, !on);
   }
 }

@@ -104,19 +104,19 @@ public final class SafetyPanel extends BorderPane {
     shown = model;
     rows.forEach((property, row) -> Labels.setShown(row, model.has(property)));
     summary.setText(i18n.text(model.summary()));
-    for (PropertyResult judgement : model.judgements()) {
-      Objects.requireNonNull(rows.get(judgement.property())).show(judgement, model);
+    for (PropertyResult result : model.judgements()) {
+      Objects.requireNonNull(rows.get(result.property())).show(result, model);
     }
     conflict.show(model.conflict());
     guards.forEach(guard -> guard.show(model));
   }
 
-  private String verdict(PropertyResult judgement, SafetyPanelModel model) {
-    return switch (judgement.verdict()) {
+  private String verdict(PropertyResult result, SafetyPanelModel model) {
+    return switch (result.verdict()) {
       case HOLDS -> i18n.text(SafetyPanelMsg.HOLDS);
       case NOT_KNOWN -> i18n.text(SafetyPanelMsg.NOT_KNOWN);
       case BROKEN -> {
-        Long at = judgement.brokenAtMicros();
+        Long at = result.brokenAtMicros();
         Long origin = display.absoluteTimeProperty().get() ? null : model.originMicros();
         String when = at == null ? "–" : Clock.format(at, origin, i18n);
         yield i18n.text(SafetyPanelMsg.BROKEN_SINCE, when);
@@ -157,18 +157,18 @@ public final class SafetyPanel extends BorderPane {
       setFocusTraversable(true);
     }
 
-    void show(PropertyResult judgement, SafetyPanelModel model) {
-      boolean broken = judgement.verdict() == Verdict.BROKEN;
-      mark.show(judgement.verdict());
+    void show(PropertyResult result, SafetyPanelModel model) {
+      boolean broken = result.verdict() == Verdict.BROKEN;
+      mark.show(result.verdict());
       name.setText(i18n.text(Wording.of(property)));
-      verdict.setText(verdict(judgement, model));
+      verdict.setText(verdict(result, model));
       verdict.getStyleClass().setAll("label", "safety-verdict");
       if (broken) {
         verdict.getStyleClass().add("broken");
       }
-      evidence.setText(i18n.text(judgement.evidence()));
+      evidence.setText(i18n.text(result.evidence()));
       meaning.setText(i18n.text(DEFINITIONS.key(property)));
-      sequence = judgement.sequences().isEmpty() ? -1 : judgement.sequences().getLast();
+      sequence = result.sequences().isEmpty() ? -1 : result.sequences().getLast();
       Labels.setShown(moment, broken && sequence >= 0);
       setAccessibleText(
           i18n.text(

@@ -36,7 +36,7 @@ record SafetyPanelModel(
       }
       all.add(
           state.safety().judgements().stream()
-              .filter(judgement -> judgement.property() == property)
+              .filter(result -> result.property() == property)
               .findFirst()
               .orElseGet(() -> unknownResult(property)));
     }
@@ -54,11 +54,11 @@ record SafetyPanelModel(
   }
 
   boolean has(Property property) {
-    return judgements.stream().anyMatch(judgement -> judgement.property() == property);
+    return judgements.stream().anyMatch(result -> result.property() == property);
   }
 
   private long count(Verdict verdict) {
-    return judgements.stream().filter(judgement -> judgement.verdict() == verdict).count();
+    return judgements.stream().filter(result -> result.verdict() == verdict).count();
   }
 
   /** A one-sentence summary. */

@@ -274,15 +274,15 @@ final class BandPainter {
         Color alarm = pen.palette().alarm();
         pen.fill(box.x0, box.x1, box.y, box.height, alarm);
         pen.outline(box.x0, box.x1, box.y, box.height, pen.palette().text(), 1);
-        String words = i18n.text(TimelineMsg.BAND_OUTAGE);
+        String text = i18n.text(TimelineMsg.BAND_OUTAGE);
         pen.drawLabel(
             box.x0,
             box.x1,
             box.middle(),
             pen.palette().plot(),
             true,
-            words + " " + formatDuration(band),
-            words,
+            text + " " + formatDuration(band),
+            text,
             formatDuration(band));
       }
     }

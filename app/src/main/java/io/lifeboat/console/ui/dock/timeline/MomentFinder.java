@@ -45,7 +45,7 @@ final class MomentFinder {
     near.stream()
         .limit(MAX_LINES)
         .sorted(Comparator.comparingLong(ClusterEvent::sequence))
-        .forEach(occurrence -> lines.add("· " + i18n.text(occurrence.title())));
+        .forEach(event -> lines.add("· " + i18n.text(event.title())));
     if (near.size() > MAX_LINES) {
       lines.add("· " + i18n.text(TimelineMsg.MOMENT_MORE, near.size() - MAX_LINES));
     }
@@ -80,14 +80,14 @@ final class MomentFinder {
         .toList();
   }
 
-  private static boolean belongsToRow(ClusterEvent occurrence, Row row) {
+  private static boolean belongsToRow(ClusterEvent event, Row row) {
     NodeId node = row.node();
     return switch (row.kind()) {
-      case NODE -> node != null && occurrence.nodes().contains(node);
+      case NODE -> node != null && event.nodes().contains(node);
       case FAULTS ->
-          occurrence.category() == Category.FAULT || occurrence.category() == Category.COMMAND;
-      case LEADERSHIP -> occurrence.category() == Category.ELECTION;
-      case CLIENTS -> occurrence.category() == Category.CLIENT;
+          event.category() == Category.FAULT || event.category() == Category.COMMAND;
+      case LEADERSHIP -> event.category() == Category.ELECTION;
+      case CLIENTS -> event.category() == Category.CLIENT;
     };
   }
 

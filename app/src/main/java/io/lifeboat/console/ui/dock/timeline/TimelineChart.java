@@ -44,7 +44,7 @@ public final class TimelineChart extends Region {
 
   private final Display display;
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final LongConsumer onOpen;
   private final Canvas canvas = new Canvas();
   private final Line crosshair = new Line();
@@ -68,10 +68,10 @@ public final class TimelineChart extends Region {
    *
    * @param onOpen opens the explanation of the event with this sequence number
    */
-  public TimelineChart(Display display, I18n i18n, Appearance look, LongConsumer onOpen) {
+  public TimelineChart(Display display, I18n i18n, Appearance appearance, LongConsumer onOpen) {
     this.display = display;
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     this.onOpen = onOpen;
     this.state = display.shown();
     this.tools =
@@ -106,8 +106,8 @@ public final class TimelineChart extends Region {
     addEventHandler(ScrollEvent.SCROLL, this::onScroll);
     addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     i18n.languageProperty().addListener((o, was, is) -> invalidateLayout());
-    look.themeProperty().addListener((o, was, is) -> invalidateLayout());
-    look.textScaleProperty().addListener((o, was, is) -> invalidateLayout());
+    appearance.themeProperty().addListener((o, was, is) -> invalidateLayout());
+    appearance.textScaleProperty().addListener((o, was, is) -> invalidateLayout());
     display.absoluteTimeProperty().addListener((o, was, is) -> invalidateLayout());
     display.selectedProperty().addListener((o, was, is) -> invalidateLayout());
     display.momentProperty().addListener((o, was, is) -> invalidateLayout());
@@ -163,7 +163,7 @@ public final class TimelineChart extends Region {
   protected void layoutChildren() {
     double width = getWidth();
     double height = getHeight();
-    double px = Themes.textPx(look.textScale());
+    double px = Themes.textPx(appearance.textScale());
     double axis = Math.max(tools.prefHeight(-1) + 2, px * 1.9);
     double bottom = Math.max(1, height - axis);
     double gutter = Math.ceil(Math.max(tools.prefWidth(-1) + 6, px * 6.2));
@@ -216,7 +216,7 @@ public final class TimelineChart extends Region {
     Pen pen =
         new Pen(
             canvas.getGraphicsContext2D(),
-            look.theme().palette(),
+            appearance.theme().palette(),
             window,
             frame.gutter(),
             frame.right(),
@@ -259,13 +259,13 @@ public final class TimelineChart extends Region {
   // The moment under the mouse
 
   private double left() {
-    double px = Themes.textPx(look.textScale());
+    double px = Themes.textPx(appearance.textScale());
     return Math.ceil(Math.max(tools.prefWidth(-1) + 6, px * 6.2));
   }
 
   private double right() {
     double bar = scroll.isVisible() ? scroll.getWidth() : 0;
-    return getWidth() - bar - Themes.textPx(look.textScale()) * 0.6;
+    return getWidth() - bar - Themes.textPx(appearance.textScale()) * 0.6;
   }
 
   private double microsAt(double x) {

@@ -105,7 +105,7 @@ public final class Actions {
   /** All actions on one node, always in the same order. A removed node starts by being added. */
   public List<ActionItem> forNode(NodeId node, long durationMs) {
     boolean isRemoved =
-        latest.get().node(node).filter(view -> view.status() == NodeStatus.REMOVED).isPresent();
+        latest.get().node(node).filter(observed -> observed.status() == NodeStatus.REMOVED).isPresent();
     return List.of(
         item("kill", new KillNode(node, durationMs)),
         item("stop", new StopNode(node)),
@@ -191,13 +191,13 @@ public final class Actions {
   public List<ActionItem> degradation() {
     String by = OperatorName.current();
     List<ActionItem> all = new ArrayList<>();
-    for (DegradeSwitch name : DegradeSwitch.values()) {
+    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
       for (SwitchPosition to :
           List.of(SwitchPosition.FORCED_ON, SwitchPosition.FORCED_OFF, SwitchPosition.AUTO)) {
         all.add(
             item(
-                kebabCase(name) + "-" + kebabCase(to),
-                new ForceSwitch(name, to, by, "", null, false)));
+                kebabCase(degradeSwitch) + "-" + kebabCase(to),
+                new ForceSwitch(degradeSwitch, to, by, "", null, false)));
       }
     }
     all.add(item("level-auto", new ChooseLevel(null, by, "", null, false)));

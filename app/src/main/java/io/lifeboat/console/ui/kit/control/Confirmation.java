@@ -71,8 +71,8 @@ public final class Confirmation extends VBox {
     answers.getChildren().add(1, answer);
   }
 
-  public void ask(Text words, MessageKey verb, @Nullable Runnable action) {
-    ask(words, Text.of(verb), action);
+  public void ask(Text text, MessageKey verb, @Nullable Runnable action) {
+    ask(text, Text.of(verb), action);
   }
 
   /**
@@ -81,8 +81,8 @@ public final class Confirmation extends VBox {
    * @param verb the name of the button that confirms
    * @param action null if it is not possible, in which case the words say why
    */
-  public void ask(Text words, Text verb, @Nullable Runnable action) {
-    question.textProperty().bind(i18n.bind(words));
+  public void ask(Text text, Text verb, @Nullable Runnable action) {
+    question.textProperty().bind(i18n.bind(text));
     confirm.textProperty().bind(i18n.bind(verb));
     confirm.setDisable(action == null);
     confirm.setOnAction(

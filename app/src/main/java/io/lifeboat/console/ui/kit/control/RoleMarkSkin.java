@@ -145,8 +145,8 @@ final class RoleMarkSkin extends SkinBase<RoleMark> {
     drawText(sign, x, BADGE_Y + 2, "sign", tone);
   }
 
-  private void drawText(String words, double x, double y, String... styleClasses) {
-    Text text = new Text(words);
+  private void drawText(String message, double x, double y, String... styleClasses) {
+    Text text = new Text(message);
     text.getStyleClass().addAll(styleClasses);
     text.setBoundsType(TextBoundsType.VISUAL);
     drawing.getChildren().add(text);

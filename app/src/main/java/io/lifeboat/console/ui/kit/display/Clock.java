@@ -16,9 +16,9 @@ public final class Clock {
   /** When the last fault was injected, or null when none was. */
   public static @Nullable Long lastFaultMicros(ConsoleState state) {
     Long last = null;
-    for (ClusterEvent occurrence : state.events()) {
-      if (occurrence.title().key() == FactsMsg.FAULT_INJECTING) {
-        last = occurrence.atMicros();
+    for (ClusterEvent event : state.events()) {
+      if (event.title().key() == FactsMsg.FAULT_INJECTING) {
+        last = event.atMicros();
       }
     }
     return last;

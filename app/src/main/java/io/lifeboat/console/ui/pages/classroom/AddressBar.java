@@ -23,20 +23,20 @@ final class AddressBar extends ClassToolbar {
   private final ActionButton listen;
   private final ActionButton copy = new ActionButton("class-copy", this::copyLine);
 
-  AddressBar(InstructorClassController teaching, I18n i18n) {
-    super(teaching, i18n);
+  AddressBar(InstructorClassController instructor, I18n i18n) {
+    super(instructor, i18n);
     setId("class-address-bar");
     advice.setId("class-advice");
     address = new AddressChoice("class-new-address", i18n);
-    listen = new ActionButton("class-resume", () -> teaching.resume(address.getValue()));
+    listen = new ActionButton("class-resume", () -> instructor.resume(address.getValue()));
     Label name = Labels.bound(i18n.bind(ClassMsg.ADDRESS), "muted");
     arrange(advice, advice, name, address, listen, copy);
   }
 
   private void copyLine() {
-    JoinLine line = Objects.requireNonNull(Objects.requireNonNull(teaching.shown()).line());
+    JoinLine line = Objects.requireNonNull(Objects.requireNonNull(instructor.shown()).line());
     Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, line.command()));
-    teaching.showStatus(Text.of(ClassMsg.COPIED));
+    instructor.showStatus(Text.of(ClassMsg.COPIED));
   }
 
   @Override
@@ -46,15 +46,15 @@ final class AddressBar extends ClassToolbar {
 
   /** Whether no trainee can reach the class until the instructor acts here. */
   boolean isUrgent() {
-    return !teaching.isOpen() || teaching.hasLostAddress();
+    return !instructor.isOpen() || instructor.hasLostAddress();
   }
 
   void show(JoinLine line, @Nullable ClassServer server) {
-    address.show(teaching.addresses(), line.host());
+    address.show(instructor.addresses(), line.host());
     InetAddress chosen = address.getValue();
     boolean possible =
         chosen != null
-            && !teaching.isBusy()
+            && !instructor.isBusy()
             && (server == null || !chosen.equals(server.address()));
     if (server == null) {
       advice.setText(i18n.text(ClassMsg.INTERRUPTED));

@@ -13,32 +13,32 @@ import javafx.scene.layout.HBox;
 
 /** The instructor's message, or the loss of the connection, above every page of a trainee. */
 public final class ClassBanner extends HBox {
-  private final TraineeClassController attending;
+  private final TraineeClassController trainee;
   private final I18n i18n;
-  private final Label words = Labels.wrapping("drill-state");
+  private final Label label = Labels.wrapping("drill-state");
   private final ActionButton dismiss;
 
-  public ClassBanner(TraineeClassController attending, I18n i18n) {
-    this.attending = attending;
+  public ClassBanner(TraineeClassController trainee, I18n i18n) {
+    this.trainee = trainee;
     this.i18n = i18n;
     setId("class-banner");
-    words.setId("class-banner-words");
-    Boxes.stretched(words);
-    dismiss = new ActionButton("class-dismiss", attending::dismissBanner);
+    label.setId("class-banner-words");
+    Boxes.stretched(label);
+    dismiss = new ActionButton("class-dismiss", trainee::dismissBanner);
     dismiss.setMinWidth(USE_PREF_SIZE);
-    getChildren().addAll(words, dismiss);
+    getChildren().addAll(label, dismiss);
     show();
   }
 
   /** Empty while the banner is hidden. */
   public ObservableValue<String> text() {
-    return words.textProperty();
+    return label.textProperty();
   }
 
   public void show() {
-    Text text = attending.banner();
+    Text text = trainee.banner();
     Labels.setShown(this, text != null);
-    words.setText(text == null ? "" : i18n.text(text));
+    label.setText(text == null ? "" : i18n.text(text));
     if (text != null) {
       dismiss.show(i18n, ClassMsg.DISMISS, ClassMsg.DISMISS_MEANS, true);
     }

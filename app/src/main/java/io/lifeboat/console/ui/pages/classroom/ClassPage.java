@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The Class page: how to open or join a class, or the class that this console teaches. */
 public final class ClassPage extends StackPane {
-  private final InstructorClassController teaching;
+  private final InstructorClassController instructor;
   private final ClassStartView start;
   private final Supplier<ClassRosterView> newRoster;
   private final ScrollPane rosterPlace = new LiveScrollPane();
@@ -22,16 +22,16 @@ public final class ClassPage extends StackPane {
   private @Nullable ClassRosterView roster;
 
   public ClassPage(
-      InstructorClassController teaching,
-      TraineeClassController attending,
+      InstructorClassController instructor,
+      TraineeClassController trainee,
       DrillController drills,
       FilePicker files,
       I18n i18n) {
-    this.teaching = teaching;
+    this.instructor = instructor;
     setId("class-page");
     setMinSize(280, 150);
-    start = new ClassStartView(teaching, attending, drills, i18n);
-    newRoster = () -> new ClassRosterView(teaching, drills, files, i18n);
+    start = new ClassStartView(instructor, trainee, drills, i18n);
+    newRoster = () -> new ClassRosterView(instructor, drills, files, i18n);
     rosterPlace.getStyleClass().add("on-ground");
     rosterPlace.setFitToWidth(true);
     rosterPlace.setFitToHeight(true);
@@ -41,8 +41,8 @@ public final class ClassPage extends StackPane {
 
   /** Updates the page several times a second while it is visible. */
   public void show() {
-    teaching.refresh();
-    InstructorClassController.Shown shown = teaching.shown();
+    instructor.refresh();
+    InstructorClassController.Shown shown = instructor.shown();
     Node view = shown == null ? start : rosterPlace;
     if (!getChildren().contains(view)) {
       getChildren().setAll(view);

@@ -34,7 +34,7 @@ final class ClassRosterView extends BorderPane {
   private static final String PROGRESS = "class-progress";
   private static final String SCORES = "class-scores";
 
-  private final InstructorClassController teaching;
+  private final InstructorClassController instructor;
   private final I18n i18n;
 
   private final TitleBar title;
@@ -57,19 +57,19 @@ final class ClassRosterView extends BorderPane {
   private @Nullable ClassToolbar leading;
 
   ClassRosterView(
-      InstructorClassController teaching, DrillController drills, FilePicker files, I18n i18n) {
-    this.teaching = teaching;
+      InstructorClassController instructor, DrillController drills, FilePicker files, I18n i18n) {
+    this.instructor = instructor;
     this.i18n = i18n;
     Confirmation confirmation = new Confirmation("class", i18n);
-    title = new TitleBar(teaching, files, confirmation, i18n);
-    drillBar = new DrillBar(teaching, drills, confirmation, i18n);
-    addressBar = new AddressBar(teaching, i18n);
-    traineeBar = new TraineeBar(teaching, i18n);
+    title = new TitleBar(instructor, files, confirmation, i18n);
+    drillBar = new DrillBar(instructor, drills, confirmation, i18n);
+    addressBar = new AddressBar(instructor, i18n);
+    traineeBar = new TraineeBar(instructor, i18n);
     board = new JoinBoard(i18n);
     columns = new RosterColumns(i18n);
-    progress = new RosterTable("class-table", i18n, state.fontProperty(), teaching::watch);
+    progress = new RosterTable("class-table", i18n, state.fontProperty(), instructor::watch);
     progress.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-    scores = new RosterTable("class-score-table", i18n, state.fontProperty(), teaching::watch);
+    scores = new RosterTable("class-score-table", i18n, state.fontProperty(), instructor::watch);
     state.setId("class-state");
     wrong.setId("class-wrong");
     legend.setId("class-legend");
@@ -120,7 +120,7 @@ final class ClassRosterView extends BorderPane {
     }
     moveFocusTo(shown.isOpen() ? drillBar : line == null ? title : addressBar);
     showText(state, projected ? List.of() : describe(shown, plan));
-    showText(note, Stream.ofNullable(teaching.statusMessage()).toList());
+    showText(note, Stream.ofNullable(instructor.statusMessage()).toList());
   }
 
   /** The button that opened, resumed or ended the class is gone, and its focus would stray. */
@@ -161,8 +161,8 @@ final class ClassRosterView extends BorderPane {
     plan.latest()
         .ifPresent(
             round -> {
-              Text words = ClassFormatter.round(round, plan);
-              parts.add(plan.hasEnded(round) ? Text.of(ClassMsg.ROUND_ENDED, words) : words);
+              Text text = ClassFormatter.round(round, plan);
+              parts.add(plan.hasEnded(round) ? Text.of(ClassMsg.ROUND_ENDED, text) : text);
             });
     if (roster.isHeld()) {
       parts.add(Text.of(ClassMsg.HELD));

@@ -24,8 +24,8 @@ import javafx.scene.layout.VBox;
 final class ClassStartView extends BorderPane {
   private static final double LEAST_COLUMN = 320;
 
-  private final InstructorClassController teaching;
-  private final TraineeClassController attending;
+  private final InstructorClassController instructor;
+  private final TraineeClassController trainee;
   private final DrillController drills;
   private final I18n i18n;
 
@@ -40,19 +40,19 @@ final class ClassStartView extends BorderPane {
   private final Label joinNote = Labels.wrapping("drill-state");
 
   ClassStartView(
-      InstructorClassController teaching,
-      TraineeClassController attending,
+      InstructorClassController instructor,
+      TraineeClassController trainee,
       DrillController drills,
       I18n i18n) {
-    this.teaching = teaching;
-    this.attending = attending;
+    this.instructor = instructor;
+    this.trainee = trainee;
     this.drills = drills;
     this.i18n = i18n;
     address = new AddressChoice("class-address", i18n);
-    past = new PastClassList(teaching, i18n);
-    open = new ActionButton("class-open", () -> teaching.open(address.getValue()));
+    past = new PastClassList(instructor, i18n);
+    open = new ActionButton("class-open", () -> instructor.open(address.getValue()));
     join = new ActionButton("class-join", this::join);
-    leave = new ActionButton("class-leave", attending::leave);
+    leave = new ActionButton("class-leave", trainee::leave);
     HBox head = Boxes.row("page-head", Labels.bound(i18n.bind(ClassMsg.PAGE), "page-title"));
     VBox teach = Boxes.column("class-column", createOpenForm(), past);
     Region forms = new ResponsiveColumns(LEAST_COLUMN, createJoinForm(), teach);
@@ -76,7 +76,7 @@ final class ClassStartView extends BorderPane {
 
   private Region createJoinForm() {
     line.setId("class-join-line");
-    line.setText(attending.typedLine());
+    line.setText(trainee.typedLine());
     line.setOnAction(e -> join());
     name.setId("class-join-name");
     name.setText(drills.name());
@@ -102,16 +102,16 @@ final class ClassStartView extends BorderPane {
   }
 
   private Node field(ClassMsg label, Control control) {
-    Label words = Labels.bound(i18n.bind(label), "drill-state");
-    words.setLabelFor(control);
+    Label textLabel = Labels.bound(i18n.bind(label), "drill-state");
+    textLabel.setLabelFor(control);
     control.accessibleTextProperty().bind(i18n.bind(label));
-    return Boxes.column("class-field", words, control);
+    return Boxes.column("class-field", textLabel, control);
   }
 
   private void join() {
-    attending.join(line.getText(), name.getText());
-    line.setText(attending.typedLine());
-    if (attending.isJoined()) {
+    trainee.join(line.getText(), name.getText());
+    line.setText(trainee.typedLine());
+    if (trainee.isJoined()) {
       drills.setName(name.getText());
     } else {
       line.requestFocus();
@@ -120,14 +120,14 @@ final class ClassStartView extends BorderPane {
   }
 
   void show() {
-    address.show(teaching.addresses(), null);
-    boolean joined = attending.isJoined();
+    address.show(instructor.addresses(), null);
+    boolean joined = trainee.isJoined();
     open.show(
         i18n,
         ClassMsg.OPEN,
         ClassMsg.OPEN_MEANS,
-        address.getValue() != null && !teaching.isBusy() && !joined);
-    boolean connected = attending.isConnected();
+        address.getValue() != null && !instructor.isBusy() && !joined);
+    boolean connected = trainee.isConnected();
     past.show(!joined);
     line.setEditable(!connected);
     name.setEditable(!joined);
@@ -139,7 +139,7 @@ final class ClassStartView extends BorderPane {
     leave.show(i18n, ClassMsg.LEAVE, ClassMsg.LEAVE_MEANS, joined);
     Labels.setShown(leave, joined);
     Labels.setShown(join, !connected);
-    Labels.showOrHide(openNote, i18n, teaching.statusMessage());
-    Labels.showOrHide(joinNote, i18n, attending.statusMessage());
+    Labels.showOrHide(openNote, i18n, instructor.statusMessage());
+    Labels.showOrHide(joinNote, i18n, trainee.statusMessage());
   }
 }

@@ -13,11 +13,11 @@ import javafx.scene.layout.Region;
  * A row of controls on the Class page. Buttons keep their width, and one control takes the rest.
  */
 abstract class ClassToolbar extends HBox {
-  final InstructorClassController teaching;
+  final InstructorClassController instructor;
   final I18n i18n;
 
-  ClassToolbar(InstructorClassController teaching, I18n i18n) {
-    this.teaching = teaching;
+  ClassToolbar(InstructorClassController instructor, I18n i18n) {
+    this.instructor = instructor;
     this.i18n = i18n;
   }
 
@@ -31,6 +31,6 @@ abstract class ClassToolbar extends HBox {
   }
 
   final Roster roster() {
-    return Objects.requireNonNull(teaching.shown()).roster();
+    return Objects.requireNonNull(instructor.shown()).roster();
   }
 }

@@ -54,11 +54,11 @@ final class DrillBar extends ClassToolbar {
   private List<ClassRow> selected = List.of();
 
   DrillBar(
-      InstructorClassController teaching,
+      InstructorClassController instructor,
       DrillController drills,
       Confirmation confirmation,
       I18n i18n) {
-    super(teaching, i18n);
+    super(instructor, i18n);
     this.drills = drills;
     this.confirmation = confirmation;
     startSelected = new ActionButton("class-start-selected", () -> start(selected));
@@ -118,7 +118,7 @@ final class DrillBar extends ClassToolbar {
     long working =
         (only.isEmpty() ? roster().rows() : only)
             .stream().filter(row -> row.connected() && row.isPlaying()).count();
-    Runnable start = () -> teaching.start(chosen, number, seats);
+    Runnable start = () -> instructor.start(chosen, number, seats);
     if (working == 0) {
       start.run();
     } else {
@@ -151,10 +151,10 @@ final class DrillBar extends ClassToolbar {
   private void end() {
     long playing = roster().rows().stream().filter(ClassRow::isPlaying).count();
     if (playing == 0) {
-      teaching.endDrills();
+      instructor.endDrills();
     } else {
       confirmation.ask(
-          Text.of(ClassMsg.END_DRILL_ASK, playing), ClassMsg.END_DRILL, teaching::endDrills);
+          Text.of(ClassMsg.END_DRILL_ASK, playing), ClassMsg.END_DRILL, instructor::endDrills);
     }
   }
 
@@ -164,7 +164,7 @@ final class DrillBar extends ClassToolbar {
     chosenCell.show(roster.plan());
     boolean held = roster.isHeld();
     boolean valid = canStart();
-    boolean idle = !teaching.isBusy();
+    boolean idle = !instructor.isBusy();
     ClassPlan plan = roster.plan();
     boolean running = plan.latest().filter(round -> !plan.hasEnded(round)).isPresent();
     boolean repeats =

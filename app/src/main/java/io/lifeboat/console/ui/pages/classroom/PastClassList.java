@@ -19,14 +19,14 @@ final class PastClassList extends Card {
   private static final int MAX_VISIBLE = 6;
   private static final double ROW_EMS = 2.2;
 
-  private final InstructorClassController teaching;
+  private final InstructorClassController instructor;
   private final I18n i18n;
   private final ListView<ClassFolder.Summary> list = new ListView<>();
   private final ActionButton view = new ActionButton("class-past-view", this::view);
 
-  PastClassList(InstructorClassController teaching, I18n i18n) {
+  PastClassList(InstructorClassController instructor, I18n i18n) {
     super(i18n.bind(ClassMsg.PAST));
-    this.teaching = teaching;
+    this.instructor = instructor;
     this.i18n = i18n;
     list.setId("class-past");
     list.accessibleTextProperty().bind(i18n.bind(ClassMsg.PAST));
@@ -43,7 +43,7 @@ final class PastClassList extends Card {
   private void view() {
     ClassFolder.Summary chosen = list.getSelectionModel().getSelectedItem();
     if (chosen != null) {
-      teaching.view(chosen.folder());
+      instructor.view(chosen.folder());
     }
   }
 
@@ -51,15 +51,15 @@ final class PastClassList extends Card {
    * @param allowed false while this console is a trainee's
    */
   void show(boolean allowed) {
-    if (!list.getItems().equals(teaching.pastClasses())) {
+    if (!list.getItems().equals(instructor.pastClasses())) {
       int chosen = list.getSelectionModel().getSelectedIndex();
-      list.getItems().setAll(teaching.pastClasses());
+      list.getItems().setAll(instructor.pastClasses());
       list.getSelectionModel().select(Math.max(0, chosen));
     }
     double row = Math.ceil(ROW_EMS * view.button().getFont().getSize());
     list.setFixedCellSize(row);
     list.setPrefHeight(row * Math.min(MAX_VISIBLE, list.getItems().size()) + 4);
     Labels.setShown(this, allowed && !list.getItems().isEmpty());
-    view.show(i18n, ClassMsg.PAST_VIEW, ClassMsg.PAST_VIEW_MEANS, !teaching.isBusy());
+    view.show(i18n, ClassMsg.PAST_VIEW, ClassMsg.PAST_VIEW_MEANS, !instructor.isBusy());
   }
 }

@@ -69,7 +69,7 @@ final class RosterColumns {
             ClassMsg.COLUMN_TASK,
             340,
             WORDS,
-            row -> ClassFormatter.task(row).map(words -> words.in(i18n.language()))));
+            row -> ClassFormatter.task(row).map(text -> text.in(i18n.language()))));
   }
 
   /** Each trainee's best score in each drill so far. */

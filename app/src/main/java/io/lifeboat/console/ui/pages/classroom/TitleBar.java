@@ -23,11 +23,11 @@ final class TitleBar extends ClassToolbar {
   private final ActionButton back;
 
   TitleBar(
-      InstructorClassController teaching, FilePicker files, Confirmation confirmation, I18n i18n) {
-    super(teaching, i18n);
+      InstructorClassController instructor, FilePicker files, Confirmation confirmation, I18n i18n) {
+    super(instructor, i18n);
     this.files = files;
     this.confirmation = confirmation;
-    back = new ActionButton("class-back", teaching::dismiss);
+    back = new ActionButton("class-back", instructor::dismiss);
     summary.setId("class-summary");
     arrange(
         summary, Labels.bound(i18n.bind(ClassMsg.PAGE), "page-title"), summary, save, end, back);
@@ -36,7 +36,7 @@ final class TitleBar extends ClassToolbar {
   private void saveResults() {
     files
         .chooseFolder(getScene().getWindow())
-        .ifPresent(folder -> teaching.saveResults(folder, Messages.of(i18n.language())));
+        .ifPresent(folder -> instructor.saveResults(folder, Messages.of(i18n.language())));
   }
 
   private void end() {
@@ -46,7 +46,7 @@ final class TitleBar extends ClassToolbar {
             ? Text.of(ClassMsg.END_ASK)
             : Text.of(ClassMsg.END_ASK_BUSY, outstanding),
         ClassMsg.END,
-        teaching::end);
+        instructor::end);
   }
 
   @Override
@@ -67,9 +67,9 @@ final class TitleBar extends ClassToolbar {
               rows.size(),
               rows.stream().filter(ClassRow::isDone).count()));
     }
-    save.show(i18n, ClassMsg.SAVE, ClassMsg.SAVE_MEANS, !teaching.isBusy());
-    end.show(i18n, ClassMsg.END, ClassMsg.END_MEANS, !teaching.isBusy());
-    back.show(i18n, ClassMsg.BACK, ClassMsg.BACK_MEANS, !teaching.isBusy());
+    save.show(i18n, ClassMsg.SAVE, ClassMsg.SAVE_MEANS, !instructor.isBusy());
+    end.show(i18n, ClassMsg.END, ClassMsg.END_MEANS, !instructor.isBusy());
+    back.show(i18n, ClassMsg.BACK, ClassMsg.BACK_MEANS, !instructor.isBusy());
     Labels.setShown(end, !shown.hasEnded());
     Labels.setShown(back, !shown.isOpen());
   }

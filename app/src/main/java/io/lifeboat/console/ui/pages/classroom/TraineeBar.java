@@ -23,9 +23,9 @@ final class TraineeBar extends ClassToolbar {
 
   private List<ClassRow> selected = List.of();
 
-  TraineeBar(InstructorClassController teaching, I18n i18n) {
-    super(teaching, i18n);
-    watch = new ActionButton("class-watch", () -> teaching.watch(selected.getFirst()));
+  TraineeBar(InstructorClassController instructor, I18n i18n) {
+    super(instructor, i18n);
+    watch = new ActionButton("class-watch", () -> instructor.watch(selected.getFirst()));
     message.setId("class-message");
     Inputs.setPrompt(message, i18n.bind(ClassMsg.MESSAGE));
     message.setTextFormatter(
@@ -39,7 +39,7 @@ final class TraineeBar extends ClassToolbar {
     List<Integer> seats = selected.stream().map(ClassRow::seat).toList();
     roster().send(message.getText().strip(), seat -> toAll || seats.contains(seat));
     message.clear();
-    teaching.showStatus(Text.of(ClassMsg.SENT));
+    instructor.showStatus(Text.of(ClassMsg.SENT));
   }
 
   void show(boolean open, List<ClassRow> selectedRows) {

@@ -70,21 +70,21 @@ final class ClientGauge {
     showChips(state.run().isStarting() ? DegradationState.NONE : state.degradation());
   }
 
-  private void showChips(DegradationState view) {
-    List<Object> wanted = List.of(view.switches(), i18n.language());
+  private void showChips(DegradationState degradation) {
+    List<Object> wanted = List.of(degradation.switches(), i18n.language());
     if (wanted.equals(drawnChips)) {
       return;
     }
     drawnChips = wanted;
     chips.getChildren().clear();
-    for (DegradeSwitch name : DegradeSwitch.values()) {
-      view.switchOf(name)
+    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
+      degradation.switchOf(degradeSwitch)
           .filter(DegradationState.SwitchState::isTurnedOn)
           .ifPresent(
               on -> {
                 Label chip = Labels.plain("switch-chip", on.isForced() ? "by-hand" : "automatic");
-                chip.setId("ring-" + DegradationFormatter.of(name).key().key());
-                chip.setText(i18n.text(DegradationFormatter.chipLabel(name, on.isForced())));
+                chip.setId("ring-" + DegradationFormatter.of(degradeSwitch).key().key());
+                chip.setText(i18n.text(DegradationFormatter.chipLabel(degradeSwitch, on.isForced())));
                 chips.getChildren().add(chip);
               });
     }

@@ -22,7 +22,7 @@ final class CutLayer extends Pane {
   private final Line beyond = new Line();
   private final Label letterA = Labels.line("A", "cut-letter");
   private final Label letterB = Labels.line("B", "cut-letter");
-  private final Label words = Labels.plain("cut-words");
+  private final Label label = Labels.plain("cut-words");
 
   CutLayer() {
     setId("cut-layer");
@@ -34,12 +34,12 @@ final class CutLayer extends Pane {
     areaB.getStyleClass().addAll("cut-side", "b");
     beyond.getStyleClass().add("cut-beyond");
     drawn.getStyleClass().add("cut-line");
-    words.setId("cut-preview");
-    words.setWrapText(true);
+    label.setId("cut-preview");
+    label.setWrapText(true);
     ground.setManaged(false);
     ground.setMouseTransparent(true);
     ground.visibleProperty().bind(visibleProperty());
-    getChildren().addAll(beyond, drawn, letterA, letterB, words);
+    getChildren().addAll(beyond, drawn, letterA, letterB, label);
   }
 
   /** The two patterns, which go below all other layers to keep text legible. */
@@ -73,8 +73,8 @@ final class CutLayer extends Pane {
     shapeSide(areaB, startX, startY, endX, endY, -uy * far, ux * far);
     placeSideLabel(letterA, cut.sideA(), layout);
     placeSideLabel(letterB, cut.sideB(), layout);
-    words.setText(said);
-    for (var node : new javafx.scene.Node[] {drawn, beyond, words}) {
+    label.setText(said);
+    for (var node : new javafx.scene.Node[] {drawn, beyond, label}) {
       node.pseudoClassStateChanged(REFUSED, !possible);
     }
     requestLayout();
@@ -115,8 +115,8 @@ final class CutLayer extends Pane {
   @Override
   protected void layoutChildren() {
     double width = getWidth() - 24;
-    double needed = Math.min(words.prefWidth(-1), width);
-    double height = words.prefHeight(needed);
-    words.resizeRelocate((getWidth() - needed) / 2, getHeight() - height - 8, needed, height);
+    double needed = Math.min(label.prefWidth(-1), width);
+    double height = label.prefHeight(needed);
+    label.resizeRelocate((getWidth() - needed) / 2, getHeight() - height - 8, needed, height);
   }
 }

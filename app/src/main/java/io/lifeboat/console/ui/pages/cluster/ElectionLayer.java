@@ -188,8 +188,8 @@ final class ElectionLayer extends Group {
     return placed;
   }
 
-  private Label tallyLabel(VoteRound round, Text words) {
-    Label label = Labels.line(i18n.text(words), "vote-tally");
+  private Label tallyLabel(VoteRound round, Text text) {
+    Label label = Labels.line(i18n.text(text), "vote-tally");
     label.setId("tally-" + round.candidate());
     String all =
         i18n.text(VoteTally.headline(round)) + "\n" + i18n.text(VoteTally.shortSummary(round));

@@ -70,16 +70,16 @@ final class NodeCardView extends Region {
 
   /** Updates the node, and returns whether its parts have kept their sizes. */
   boolean show(NodeCardModel card, I18n i18n) {
-    String words = card.note() == null ? "" : i18n.text(card.note());
+    String text = card.note() == null ? "" : i18n.text(card.note());
     boolean same =
-        card.mark().equals(mark.markProperty().get()) && words.length() == note.getText().length();
+        card.mark().equals(mark.markProperty().get()) && text.length() == note.getText().length();
     mark.setMark(card.mark());
-    note.setText(words);
-    note.setVisible(!words.isEmpty());
+    note.setText(text);
+    note.setVisible(!text.isEmpty());
     note.pseudoClassStateChanged(DOWN, card.mark().shape().isDown());
     note.pseudoClassStateChanged(CAUSED, card.mark().badge() == Mark.Badge.UNNOTICED);
     List<String> details = card.details().stream().map(i18n::text).toList();
-    setAccessibleText(String.join(", ", details) + (words.isEmpty() ? "" : ", " + words));
+    setAccessibleText(String.join(", ", details) + (text.isEmpty() ? "" : ", " + text));
     tooltip.setText(String.join("\n", details));
     return same;
   }

@@ -91,11 +91,11 @@ final class PreviewLayer extends Group {
   }
 
   private static PartitionSides sides(@Nullable Command command, ConsoleState state) {
-    Topology now = state.topology();
+    Topology topology = state.topology();
     return switch (command) {
       case PartitionNodes c ->
-          PartitionSides.of(now.withCut(c.groupA(), c.groupB()), state.service().leader());
-      case IsolateNode c -> PartitionSides.of(now.withIsolated(c.node()), state.service().leader());
+          PartitionSides.of(topology.withCut(c.groupA(), c.groupB()), state.service().leader());
+      case IsolateNode c -> PartitionSides.of(topology.withIsolated(c.node()), state.service().leader());
       case null, default -> PartitionSides.NONE;
     };
   }

@@ -393,12 +393,12 @@ public final class RingView extends Region {
     if (model == null) {
       return;
     }
-    String words =
+    String text =
         i18n.text(
             electionLayer.hasTimers() ? Text.of(LogMsg.TIMER_ESTIMATE) : model.caption(resting));
     // Moves the legend aside for long labels, but not for a change of one digit.
-    boolean longer = Math.abs(words.length() - caption.getText().length()) > 4;
-    caption.setText(words);
+    boolean longer = Math.abs(text.length() - caption.getText().length()) > 4;
+    caption.setText(text);
     if (longer) {
       requestLayout();
     }

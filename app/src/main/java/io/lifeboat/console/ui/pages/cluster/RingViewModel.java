@@ -148,7 +148,7 @@ record RingViewModel(
   }
 
   private static boolean isFollowing(NodeId node, NodeId leader, ConsoleState state) {
-    return state.node(node).filter(view -> leader.equals(view.leaderBelief())).isPresent();
+    return state.node(node).filter(observed -> leader.equals(observed.leaderBelief())).isPresent();
   }
 
   private static Optional<Long> messagesPerSecond(ConsoleState state) {

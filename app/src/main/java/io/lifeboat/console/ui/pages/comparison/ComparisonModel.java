@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class ComparisonModel {
   private static final Pattern SEED = Pattern.compile("-?\\d{1,18}");
 
-  private final ComparisonController desk;
+  private final ComparisonController comparisons;
   private final Set<ComparedCluster> chosen =
       EnumSet.range(ComparedCluster.NONE, ComparedCluster.HIGH);
   private String scenario;
   private String seed = String.valueOf(ComparisonRequest.randomSeed());
 
-  ComparisonModel(ComparisonController desk, String scenario) {
-    this.desk = desk;
+  ComparisonModel(ComparisonController comparisons, String scenario) {
+    this.comparisons = comparisons;
     this.scenario = scenario;
   }
 
@@ -61,7 +61,7 @@ final class ComparisonModel {
 
   /** Why it cannot be run now; null when it can. */
   @Nullable Text refusalReason() {
-    if (desk.isBusy()) {
+    if (comparisons.isBusy()) {
       return Text.of(ComparisonMsg.CANNOT_BUSY);
     }
     if (chosen.isEmpty()) {
@@ -77,54 +77,54 @@ final class ComparisonModel {
 
   /** The scenario's description, once loaded. */
   Optional<Text> scenarioDescription(String language) {
-    return desk.scenarioSummary(scenario)
+    return comparisons.scenarioSummary(scenario)
         .map(
             it ->
                 Text.of(ComparisonMsg.OFFER, it.description(language), it.durationMs() / 1_000.0));
   }
 
   boolean canCancel() {
-    Progress now = desk.progress();
+    Progress now = comparisons.progress();
     return now != null && !now.ending();
   }
 
   boolean canSave() {
-    return desk.view() != null && !desk.isBusy();
+    return comparisons.view() != null && !comparisons.isBusy();
   }
 
   /** The progress or result of the last request; null before the first. */
   @Nullable Text status() {
-    Progress now = desk.progress();
+    Progress now = comparisons.progress();
     if (now != null) {
       String cluster = now.cluster().id();
       return now.ending()
           ? Text.of(ComparisonMsg.ENDING, cluster)
           : Text.of(ComparisonMsg.PROGRESS, now.number(), now.order().clusters().size(), cluster);
     }
-    if (desk.isBusy()) {
+    if (comparisons.isBusy()) {
       return Text.of(ComparisonMsg.WORKING);
     }
-    ComparisonController.Note note = desk.note();
+    ComparisonController.Note note = comparisons.note();
     return note == null ? null : note.words();
   }
 
   /** Whether the status is an error. */
   boolean isError() {
-    ComparisonController.Note note = desk.note();
-    return !desk.isBusy() && note != null && note.error();
+    ComparisonController.Note note = comparisons.note();
+    return !comparisons.isBusy() && note != null && note.error();
   }
 
   /**
    * The fraction of runs that have finished, from 0 to 1; negative while there is no comparison.
    */
   double progressFraction() {
-    Progress now = desk.progress();
+    Progress now = comparisons.progress();
     return now == null ? -1 : (now.number() - 1.0) / now.order().clusters().size();
   }
 
   /** A descriptive file name. */
   String fileName() {
-    var shown = desk.view();
+    var shown = comparisons.view();
     return shown == null
         ? "comparison.json"
         : "compare-" + shown.scenario() + "-" + shown.seed() + ".json";

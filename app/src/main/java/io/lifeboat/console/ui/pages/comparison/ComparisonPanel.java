@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ComparisonPanel extends BorderPane {
   private static final PseudoClass ERROR = PseudoClass.getPseudoClass("error");
 
-  private final ComparisonController desk;
+  private final ComparisonController comparisons;
   private final ComparisonModel model;
   private final I18n i18n;
   private final FilePicker picker;
@@ -49,16 +49,16 @@ public final class ComparisonPanel extends BorderPane {
    *
    * @param picker asks for files
    */
-  public ComparisonPanel(ComparisonController desk, I18n i18n, Appearance look, FilePicker picker) {
-    this.desk = desk;
+  public ComparisonPanel(ComparisonController comparisons, I18n i18n, Appearance appearance, FilePicker picker) {
+    this.comparisons = comparisons;
     this.i18n = i18n;
     this.picker = picker;
-    model = new ComparisonModel(desk, ComparisonForm.FIRST);
+    model = new ComparisonModel(comparisons, ComparisonForm.FIRST);
     setId("comparison");
     getStyleClass().add("comparison-panel");
     setMinSize(280, 150);
-    run = new ActionButton("compare-run", () -> model.order().ifPresent(desk::run));
-    cancel = new ActionButton("compare-cancel", desk::cancel);
+    run = new ActionButton("compare-run", () -> model.order().ifPresent(comparisons::run));
+    cancel = new ActionButton("compare-cancel", comparisons::cancel);
     open = new ActionButton("compare-open", this::open);
     save = new ActionButton("compare-save", this::save);
     form =
@@ -73,19 +73,19 @@ public final class ComparisonPanel extends BorderPane {
     statusLine.getStyleClass().add("compare-status");
     empty = Labels.bound(i18n.bind(ComparisonMsg.EMPTY), "empty-words");
     empty.setId("compare-empty");
-    result = new ResultView(i18n, look);
+    result = new ResultView(i18n, appearance);
     VBox content = Boxes.column("compare-content", empty, form, statusLine, result);
     scroll = LiveScrollPane.vertical(content, "detection-scroll");
     scroll.setId("compare-scroll");
     setCenter(scroll);
-    desk.setOnChange(this::refresh);
+    comparisons.setOnChange(this::refresh);
     i18n.languageProperty().addListener((o, was, is) -> refresh());
     refresh();
   }
 
   /** Updates the panel while it is visible. */
   public void show() {
-    desk.refresh();
+    comparisons.refresh();
   }
 
   /** Focuses the start of the form. */
@@ -95,26 +95,26 @@ public final class ComparisonPanel extends BorderPane {
 
   /** Runs the chosen scenario with both algorithms. */
   public void compareAlgorithms() {
-    if (!desk.isBusy()) {
+    if (!comparisons.isBusy()) {
       form.chooseAlgorithms();
-      model.order().ifPresent(desk::run);
+      model.order().ifPresent(comparisons::run);
     }
   }
 
   private void open() {
     picker
         .open(getScene().getWindow(), i18n.text(ComparisonMsg.FILE_KIND), List.of(".json"))
-        .ifPresent(desk::open);
+        .ifPresent(comparisons::open);
   }
 
   private void save() {
     picker
         .save(getScene().getWindow(), i18n.text(ComparisonMsg.FILE_KIND), ".json", model.fileName())
-        .ifPresent(desk::save);
+        .ifPresent(comparisons::save);
   }
 
   private void refresh() {
-    boolean busy = desk.isBusy();
+    boolean busy = comparisons.isBusy();
     form.show(!busy);
     updateButton(run, ComparisonMsg.RUN, model.preview(), model.refusalReason());
     updateButton(
@@ -129,19 +129,19 @@ public final class ComparisonPanel extends BorderPane {
         ComparisonMsg.SAVE,
         Text.of(ComparisonMsg.SAVE_MEANS),
         model.canSave() ? null : busy ? occupied : Text.of(ComparisonMsg.CANNOT_SAVE));
-    Text words = model.status();
-    status.setText(words == null ? "" : i18n.text(words));
+    Text text = model.status();
+    status.setText(text == null ? "" : i18n.text(text));
     status.pseudoClassStateChanged(ERROR, model.isError());
-    Labels.setShown(statusLine, words != null);
+    Labels.setShown(statusLine, text != null);
     double share = model.progressFraction();
     Labels.setShown(progress, share >= 0);
     progress.setProgress(Math.max(0, share));
-    ComparisonResults view = desk.view();
-    Labels.setShown(empty, view == null && !busy);
-    Labels.setShown(result, view != null);
-    if (view != null) {
-      result.show(view);
-      if (wasBusy && !busy && !view.rings().isEmpty()) {
+    ComparisonResults results = comparisons.view();
+    Labels.setShown(empty, results == null && !busy);
+    Labels.setShown(result, results != null);
+    if (results != null) {
+      result.show(results);
+      if (wasBusy && !busy && !results.rings().isEmpty()) {
         scrollToResult();
       }
     }

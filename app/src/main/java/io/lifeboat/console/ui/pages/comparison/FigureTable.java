@@ -29,20 +29,20 @@ final class FigureTable extends GridPane {
     setMinWidth(USE_PREF_SIZE);
   }
 
-  void show(ComparisonResults view) {
+  void show(ComparisonResults results) {
     getChildren().clear();
     int line = 1;
-    for (ComparisonMetric figure : view.figures()) {
-      addRowHeader(i18n.text(figure.message()), line++);
+    for (ComparisonMetric metric : results.figures()) {
+      addRowHeader(i18n.text(metric.message()), line++);
     }
     addRowHeader(i18n.text(ComparisonMsg.CHECKS), line);
-    for (int i = 0; i < view.columns().size(); i++) {
-      column(view.columns().get(i), view.figures(), i + 1);
+    for (int i = 0; i < results.columns().size(); i++) {
+      column(results.columns().get(i), results.figures(), i + 1);
     }
   }
 
-  private void addRowHeader(String words, int line) {
-    Label label = Labels.line(words, "row-label");
+  private void addRowHeader(String text, int line) {
+    Label label = Labels.line(text, "row-label");
     label.setMinWidth(USE_PREF_SIZE);
     add(label, 0, line);
   }
@@ -55,13 +55,13 @@ final class FigureTable extends GridPane {
     GridPane.setValignment(name, VPos.BOTTOM);
     add(name, index, 0);
     int line = 1;
-    for (ComparisonMetric figure : figures) {
-      Number value = column.figures().get(figure);
-      String words = value == null ? NONE : i18n.text(ComparisonMsg.NUMBER, value);
+    for (ComparisonMetric metric : figures) {
+      Number value = column.figures().get(metric);
+      String text = value == null ? NONE : i18n.text(ComparisonMsg.NUMBER, value);
       Label cell =
-          addCell(column, figure.name(), i18n.text(figure.message()), words, index, line++);
+          addCell(column, metric.name(), i18n.text(metric.message()), text, index, line++);
       cell.pseudoClassStateChanged(
-          BREACH, figure.isViolationCount() && value != null && value.doubleValue() > 0);
+          BREACH, metric.isViolationCount() && value != null && value.doubleValue() > 0);
     }
     Label checks =
         addCell(
@@ -74,8 +74,8 @@ final class FigureTable extends GridPane {
     checks.pseudoClassStateChanged(BREACH, column.verdict() == ComparisonMsg.VERDICT_BROKEN);
   }
 
-  private Label addCell(Column column, String id, String what, String words, int index, int line) {
-    Label label = new Label(words);
+  private Label addCell(Column column, String id, String what, String text, int index, int line) {
+    Label label = new Label(text);
     label.setId("compare-" + id.toLowerCase(Locale.ROOT).replace('_', '-') + "-" + column.name());
     label.setMinWidth(USE_PREF_SIZE);
     label.setAccessibleRole(AccessibleRole.TEXT);
@@ -84,7 +84,7 @@ final class FigureTable extends GridPane {
             ComparisonMsg.CELL,
             what,
             column.name(),
-            words.equals(NONE) ? i18n.text(ComparisonMsg.CELL_NONE) : words));
+            text.equals(NONE) ? i18n.text(ComparisonMsg.CELL_NONE) : text));
     GridPane.setHalignment(label, HPos.RIGHT);
     add(label, index, line);
     return label;

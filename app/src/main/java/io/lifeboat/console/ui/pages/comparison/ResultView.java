@@ -22,7 +22,7 @@ final class ResultView extends VBox {
   private static final double LEAST_CHARTS = 380;
 
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final Label title = Labels.wrapping("panel-heading");
   private final Label summary = Labels.wrapping("kit-sentence");
   private final Label planned;
@@ -34,9 +34,9 @@ final class ResultView extends VBox {
   private final ServiceChartLegend key;
   private @Nullable ComparisonResults shown;
 
-  ResultView(I18n i18n, Appearance look) {
+  ResultView(I18n i18n, Appearance appearance) {
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     getStyleClass().add("compare-result");
     title.setId("compare-title");
     summary.setId("compare-summary");
@@ -49,7 +49,7 @@ final class ResultView extends VBox {
     wide.getStyleClass().add("compare-wide");
     wide.setFocusTraversable(true);
     heading = Labels.bound(i18n.bind(ComparisonMsg.CHARTS), "column-head");
-    key = new ServiceChartLegend(i18n, look);
+    key = new ServiceChartLegend(i18n, appearance);
     VBox right = Boxes.column("compare-charts", heading, key, charts);
     Label legend = Labels.bound(i18n.bind(ComparisonMsg.LEGEND), "muted");
     obstacles.setId("compare-obstacles");
@@ -62,48 +62,48 @@ final class ResultView extends VBox {
             new SideBySidePane(wide, right, LEAST_CHARTS),
             planned,
             legend);
-    look.themeProperty().addListener((o, was, is) -> paint());
-    look.textScaleProperty().addListener((o, was, is) -> render());
+    appearance.themeProperty().addListener((o, was, is) -> paint());
+    appearance.textScaleProperty().addListener((o, was, is) -> render());
     i18n.languageProperty().addListener((o, was, is) -> render());
   }
 
   /** Shows a result unless it is already shown. */
-  void show(ComparisonResults view) {
-    if (!view.equals(shown)) {
-      shown = view;
+  void show(ComparisonResults results) {
+    if (!results.equals(shown)) {
+      shown = results;
       render();
     }
   }
 
   private void render() {
-    ComparisonResults view = shown;
-    if (view == null) {
+    ComparisonResults results = shown;
+    if (results == null) {
       return;
     }
-    String policy = view.policy();
-    String seed = String.valueOf(view.seed());
+    String policy = results.policy();
+    String seed = String.valueOf(results.seed());
     title.setText(
         policy == null
-            ? i18n.text(ComparisonMsg.TITLE, view.scenario(), seed)
-            : i18n.text(ComparisonMsg.TITLE_POLICY, view.scenario(), seed, policy));
-    Labels.showOrHide(summary, ComparisonSummary.of(view).map(i18n::text).orElse(""));
-    Labels.setShown(planned, view.hasPlannedMarks());
-    table.show(view);
-    rings.show(view);
-    obstacles.getChildren().setAll(view.columns().stream().flatMap(this::errorLabel).toList());
-    ServiceChartScale plot = ServiceChartScale.of(view);
-    List<Column> columns = view.columns();
+            ? i18n.text(ComparisonMsg.TITLE, results.scenario(), seed)
+            : i18n.text(ComparisonMsg.TITLE_POLICY, results.scenario(), seed, policy));
+    Labels.showOrHide(summary, ComparisonSummary.of(results).map(i18n::text).orElse(""));
+    Labels.setShown(planned, results.hasPlannedMarks());
+    table.show(results);
+    rings.show(results);
+    obstacles.getChildren().setAll(results.columns().stream().flatMap(this::errorLabel).toList());
+    ServiceChartScale scale = ServiceChartScale.of(results);
+    List<Column> columns = results.columns();
     charts
         .getChildren()
         .setAll(
             IntStream.range(0, columns.size())
-                .mapToObj(i -> chart(columns.get(i), plot, i == columns.size() - 1))
+                .mapToObj(i -> chart(columns.get(i), scale, i == columns.size() - 1))
                 .toList());
     key.paint();
   }
 
-  private ServiceChart chart(Column column, ServiceChartScale plot, boolean last) {
-    return new ServiceChart(column, plot, last, i18n, look);
+  private ServiceChart chart(Column column, ServiceChartScale scale, boolean last) {
+    return new ServiceChart(column, scale, last, i18n, appearance);
   }
 
   private Stream<Label> errorLabel(Column column) {

@@ -65,13 +65,13 @@ final class RingsView extends VBox {
     return button;
   }
 
-  void show(ComparisonResults view) {
-    setVisible(!view.rings().isEmpty());
-    rings = view.rings().stream().map(course -> new SmallRing(course, i18n)).toList();
+  void show(ComparisonResults results) {
+    setVisible(!results.rings().isEmpty());
+    rings = results.rings().stream().map(course -> new SmallRing(course, i18n)).toList();
     row.getChildren().setAll(rings);
     changes.clear();
-    view.rings().forEach(course -> course.changes().forEach(each -> changes.add(each.atMs())));
-    time.setMax(view.maxSeconds() * MS_PER_SECOND);
+    results.rings().forEach(course -> course.changes().forEach(each -> changes.add(each.atMs())));
+    time.setMax(results.maxSeconds() * MS_PER_SECOND);
     draw();
   }
 

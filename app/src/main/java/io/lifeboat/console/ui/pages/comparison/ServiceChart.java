@@ -29,10 +29,10 @@ import javafx.scene.text.TextAlignment;
  */
 final class ServiceChart extends Region {
   private final Column column;
-  private final ServiceChartScale plot;
+  private final ServiceChartScale scale;
   private final boolean withAxis;
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final Canvas canvas = new Canvas();
 
   /**
@@ -41,12 +41,12 @@ final class ServiceChart extends Region {
    * @param withAxis whether the time axis is drawn below it
    */
   ServiceChart(
-      Column column, ServiceChartScale plot, boolean withAxis, I18n i18n, Appearance look) {
+      Column column, ServiceChartScale scale, boolean withAxis, I18n i18n, Appearance appearance) {
     this.column = column;
-    this.plot = plot;
+    this.scale = scale;
     this.withAxis = withAxis;
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     setId("compare-chart-" + column.name());
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setAccessibleText(accessibleDescription());
@@ -73,13 +73,13 @@ final class ServiceChart extends Region {
         steps.isEmpty() ? i18n.text(ComparisonMsg.CHART_NO_STEPS) : steps);
   }
 
-  private double valueOf(ComparisonMetric figure) {
-    Number value = column.figures().get(figure);
+  private double valueOf(ComparisonMetric metric) {
+    Number value = column.figures().get(metric);
     return value == null ? 0 : value.doubleValue();
   }
 
-  private String figure(ComparisonMetric figure) {
-    return number(valueOf(figure));
+  private String figure(ComparisonMetric metric) {
+    return number(valueOf(metric));
   }
 
   private String number(double value) {
@@ -87,7 +87,7 @@ final class ServiceChart extends Region {
   }
 
   private double fontSizePx() {
-    return Themes.textPx(look.textScale());
+    return Themes.textPx(appearance.textScale());
   }
 
   @Override
@@ -131,7 +131,7 @@ final class ServiceChart extends Region {
   /** The colours and dimensions of one paint pass. */
   private final class Painter {
     private final GraphicsContext g = canvas.getGraphicsContext2D();
-    private final Palette palette = look.theme().palette();
+    private final Palette palette = appearance.theme().palette();
     private final double px = fontSizePx();
     private final Font small = Fonts.of(px * 0.86);
     private final double left = px * 3.6;
@@ -172,7 +172,7 @@ final class ServiceChart extends Region {
       double most = 0;
       double from = 0;
       for (RequestSample moment : column.moments()) {
-        boolean above = moment.acknowledged() > plot.top();
+        boolean above = moment.acknowledged() > scale.top();
         if (above) {
           from = most > 0 ? from : moment.from();
           most = Math.max(most, moment.acknowledged());
@@ -182,7 +182,7 @@ final class ServiceChart extends Region {
         }
       }
       if (most > 0) {
-        drawBurst(from, plot.seconds(), most);
+        drawBurst(from, scale.seconds(), most);
       }
     }
 
@@ -211,13 +211,13 @@ final class ServiceChart extends Region {
     }
 
     private void drawGrid() {
-      drawText(i18n.number(plot.top(), 0), left - px * 0.4, top, TextAlignment.RIGHT, VPos.TOP);
+      drawText(i18n.number(scale.top(), 0), left - px * 0.4, top, TextAlignment.RIGHT, VPos.TOP);
       drawText("0", left - px * 0.4, bottom, TextAlignment.RIGHT, VPos.BOTTOM);
       g.setStroke(palette.faint());
       g.setLineWidth(1);
       g.strokeLine(left, snap(bottom - 1), right, snap(bottom - 1));
       g.strokeLine(left, snap((top + bottom) / 2), right, snap((top + bottom) / 2));
-      for (double second = 0; second <= plot.seconds(); second += plot.tickInterval()) {
+      for (double second = 0; second <= scale.seconds(); second += scale.tickInterval()) {
         double x = snap(x(second));
         g.setStroke(palette.faint());
         g.strokeLine(x, bottom - 4, x, bottom);
@@ -307,11 +307,11 @@ final class ServiceChart extends Region {
     }
 
     private double x(double second) {
-      return left + plot.x(second) * (right - left);
+      return left + scale.x(second) * (right - left);
     }
 
     private double y(double perSecond) {
-      return bottom - 1 - plot.y(perSecond) * (bottom - top - 2);
+      return bottom - 1 - scale.y(perSecond) * (bottom - top - 2);
     }
   }
 }

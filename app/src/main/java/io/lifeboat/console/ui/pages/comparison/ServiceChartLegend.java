@@ -16,20 +16,20 @@ final class ServiceChartLegend extends FlowPane {
   private static final double GAP = 4;
 
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
 
-  ServiceChartLegend(I18n i18n, Appearance look) {
+  ServiceChartLegend(I18n i18n, Appearance appearance) {
     super(14, 2);
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     setId("compare-key");
     paint();
   }
 
   /** Repaints in the current theme and language. */
   void paint() {
-    Palette palette = look.theme().palette();
-    double px = Themes.textPx(look.textScale());
+    Palette palette = appearance.theme().palette();
+    double px = Themes.textPx(appearance.textScale());
     double width = px * 2;
     double height = px;
     getChildren()
@@ -76,11 +76,11 @@ final class ServiceChartLegend extends FlowPane {
                 }));
   }
 
-  private Label entry(ComparisonMsg words, BiConsumer<GraphicsContext, Double> mark) {
-    double px = Themes.textPx(look.textScale());
+  private Label entry(ComparisonMsg message, BiConsumer<GraphicsContext, Double> mark) {
+    double px = Themes.textPx(appearance.textScale());
     Canvas canvas = new Canvas(px * 2, px);
     mark.accept(canvas.getGraphicsContext2D(), px);
-    Label label = new Label(i18n.text(words), canvas);
+    Label label = new Label(i18n.text(message), canvas);
     label.getStyleClass().add("muted");
     label.setMinWidth(USE_PREF_SIZE);
     return label;

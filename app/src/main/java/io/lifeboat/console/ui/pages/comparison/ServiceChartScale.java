@@ -21,9 +21,9 @@ record ServiceChartScale(double seconds, double top) {
    * Chooses a scale that fits everything except bursts of acknowledgements, which would flatten the
    * rest.
    */
-  static ServiceChartScale of(ComparisonResults view) {
+  static ServiceChartScale of(ComparisonResults results) {
     double[] acknowledged =
-        view.columns().stream()
+        results.columns().stream()
             .flatMap(column -> column.moments().stream())
             .mapToDouble(RequestSample::acknowledged)
             .filter(perSecond -> perSecond > 0)
@@ -31,12 +31,12 @@ record ServiceChartScale(double seconds, double top) {
             .toArray();
     double usual = acknowledged.length == 0 ? 1 : acknowledged[acknowledged.length / 2];
     double others =
-        view.columns().stream()
+        results.columns().stream()
             .flatMap(column -> column.moments().stream())
             .mapToDouble(moment -> Math.max(moment.refused(), moment.inVain()))
             .reduce(1, Math::max);
-    double wanted = Math.max(others, Math.min(view.maxRate(), usual * ABOVE_USUAL));
-    return new ServiceChartScale(view.maxSeconds(), AxisScale.roundUp(wanted));
+    double wanted = Math.max(others, Math.min(results.maxRate(), usual * ABOVE_USUAL));
+    return new ServiceChartScale(results.maxSeconds(), AxisScale.roundUp(wanted));
   }
 
   /** How far apart the ticks of the time axis are, in whole seconds. */

@@ -22,7 +22,7 @@ final class AutomaticSwitch extends VBox {
   private final SwitchName name;
   private final I18n i18n;
   private final Switch toggle = new Switch();
-  private final Label words = Labels.wrapping("switch-words");
+  private final Label label = Labels.wrapping("switch-words");
 
   AutomaticSwitch(SwitchName name, Actions actions, I18n i18n) {
     super(3);
@@ -31,8 +31,8 @@ final class AutomaticSwitch extends VBox {
     String id = kebabCase(name);
     Buttons.withText(toggle, "switch-" + id, i18n.bind(Wording.of(name).capitalised().key()));
     toggle.setOnToggled(on -> actions.submit(new SetSwitch(name, on)));
-    words.setId("words-" + id);
-    getChildren().addAll(toggle, words);
+    label.setId("words-" + id);
+    getChildren().addAll(toggle, label);
   }
 
   void show(ConsoleState state) {
@@ -40,6 +40,6 @@ final class AutomaticSwitch extends VBox {
     Optional<Text> missing = Unavailable.reason(new SetSwitch(name, true), state);
     toggle.setDisable(missing.isPresent());
     toggle.show(on);
-    words.setText(i18n.text(missing.orElse(Text.of(SwitchFormatter.effect(name, on)))));
+    label.setText(i18n.text(missing.orElse(Text.of(SwitchFormatter.effect(name, on)))));
   }
 }

@@ -13,14 +13,14 @@ import io.lifeboat.console.ui.kit.theme.Appearance;
 public final class DataPage {
   private DataPage() {}
 
-  public static TabbedPage create(Display display, Actions actions, I18n i18n, Appearance look) {
+  public static TabbedPage create(Display display, Actions actions, I18n i18n, Appearance appearance) {
     TabbedPage page = new TabbedPage("data", display, i18n);
     for (DataTab tab : DataTab.values()) {
       switch (tab) {
         case REPLICAS ->
             page.add(tab, () -> new ReplicasTab(display, actions, i18n), ReplicasTab::show);
         case FILES -> page.add(tab, () -> new FilesTab(display, actions, i18n), FilesTab::show);
-        case LOG -> page.add(tab, () -> new LogTab(display, actions, i18n, look), LogTab::show);
+        case LOG -> page.add(tab, () -> new LogTab(display, actions, i18n, appearance), LogTab::show);
         case BACKUPS ->
             page.add(tab, () -> new BackupsTab(display, actions, i18n), BackupsTab::show);
         case LAB -> page.add(tab, () -> new LabTab(display, i18n), LabTab::show);

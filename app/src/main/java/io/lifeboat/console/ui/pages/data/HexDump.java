@@ -49,7 +49,7 @@ final class HexDump extends VBox {
     return flow;
   }
 
-  private static Text text(String words, String style) {
-    return Boxes.styled(new Text(words), style);
+  private static Text text(String text, String style) {
+    return Boxes.styled(new Text(text), style);
   }
 }

@@ -85,12 +85,12 @@ final class JournalView extends VBox {
   }
 
   private Node finding(Finding finding) {
-    Label words = Labels.of(i18n.text(RecoveryFormatter.of(finding)), "data-warning");
+    Label label = Labels.of(i18n.text(RecoveryFormatter.of(finding)), "data-warning");
     Long index = finding.index();
     if (index != null && inspector.isVisible()) {
-      words.setGraphic(reader("look-", i18n.text(DetectionPanelMsg.LOOK_AT_RECORD), index));
+      label.setGraphic(reader("look-", i18n.text(DetectionPanelMsg.LOOK_AT_RECORD), index));
     }
-    return words;
+    return label;
   }
 
   private Node segment(SegmentSummary segment) {

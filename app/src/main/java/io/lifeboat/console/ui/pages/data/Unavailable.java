@@ -13,7 +13,7 @@ final class Unavailable {
   private Unavailable() {}
 
   static Optional<Text> reason(Command command, ConsoleState state) {
-    return NotOffered.by(state.run().engine(), state.run().surroundings().placement(), command)
-        .map(why -> Text.of(FactsMsg.CANNOT_NOT_OFFERED, new Phrases.Key(why)));
+    return NotOffered.by(state.run().engine(), state.run().deployment().placement(), command)
+        .map(reason -> Text.of(FactsMsg.CANNOT_NOT_OFFERED, new Phrases.Key(reason)));
   }
 }

@@ -24,14 +24,14 @@ public final class DegradationPage {
       Display display,
       Actions actions,
       I18n i18n,
-      Appearance look,
+      Appearance appearance,
       Supplier<PolicyPanel> editor,
       LongConsumer onOpen) {
     TabbedPage page = new TabbedPage("degradation", display, i18n);
     for (DegradationTab tab : DegradationTab.values()) {
       switch (tab) {
         case TRAFFIC ->
-            page.add(tab, () -> new TrafficTab(display, actions, i18n, look), TrafficTab::show);
+            page.add(tab, () -> new TrafficTab(display, actions, i18n, appearance), TrafficTab::show);
         case POLICIES -> page.add(tab, () -> new PolicyTab(editor.get(), i18n), PolicyTab::show);
         case DECISIONS -> page.add(tab, () -> new DecisionsTab(i18n, onOpen), DecisionsTab::show);
         case DETAILS -> page.add(tab, () -> new DetailsTab(actions, i18n), DetailsTab::show);

@@ -80,12 +80,12 @@ final class DegradationTexts {
     return by.equals(OperatorName.current()) ? Text.of(DegradationPanelMsg.YOU) : by;
   }
 
-  static Text policy(DegradationState view) {
-    ToleranceLevel tolerance = view.tolerance();
+  static Text policy(DegradationState degradation) {
+    ToleranceLevel tolerance = degradation.tolerance();
     if (tolerance != null && !tolerance.degrades()) {
       return Text.of(DegradationPanelMsg.NOTHING_DECIDES, DegradationFormatter.of(tolerance));
     }
-    PolicyState policy = view.policy();
+    PolicyState policy = degradation.policy();
     PolicySource source = policy.source();
     if (source == null) {
       return Text.of(DegradationPanelMsg.POLICY_UNKNOWN);

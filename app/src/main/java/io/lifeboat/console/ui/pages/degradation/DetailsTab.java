@@ -73,15 +73,15 @@ final class DetailsTab extends BorderPane {
   }
 
   void show(ConsoleState state) {
-    DegradationState view = state.degradation();
-    ServiceLevel chosen = view.level() == null ? null : view.level().chosen();
+    DegradationState degradation = state.degradation();
+    ServiceLevel chosen = degradation.level() == null ? null : degradation.level().chosen();
     levels.show(chosen == null ? 0 : 1 + chosen.ordinal());
     level.setText(
         DegradationTexts.level(state).stream().map(i18n::text).collect(Collectors.joining(" · ")));
-    policy.setText(i18n.text(DegradationTexts.policy(view)));
+    policy.setText(i18n.text(DegradationTexts.policy(degradation)));
     Labels.showOrHide(fault, DegradationTexts.policyFault(state).map(i18n::text).orElse(""));
     matrix.show(
-        view.treatments(), TrafficSummary.of(state).map(TrafficSummary::classes).orElse(Map.of()));
+        degradation.treatments(), TrafficSummary.of(state).map(TrafficSummary::classes).orElse(Map.of()));
     gateway.show(state);
   }
 }

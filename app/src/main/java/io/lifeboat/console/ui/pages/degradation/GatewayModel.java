@@ -38,10 +38,10 @@ record GatewayModel(@Nullable BreakerView breaker, @Nullable Statistics figures)
     }
   }
 
-  static GatewayModel of(GatewayState view) {
+  static GatewayModel of(GatewayState gateway) {
     return new GatewayModel(
-        view.breaker(),
-        view.latest()
+        gateway.breaker(),
+        gateway.latest()
             .map(GatewaySample::figures)
             .filter(Fact.GatewayFigures::hasLimits)
             .map(GatewayModel::figures)

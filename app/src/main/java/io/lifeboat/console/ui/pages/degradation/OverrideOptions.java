@@ -78,13 +78,13 @@ final class OverrideOptions extends VBox {
    */
   ActionItem item(Setting setting, boolean isRelease) {
     String by = OperatorName.current();
-    String why = opener.isSelected() ? reason.getText().strip() : "";
+    String explanation = opener.isSelected() ? reason.getText().strip() : "";
     Long ms =
         opener.isSelected() && !isRelease && duration.getValue() > 0 ? duration.getValue() : null;
-    ActionItem replicated = actions.item("", setting.create(by, why, ms, false));
+    ActionItem replicated = actions.item("", setting.create(by, explanation, ms, false));
     return replicated.isPossible()
         ? replicated
-        : actions.item("", setting.create(by, why, ms, true));
+        : actions.item("", setting.create(by, explanation, ms, true));
   }
 
   void submit(Setting setting, boolean isRelease) {

@@ -28,22 +28,22 @@ import org.jspecify.annotations.Nullable;
 final class SwitchLine {
   private SwitchLine() {}
 
-  static List<Text> of(DegradeSwitch name, ConsoleState state, @Nullable TrafficSummary traffic) {
-    SwitchState now = state.degradation().switches().get(name);
+  static List<Text> of(DegradeSwitch degradeSwitch, ConsoleState state, @Nullable TrafficSummary traffic) {
+    SwitchState now = state.degradation().switches().get(degradeSwitch);
     if (now == null) {
       return List.of(Text.of(DegradationPanelMsg.LINE_UNKNOWN));
     }
     if (now.isForced()) {
-      return describeOverride(name, now, state);
+      return describeOverride(degradeSwitch, now, state);
     }
     return List.of(
         now.on()
-            ? describeCause(name, state.degradation())
-            : forecast(name, state.degradation(), traffic));
+            ? describeCause(degradeSwitch, state.degradation())
+            : forecast(degradeSwitch, state.degradation(), traffic));
   }
 
   private static List<Text> describeOverride(
-      DegradeSwitch name, SwitchState now, ConsoleState state) {
+      DegradeSwitch degradeSwitch, SwitchState now, ConsoleState state) {
     boolean isForcedOn = now.position() == SwitchPosition.FORCED_ON;
     List<Text> parts = new ArrayList<>();
     parts.add(
@@ -64,26 +64,26 @@ final class SwitchLine {
     } else if (isForcedOn && !now.on()) {
       parts.add(
           Text.of(
-              name == DegradeSwitch.STALE_READS
+              degradeSwitch == DegradeSwitch.STALE_READS
                   ? DegradationPanelMsg.LINE_READS_REFUSED
                   : DegradationPanelMsg.LINE_NO_EFFECT));
     }
     return parts;
   }
 
-  private static Text describeCause(DegradeSwitch name, DegradationState view) {
+  private static Text describeCause(DegradeSwitch degradeSwitch, DegradationState degradation) {
     TreatmentCause cause =
-        view.treatments().stream()
+        degradation.treatments().stream()
             .filter(
                 each ->
                     SwitchForecast.explains(
-                        name, new RequestClass(each.kind(), each.priority()), each.treatment()))
+                        degradeSwitch, new RequestClass(each.kind(), each.priority()), each.treatment()))
             .map(ClassTreatment::cause)
             .max(Comparator.naturalOrder())
             .orElse(null);
     return switch (cause) {
       case POLICY ->
-          findBasis(name, view)
+          findBasis(degradeSwitch, degradation)
               .map(
                   basis ->
                       Text.of(
@@ -98,35 +98,35 @@ final class SwitchLine {
   }
 
   /** The inputs of the last decision that turned this switch on, if the policy's answer changed. */
-  private static Optional<DecisionBasis> findBasis(DegradeSwitch name, DegradationState view) {
-    List<DegradationState.TraceEntry> trace = view.trace();
+  private static Optional<DecisionBasis> findBasis(DegradeSwitch degradeSwitch, DegradationState degradation) {
+    List<DegradationState.TraceEntry> trace = degradation.trace();
     return trace.reversed().stream()
         .filter(
             entry ->
                 entry.changes().stream()
                     .filter(
                         each ->
-                            view.treatment(each.kind(), each.priority())
+                            degradation.treatment(each.kind(), each.priority())
                                 .filter(now -> now.treatment() == each.to())
                                 .isPresent())
                     .anyMatch(
                         each ->
                             SwitchForecast.explains(
-                                name, new RequestClass(each.kind(), each.priority()), each.to())))
+                                degradeSwitch, new RequestClass(each.kind(), each.priority()), each.to())))
         .findFirst()
         .map(TraceEntry::basis);
   }
 
   private static Text forecast(
-      DegradeSwitch name, DegradationState view, @Nullable TrafficSummary traffic) {
-    long perSecond = traffic == null ? 0 : Math.round(affectedRate(name, view, traffic));
+      DegradeSwitch degradeSwitch, DegradationState degradation, @Nullable TrafficSummary traffic) {
+    long perSecond = traffic == null ? 0 : Math.round(affectedRate(degradeSwitch, degradation, traffic));
     return perSecond == 0
         ? Text.of(
-            name == DegradeSwitch.QUEUE_WRITES
+            degradeSwitch == DegradeSwitch.QUEUE_WRITES
                 ? DegradationPanelMsg.WOULD_QUEUE_NOTHING
                 : DegradationPanelMsg.WOULD_CHANGE_NOTHING)
         : Text.of(
-            switch (name) {
+            switch (degradeSwitch) {
               case STALE_READS -> DegradationPanelMsg.WOULD_READ_STALE;
               case QUEUE_WRITES -> DegradationPanelMsg.WOULD_QUEUE;
               case READ_ONLY -> DegradationPanelMsg.WOULD_REFUSE_WRITES;
@@ -138,12 +138,12 @@ final class SwitchLine {
 
   /** A switch that refuses adds only the requests that are not refused yet. */
   private static double affectedRate(
-      DegradeSwitch name, DegradationState view, TrafficSummary traffic) {
-    if (name == DegradeSwitch.STALE_READS || name == DegradeSwitch.QUEUE_WRITES) {
-      return traffic.sum(SwitchForecast.afterToggle(name, view)::containsKey).offered();
+      DegradeSwitch degradeSwitch, DegradationState degradation, TrafficSummary traffic) {
+    if (degradeSwitch == DegradeSwitch.STALE_READS || degradeSwitch == DegradeSwitch.QUEUE_WRITES) {
+      return traffic.sum(SwitchForecast.afterToggle(degradeSwitch, degradation)::containsKey).offered();
     }
-    Treatment refusal = name == DegradeSwitch.READ_ONLY ? Treatment.READ_ONLY : Treatment.SHED;
-    RequestRates rates = traffic.sum(each -> SwitchForecast.explains(name, each, refusal));
+    Treatment refusal = degradeSwitch == DegradeSwitch.READ_ONLY ? Treatment.READ_ONLY : Treatment.SHED;
+    RequestRates rates = traffic.sum(each -> SwitchForecast.explains(degradeSwitch, each, refusal));
     return rates.refused() == 0
         ? rates.offered()
         : Math.min(rates.offered(), rates.ended() - rates.refused());

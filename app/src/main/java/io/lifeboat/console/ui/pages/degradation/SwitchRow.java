@@ -33,7 +33,7 @@ final class SwitchRow extends HBox {
   private static final PseudoClass FORCED = PseudoClass.getPseudoClass("forced");
   private static final PseudoClass ON = PseudoClass.getPseudoClass("on");
 
-  private final DegradeSwitch name;
+  private final DegradeSwitch degradeSwitch;
   private final OverrideOptions options;
   private final I18n i18n;
   private final Switch toggle = new Switch();
@@ -43,14 +43,14 @@ final class SwitchRow extends HBox {
   private boolean isOn;
   private SwitchPosition next = SwitchPosition.FORCED_ON;
 
-  SwitchRow(DegradeSwitch name, OverrideOptions options, I18n i18n) {
-    this.name = name;
+  SwitchRow(DegradeSwitch degradeSwitch, OverrideOptions options, I18n i18n) {
+    this.degradeSwitch = degradeSwitch;
     this.options = options;
     this.i18n = i18n;
-    String id = "degrade-" + kebabCase(name);
+    String id = "degrade-" + kebabCase(degradeSwitch);
     getStyleClass().add("degrade-row");
     Label title =
-        Labels.bound(i18n.bind(DegradationFormatter.of(name).capitalised().key()), "degrade-name");
+        Labels.bound(i18n.bind(DegradationFormatter.of(degradeSwitch).capitalised().key()), "degrade-name");
     title.setLabelFor(toggle);
     title.setOnMouseClicked(e -> toggle.fire());
     toggle.setId(id);
@@ -85,7 +85,7 @@ final class SwitchRow extends HBox {
 
   private OverrideOptions.Setting setting(SwitchPosition position) {
     return (by, reason, ms, local) ->
-        new SwitchCommand.ForceSwitch(name, position, by, reason, ms, local);
+        new SwitchCommand.ForceSwitch(degradeSwitch, position, by, reason, ms, local);
   }
 
   /** The toggle moves when a fact confirms the flip. */
@@ -110,7 +110,7 @@ final class SwitchRow extends HBox {
   }
 
   void show(ConsoleState state, @Nullable TrafficSummary traffic) {
-    SwitchState now = state.degradation().switches().get(name);
+    SwitchState now = state.degradation().switches().get(degradeSwitch);
     boolean isForced = now != null && now.isForced();
     isOn = now != null && now.isTurnedOn();
     next = afterFlip(now);
@@ -120,9 +120,9 @@ final class SwitchRow extends HBox {
     auto.setDisable(refusal != null);
     auto.setVisible(isForced);
     meaning.setText(
-        i18n.text(refusal == null ? DegradationFormatter.explain(name, true) : refusal));
+        i18n.text(refusal == null ? DegradationFormatter.explain(degradeSwitch, true) : refusal));
     line.setText(
-        SwitchLine.of(name, state, traffic).stream()
+        SwitchLine.of(degradeSwitch, state, traffic).stream()
             .map(i18n::text)
             .collect(Collectors.joining(" · ")));
     pseudoClassStateChanged(FORCED, isForced);

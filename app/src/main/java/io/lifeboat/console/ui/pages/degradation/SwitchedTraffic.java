@@ -21,16 +21,16 @@ public final class SwitchedTraffic extends HBox {
   private final TrafficPicture picture;
   private final List<SwitchRow> rows = new ArrayList<>();
 
-  public SwitchedTraffic(Actions actions, I18n i18n, Appearance look) {
+  public SwitchedTraffic(Actions actions, I18n i18n, Appearance appearance) {
     setId("stage-traffic");
-    picture = new TrafficPicture(i18n, look);
+    picture = new TrafficPicture(i18n, appearance);
     setHgrow(picture, Priority.ALWAYS);
     OverrideOptions options =
         new OverrideOptions("stage", actions, i18n, DegradationPanelMsg.SWITCHES);
     Card side = new Card();
     side.getStyleClass().add("traffic-side");
-    for (DegradeSwitch name : DegradeSwitch.values()) {
-      SwitchRow row = new SwitchRow(name, options, i18n);
+    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
+      SwitchRow row = new SwitchRow(degradeSwitch, options, i18n);
       rows.add(row);
       row.getChildren().addFirst(Labels.of(Integer.toString(rows.size()), "stage-key"));
       VBox.setVgrow(row, Priority.ALWAYS);

@@ -33,16 +33,16 @@ final class TrafficTab extends HBox {
   private final CommandChoice tolerance;
   private final Label toleranceNote = Labels.wrapping("tolerance-notes");
 
-  TrafficTab(Display display, Actions actions, I18n i18n, Appearance look) {
+  TrafficTab(Display display, Actions actions, I18n i18n, Appearance appearance) {
     this.i18n = i18n;
     setId("traffic");
-    picture = new TrafficPicture(i18n, look);
+    picture = new TrafficPicture(i18n, appearance);
     setHgrow(picture, Priority.ALWAYS);
     OverrideOptions options =
         new OverrideOptions("flip", actions, i18n, DegradationPanelMsg.SWITCHES);
     rows =
         Arrays.stream(DegradeSwitch.values())
-            .map(name -> new SwitchRow(name, options, i18n))
+            .map(degradeSwitch -> new SwitchRow(degradeSwitch, options, i18n))
             .toList();
     VBox switches = new VBox();
     switches.getChildren().addAll(rows);

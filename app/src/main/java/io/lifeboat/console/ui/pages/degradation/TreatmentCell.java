@@ -56,7 +56,7 @@ final class TreatmentCell extends VBox {
       getStyleClass().setAll("treatment", kebabCase(of.treatment()));
     }
     Text what = DegradationFormatter.of(of.treatment());
-    Text why = DegradationFormatter.of(of.cause());
+    Text reason = DegradationFormatter.of(of.cause());
     boolean plain =
         of.treatment() == Treatment.FULL
             && (of.cause() == TreatmentCause.POLICY || of.cause() == TreatmentCause.ADMIN);
@@ -65,10 +65,10 @@ final class TreatmentCell extends VBox {
         rates == null
             ? "–"
             : i18n.text(DegradationPanelMsg.CELL_RATE, rates.served(), rates.ended()));
-    cause.setText(plain ? "" : i18n.text(why));
+    cause.setText(plain ? "" : i18n.text(reason));
     String said =
         i18n.text(
-            DegradationPanelMsg.CELL, DegradationFormatter.of(of.kind(), of.priority()), what, why);
+            DegradationPanelMsg.CELL, DegradationFormatter.of(of.kind(), of.priority()), what, reason);
     word.setAccessibleText(said);
     whole.setText(
         rates == null

@@ -70,7 +70,7 @@ final class DebriefCanvas extends Pane {
           DrillMsg.ROW_SERVICE);
 
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final boolean hasLanes;
   private final Canvas canvas = new Canvas();
   private final HoverCard card = new HoverCard();
@@ -84,18 +84,18 @@ final class DebriefCanvas extends Pane {
   /**
    * @param hasLanes false for the clients' chart alone
    */
-  DebriefCanvas(I18n i18n, Appearance look, boolean hasLanes) {
+  DebriefCanvas(I18n i18n, Appearance appearance, boolean hasLanes) {
     this.hasLanes = hasLanes;
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     setId(hasLanes ? "debrief-picture" : "debrief-clients");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setFocusTraversable(true);
     getStyleClass().add("debrief-picture");
     getChildren().add(canvas);
     widthProperty().addListener((o, was, is) -> paint());
-    look.themeProperty().addListener((o, was, is) -> paint());
-    look.textScaleProperty().addListener((o, was, is) -> paint());
+    appearance.themeProperty().addListener((o, was, is) -> paint());
+    appearance.textScaleProperty().addListener((o, was, is) -> paint());
     i18n.languageProperty().addListener((o, was, is) -> paint());
     setOnMouseMoved(e -> showHoverText(e.getX(), e.getY(), e.getScreenX(), e.getScreenY()));
     setOnMouseExited(e -> card.hide());
@@ -107,7 +107,7 @@ final class DebriefCanvas extends Pane {
   }
 
   private double scale() {
-    return look.textScale();
+    return appearance.textScale();
   }
 
   private double rowHeight() {
@@ -140,7 +140,7 @@ final class DebriefCanvas extends Pane {
     canvas.setWidth(getWidth());
     canvas.setHeight(height);
     spots.clear();
-    Palette palette = look.theme().palette();
+    Palette palette = appearance.theme().palette();
     GraphicsContext g = canvas.getGraphicsContext2D();
     g.setFill(palette.plot());
     g.fillRect(0, 0, getWidth(), height);
@@ -331,16 +331,16 @@ final class DebriefCanvas extends Pane {
     private void drawBar(double y, Span span) {
       double x0 = x(span.fromMicros());
       double x1 = Math.max(x0 + 2, x(span.toMicros()));
-      String words = i18n.text(span.words());
+      String text = i18n.text(span.words());
       g.setStroke(span.bad() ? palette.alarm() : palette.line());
       g.setLineWidth(span.bad() ? 2 : 1);
       g.setFill(palette.ground());
       g.fillRect(x0, y + 3, x1 - x0, rowHeight() - 7);
       g.strokeRect(x0, y + 3, x1 - x0, rowHeight() - 7);
-      if (Fonts.width(words, g.getFont()) + 8 < x1 - x0) {
+      if (Fonts.width(text, g.getFont()) + 8 < x1 - x0) {
         g.setFill(palette.text());
         g.setTextAlign(TextAlignment.LEFT);
-        g.fillText(words, x0 + 4, y + rowHeight() / 2);
+        g.fillText(text, x0 + 4, y + rowHeight() / 2);
       }
       spots.add(
           new HoverArea(
@@ -352,7 +352,7 @@ final class DebriefCanvas extends Pane {
                   + " – "
                   + formatTime(debrief, span.toMicros())
                   + " "
-                  + words));
+                  + text));
     }
 
     void drawAxis(double y) {

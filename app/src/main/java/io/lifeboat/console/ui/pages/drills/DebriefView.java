@@ -51,7 +51,7 @@ public final class DebriefView extends BorderPane {
   private static final String SOLUTION = "debrief-commands";
   private static final String INCIDENT = "debrief-incident";
 
-  private final DrillController desk;
+  private final DrillController drills;
   private final I18n i18n;
   private final Label title = Labels.wrapping("page-title");
   private final Label trainees = Labels.wrapping("lesson-heading");
@@ -80,8 +80,8 @@ public final class DebriefView extends BorderPane {
   private @Nullable Debrief shown;
 
   /** Creates the view for the most recent drill. */
-  public DebriefView(DrillController desk, I18n i18n, Appearance look) {
-    this.desk = desk;
+  public DebriefView(DrillController drills, I18n i18n, Appearance appearance) {
+    this.drills = drills;
     this.i18n = i18n;
     setId("debrief");
     setMinSize(280, 150);
@@ -99,11 +99,11 @@ public final class DebriefView extends BorderPane {
     lessons.setId("debrief-lessons");
     empty = Labels.bound(i18n.bind(DrillMsg.DEBRIEF_EMPTY), "empty-words");
     empty.setId("debrief-empty");
-    picture = new DebriefCanvas(i18n, look, true);
-    clients = new DebriefCanvas(i18n, look, false);
+    picture = new DebriefCanvas(i18n, appearance, true);
+    clients = new DebriefCanvas(i18n, appearance, false);
     checklist = new ChecklistView("debrief-checklist", ChecklistMsg.HEADING, i18n);
-    again = new ActionButton("debrief-again", () -> desk.repeat(true));
-    other = new ActionButton("debrief-other", () -> desk.repeat(false));
+    again = new ActionButton("debrief-again", () -> drills.repeat(true));
+    other = new ActionButton("debrief-other", () -> drills.repeat(false));
     next = new ActionButton("debrief-next", this::startNext);
     tools = new HBox(6, again, other, next);
     tools.setAlignment(Pos.CENTER_RIGHT);
@@ -152,7 +152,7 @@ public final class DebriefView extends BorderPane {
 
   /** Shows the most recent result unless it is already shown. */
   public void show() {
-    Debrief now = desk.debrief();
+    Debrief now = drills.debrief();
     if (now == null ? shown != null : !now.equals(shown)) {
       shown = now;
       render();
@@ -232,8 +232,8 @@ public final class DebriefView extends BorderPane {
     setTab(INCIDENT, IncidentMsg.TAB, incidentTab, real != null);
   }
 
-  private void addParagraph(String heading, String words) {
-    incident.getChildren().add(new VBox(Labels.of(heading, "drill-state"), Labels.of(words)));
+  private void addParagraph(String heading, String text) {
+    incident.getChildren().add(new VBox(Labels.of(heading, "drill-state"), Labels.of(text)));
   }
 
   private void setTab(String id, MessageKey name, Node content, boolean isWanted) {
@@ -251,34 +251,34 @@ public final class DebriefView extends BorderPane {
       next.show(i18n, OnCallMsg.NEXT, OnCallMsg.MEANS, true);
       return;
     }
-    boolean more = desk.next().isPresent();
+    boolean more = drills.next().isPresent();
     next.show(
         i18n.text(DrillMsg.NEXT),
-        desk.next()
+        drills.next()
             .map(drill -> drill.title().in(i18n.language()))
             .orElse(i18n.text(DrillMsg.NEXT_NONE)),
         more);
   }
 
   private boolean wasOnCall() {
-    Debrief last = desk.debrief();
+    Debrief last = drills.debrief();
     return last != null && OnCall.hasDrawn(last.drill());
   }
 
   private void startNext() {
     if (wasOnCall()) {
-      OnCall.start(desk);
+      OnCall.start(drills);
     } else {
-      desk.next().ifPresent(drill -> desk.start(drill, DrillController.randomSeed()));
+      drills.next().ifPresent(drill -> drills.start(drill, DrillController.randomSeed()));
     }
   }
 
   private Node createLessonView(Lesson lesson, Drill drill) {
     boolean isRule = lesson.kind() == Lesson.Kind.RULE;
-    Label words = Labels.of(i18n.text(lesson.words().apply(i18n.language())));
-    VBox card = new VBox(Labels.of(i18n.text(lesson.heading()), "lesson-heading"), words);
+    Label label = Labels.of(i18n.text(lesson.words().apply(i18n.language())));
+    VBox card = new VBox(Labels.of(i18n.text(lesson.heading()), "lesson-heading"), label);
     if (isRule) {
-      words.setId("debrief-rule");
+      label.setId("debrief-rule");
       if (!drill.rule().section().isEmpty()) {
         card.getChildren().add(Labels.of(drill.rule().section(), "muted"));
       }
@@ -339,7 +339,7 @@ public final class DebriefView extends BorderPane {
     boolean done = state.isCompleted();
     boolean cutShort = state.isUndecidedStanding();
     boolean given = state.stage() != TaskState.Stage.WAITING && !cutShort;
-    String words =
+    String text =
         !given
             ? i18n.text(cutShort ? DrillMsg.TASK_CUT_SHORT : DrillMsg.TASK_NOT_GIVEN)
             : (done ? state.task().met() : state.task().notMet()).in(i18n.language());
@@ -349,7 +349,7 @@ public final class DebriefView extends BorderPane {
             Labels.of(
                 i18n.text(
                     !given ? DrillMsg.TASK_LINE : done ? DrillMsg.TASK_DONE : DrillMsg.TASK_MISSED,
-                    words),
+                    text),
                 !given ? "muted" : done ? "drill-right" : "drill-wrong"));
     return box;
   }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The form in which the trainee names the fault and its location. */
 final class DiagnosisForm extends VBox {
-  private final DrillController desk;
+  private final DrillController drills;
   private final I18n i18n;
   private final ComboBox<MalfunctionKind> kinds = new ComboBox<>();
   private final FlowPane nodes = Boxes.flow("drill-tools");
@@ -41,8 +41,8 @@ final class DiagnosisForm extends VBox {
 
   private boolean wasClickedForKind;
 
-  DiagnosisForm(DrillController desk, I18n i18n) {
-    this.desk = desk;
+  DiagnosisForm(DrillController drills, I18n i18n) {
+    this.drills = drills;
     this.i18n = i18n;
     getStyleClass().add("drill-diagnosis");
     kinds.setId("drill-kind");
@@ -190,7 +190,7 @@ final class DiagnosisForm extends VBox {
   private void submitDiagnosis() {
     MalfunctionKind kind = kinds.getValue();
     if (kind != null) {
-      desk.diagnose(kind, selectedNodes());
+      drills.diagnose(kind, selectedNodes());
       nodes.getChildren().forEach(each -> ((ToggleButton) each).setSelected(false));
       clicked = null;
       kinds.setValue(null);

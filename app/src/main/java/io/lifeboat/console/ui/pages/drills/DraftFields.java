@@ -123,10 +123,10 @@ final class DraftFields extends VBox {
 
   private FormFieldBox addMalfunction(VBox list, MalfunctionDraft malfunction) {
     String id = "form-malfunction-" + (list.getChildren().size() + 1);
-    Label words = heading(malfunction.description(), "form-malfunction");
-    words.setId(id);
+    Label label = heading(malfunction.description(), "form-malfunction");
+    label.setId(id);
     FormFieldBox start = field(id + "-start", DrillFormMsg.START, malfunction.start(), 1);
-    list.getChildren().add(row(words, start, removeButton(id, malfunction, words, start)));
+    list.getChildren().add(row(label, start, removeButton(id, malfunction, label, start)));
     return start;
   }
 

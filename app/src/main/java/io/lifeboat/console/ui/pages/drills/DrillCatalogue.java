@@ -41,7 +41,7 @@ public final class DrillCatalogue extends BorderPane {
   private static final Pattern SEED = Pattern.compile("-?\\d{1,18}");
   private static final double LEAST_COLUMN = 270;
 
-  private final DrillController desk;
+  private final DrillController drills;
   private final I18n i18n;
   private final Label completed = Labels.wrapping("muted");
   private final Map<Difficulty, VBox> columns = new EnumMap<>(Difficulty.class);
@@ -61,14 +61,14 @@ public final class DrillCatalogue extends BorderPane {
   private DrillHistory.@Nullable LoadResult shownDone;
 
   /** Creates the catalogue. */
-  public DrillCatalogue(DrillController desk, I18n i18n, Appearance look) {
-    this.desk = desk;
+  public DrillCatalogue(DrillController drills, I18n i18n, Appearance appearance) {
+    this.drills = drills;
     this.i18n = i18n;
     setId("drills");
     setMinSize(280, 150);
     onCall = new ActionButton("drill-on-call", this::startOnCall);
-    lead = new ActionButton("drill-lead", desk::startExercise);
-    progress = new ProgressChart(i18n, look);
+    lead = new ActionButton("drill-lead", drills::startExercise);
+    progress = new ProgressChart(i18n, appearance);
     unreadable.setId("drill-unreadable");
     note.setId("drill-note");
     story.setId("drill-offer");
@@ -89,10 +89,10 @@ public final class DrillCatalogue extends BorderPane {
     seed.textProperty().addListener((o, was, is) -> isSeedTyped = true);
     seed.accessibleTextProperty().bind(i18n.bind(DrillMsg.SEED));
     seed.textProperty().subscribe(this::updateStartButtons);
-    TextField name = new TextField(desk.name());
+    TextField name = new TextField(drills.name());
     name.setId("drill-name");
     Inputs.setPrompt(name, i18n.bind(DrillMsg.NAME));
-    name.textProperty().addListener((o, was, is) -> desk.setName(is));
+    name.textProperty().addListener((o, was, is) -> drills.setName(is));
     Label title = Labels.bound(i18n.bind(DrillMsg.CATALOGUE), "page-title");
     Boxes.stretched(title);
     return Boxes.row(
@@ -110,13 +110,13 @@ public final class DrillCatalogue extends BorderPane {
     completed.setId("drill-completed");
     Buttons.withText(inTerminal, "drill-in-terminal", i18n.bind(DrillMsg.IN_TERMINAL));
     inTerminal.setMinWidth(USE_PREF_SIZE);
-    inTerminal.setSelected(desk.isInTerminal());
+    inTerminal.setSelected(drills.isInTerminal());
     inTerminal
         .selectedProperty()
         .addListener(
             (o, was, is) -> {
-              desk.setInTerminal(is);
-              shownNext = desk.next();
+              drills.setInTerminal(is);
+              shownNext = drills.next();
               rebuildCards();
             });
     Boxes.stretched(completed);
@@ -145,26 +145,26 @@ public final class DrillCatalogue extends BorderPane {
 
   /** Updates the view while it is visible. */
   public void show() {
-    desk.refresh();
+    drills.refresh();
     refresh();
   }
 
   private void refresh() {
-    if (!desk.entries().equals(shown) || !desk.next().equals(shownNext)) {
-      shown = desk.entries();
-      shownNext = desk.next();
+    if (!drills.entries().equals(shown) || !drills.next().equals(shownNext)) {
+      shown = drills.entries();
+      shownNext = drills.next();
       rebuildCards();
     }
-    if (!desk.results().equals(shownDone)) {
-      shownDone = desk.results();
+    if (!drills.results().equals(shownDone)) {
+      shownDone = drills.results();
       progress.show(shownDone.done());
     }
-    Labels.showOrHide(note, i18n, desk.statusMessage());
-    int bad = desk.results().unreadable();
+    Labels.showOrHide(note, i18n, drills.statusMessage());
+    int bad = drills.results().unreadable();
     unreadable.setText(bad == 0 ? "" : i18n.text(DrillMsg.UNREADABLE, bad));
 
     lead.show(i18n, InstructorMsg.LEAD, InstructorMsg.LEAD_MEANS, true);
-    Labels.setShown(lead, desk.canLead());
+    Labels.setShown(lead, drills.canLead());
   }
 
   private void rebuildCards() {
@@ -197,7 +197,7 @@ public final class DrillCatalogue extends BorderPane {
     if (isSeedTyped) {
       start(OnCall.draw(Long.parseLong(seed.getText().strip())));
     } else {
-      OnCall.start(desk, Long.parseLong(seed.getText().strip()));
+      OnCall.start(drills, Long.parseLong(seed.getText().strip()));
     }
   }
 
@@ -206,7 +206,7 @@ public final class DrillCatalogue extends BorderPane {
   }
 
   private void start(Drill drill) {
-    desk.choose(drill, Long.parseLong(seed.getText().strip()));
+    drills.choose(drill, Long.parseLong(seed.getText().strip()));
   }
 
   private void showStory(Drill drill) {

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class DrillEditor extends BorderPane {
   private static final PseudoClass ERROR = PseudoClass.getPseudoClass("error");
 
-  private final DrillController desk;
+  private final DrillController drills;
   private final I18n i18n;
   private final CodeArea area = new CodeArea();
   private final ComboBox<ListEntry> from = new ComboBox<>();
@@ -72,13 +72,13 @@ public final class DrillEditor extends BorderPane {
    * @param confirmDiscard runs an action that replaces the text, and asks first if it is unsaved
    */
   DrillEditor(
-      DrillController desk,
+      DrillController drills,
       DrillSaver saver,
       I18n i18n,
       Consumer<DrillDraft> onForm,
       Consumer<Runnable> confirmDiscard) {
     this.saver = saver;
-    this.desk = desk;
+    this.drills = drills;
     this.i18n = i18n;
     setId("drill-editor");
     getStyleClass().add("drill-panel");
@@ -138,7 +138,7 @@ public final class DrillEditor extends BorderPane {
 
   /** Updates the editor while it is visible. */
   public void show() {
-    desk.refresh();
+    drills.refresh();
     refresh();
   }
 
@@ -236,9 +236,9 @@ public final class DrillEditor extends BorderPane {
   }
 
   private void refresh() {
-    if (!desk.entries().equals(offers)) {
+    if (!drills.entries().equals(offers)) {
       int chosen = from.getSelectionModel().getSelectedIndex();
-      offers = desk.entries();
+      offers = drills.entries();
       from.getItems().setAll(offers);
       from.getSelectionModel().select(Math.max(0, Math.min(chosen, offers.size() - 1)));
     }

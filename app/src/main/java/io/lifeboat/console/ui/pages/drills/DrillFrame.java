@@ -27,7 +27,7 @@ import javafx.scene.layout.HBox;
 public final class DrillFrame extends HBox {
   private static final PseudoClass ASKING = PseudoClass.getPseudoClass("asking");
 
-  private final DrillController desk;
+  private final DrillController drills;
   private final I18n i18n;
   private final PauseButton pause;
   private final BooleanSupplier areTasksShown;
@@ -38,7 +38,7 @@ public final class DrillFrame extends HBox {
   private final Label points = Labels.withId(new Label(), "frame-points");
   private final ActionButton tasks;
   private final ActionButton leave;
-  private final Confirmation ask;
+  private final Confirmation confirmation;
 
   /**
    * Creates the frame.
@@ -48,17 +48,17 @@ public final class DrillFrame extends HBox {
    * @param mayLeave whether the trainee can return to their own cluster
    */
   public DrillFrame(
-      DrillController desk,
+      DrillController drills,
       I18n i18n,
       Runnable openTasks,
       BooleanSupplier areTasksShown,
       boolean mayLeave) {
     this.areTasksShown = areTasksShown;
-    this.desk = desk;
+    this.drills = drills;
     this.i18n = i18n;
     setId("drill-frame");
     setMinWidth(0);
-    pause = new PauseButton(desk, i18n);
+    pause = new PauseButton(drills, i18n);
     title.setWrapText(true);
     task.setWrapText(true);
     task.setTooltip(wholeTask);
@@ -66,54 +66,54 @@ public final class DrillFrame extends HBox {
     Boxes.stretched(task);
     tasks = new ActionButton("frame-tasks", openTasks);
     leave = new ActionButton("drill-leave", this::askToLeave);
-    ask = new Confirmation("drill-leave", i18n);
-    ask.addAnswer(Buttons.of("drill-leave-end", i18n.bind(DrillMsg.FINISH), desk::giveUp));
+    confirmation = new Confirmation("drill-leave", i18n);
+    confirmation.addAnswer(Buttons.of("drill-leave-end", i18n.bind(DrillMsg.FINISH), drills::giveUp));
     Stream.of(clock, points, tasks, leave).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
     Labels.setShown(leave, mayLeave);
-    ask.visibleProperty().subscribe(isAsking -> pseudoClassStateChanged(ASKING, isAsking));
-    getChildren().addAll(title, clock, pause, task, points, tasks, leave, ask);
+    confirmation.visibleProperty().subscribe(isAsking -> pseudoClassStateChanged(ASKING, isAsking));
+    getChildren().addAll(title, clock, pause, task, points, tasks, leave, confirmation);
   }
 
   /** Leaves the drill, after a question if that loses a score. */
   public void askToLeave() {
-    if (desk.isRunning()) {
-      ask.ask(Text.of(DrillMsg.LEAVE_ASK), DrillMsg.LEAVE, desk::leave);
+    if (drills.isRunning()) {
+      confirmation.ask(Text.of(DrillMsg.LEAVE_ASK), DrillMsg.LEAVE, drills::leave);
     } else {
-      desk.leave();
+      drills.leave();
     }
   }
 
   public void show() {
     pause.show();
-    if (!desk.isRunning()) {
-      ask.close();
+    if (!drills.isRunning()) {
+      confirmation.close();
     }
-    DrillStatus view = desk.view();
+    DrillStatus status = drills.status();
     Long left =
-        view == null || view.phase() != DrillStatus.Phase.RUNNING ? null : view.remainingMicros();
-    title.setText(view == null ? i18n.text(DrillMsg.NO_DRILL) : view.title().in(i18n.language()));
+        status == null || status.phase() != DrillStatus.Phase.RUNNING ? null : status.remainingMicros();
+    title.setText(status == null ? i18n.text(DrillMsg.NO_DRILL) : status.title().in(i18n.language()));
     clock.setText(left == null ? "" : DrillPanel.formatTime(left));
-    task.setText(view == null ? "" : currentTask(view));
+    task.setText(status == null ? "" : currentTask(status));
     wholeTask.setText(task.getText());
-    points.setText(view == null ? "" : i18n.text(DrillMsg.FRAME_POINTS, view.points()));
+    points.setText(status == null ? "" : i18n.text(DrillMsg.FRAME_POINTS, status.points()));
     tasks.show(i18n, DrillMsg.FRAME_TASKS, DrillMsg.FRAME_TASKS_MEANS, true);
     leave.show(i18n, DrillMsg.LEAVE, DrillMsg.LEAVE_MEANS, true);
   }
 
   /** The newest open task with a time limit, or the drill's phase. */
-  private String currentTask(DrillStatus view) {
-    if (view.phase() == DrillStatus.Phase.RUNNING && view.outstanding().awaitsChecklist()) {
+  private String currentTask(DrillStatus status) {
+    if (status.phase() == DrillStatus.Phase.RUNNING && status.outstanding().awaitsChecklist()) {
       return i18n.text(DrillMsg.FRAME_CHECKLIST);
     }
     if (areTasksShown.getAsBoolean()) {
       return "";
     }
-    if (view.phase() != DrillStatus.Phase.RUNNING) {
-      DrillScore score = view.score();
+    if (status.phase() != DrillStatus.Phase.RUNNING) {
+      DrillScore score = status.score();
       return i18n.text(
-          score == null ? DrillPanel.describeState(view) : DrillFormatter.verdict(score));
+          score == null ? DrillPanel.describeState(status) : DrillFormatter.verdict(score));
     }
-    return view.tasks().stream()
+    return status.tasks().stream()
         .filter(each -> each.stage() == TaskState.Stage.OPEN && each.dueMicros() != null)
         .max(Comparator.comparingLong(each -> Objects.requireNonNull(each.givenMicros())))
         .map(
@@ -122,7 +122,7 @@ public final class DrillFrame extends HBox {
                     DrillMsg.FRAME_TASK,
                     each.task().cue().words(),
                     DrillPanel.formatTime(
-                        Math.max(0, Objects.requireNonNull(each.dueMicros()) - view.nowMicros()))))
+                        Math.max(0, Objects.requireNonNull(each.dueMicros()) - status.nowMicros()))))
         .orElseGet(() -> i18n.text(DrillMsg.FRAME_NO_TASK));
   }
 }

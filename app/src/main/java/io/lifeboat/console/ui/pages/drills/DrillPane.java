@@ -36,7 +36,7 @@ public final class DrillPane extends BorderPane implements Foldable {
   private static final KeysByName<Page> PAGE_NAMES =
       KeysByName.of(Page.class, DrillMsg.class, "page-*");
 
-  private final DrillController desk;
+  private final DrillController drills;
   private final DrillCatalogue catalogue;
   private final DrillPanel drill;
   private final DebriefView debrief;
@@ -63,16 +63,16 @@ public final class DrillPane extends BorderPane implements Foldable {
   private Supplier<String> writtenText;
 
   /** Creates the pane, showing the catalogue. */
-  public DrillPane(DrillController desk, I18n i18n, Appearance look) {
-    this.desk = desk;
+  public DrillPane(DrillController drills, I18n i18n, Appearance appearance) {
+    this.drills = drills;
     setId("drill-pane");
     setMinSize(280, 150);
-    catalogue = new DrillCatalogue(desk, i18n, look);
-    drill = new DrillPanel(desk, i18n);
-    debrief = new DebriefView(desk, i18n, look);
+    catalogue = new DrillCatalogue(drills, i18n, appearance);
+    drill = new DrillPanel(drills, i18n);
+    debrief = new DebriefView(drills, i18n, appearance);
     this.i18n = i18n;
-    saver = new DrillSaver(desk);
-    editor = new DrillEditor(desk, saver, i18n, this::openForm, this::confirmDiscard);
+    saver = new DrillSaver(drills);
+    editor = new DrillEditor(drills, saver, i18n, this::openForm, this::confirmDiscard);
     writtenText = editor::text;
     discard = new Confirmation("drill-discard", i18n);
     SegmentedButton pages = new SegmentedButton();
@@ -87,7 +87,7 @@ public final class DrillPane extends BorderPane implements Foldable {
     }
     HBox head = Boxes.row("deck-header", pages);
     setTop(new VBox(head, discard));
-    desk.setOnChange(this::show);
+    drills.setOnChange(this::show);
     openPage(Page.CATALOGUE);
   }
 
@@ -117,7 +117,7 @@ public final class DrillPane extends BorderPane implements Foldable {
     discard.close();
     if (wanted == Page.EDITOR && !hasOpenedEditor) {
       hasOpenedEditor = true;
-      editor.edit(desk.unsaved().handTo(this::unsavedText));
+      editor.edit(drills.unsaved().handTo(this::unsavedText));
     }
     buttons.forEach((each, button) -> button.setSelected(each == wanted));
     setCenter(content(wanted));
@@ -181,12 +181,12 @@ public final class DrillPane extends BorderPane implements Foldable {
    * when it finishes.
    */
   public void show() {
-    DrillStatus view = desk.view();
+    DrillStatus status = drills.status();
     boolean running =
-        view != null
-            && view.phase() != DrillStatus.Phase.OVER
-            && view.phase() != DrillStatus.Phase.FAILED;
-    boolean hasDebrief = desk.debrief() != null;
+        status != null
+            && status.phase() != DrillStatus.Phase.OVER
+            && status.phase() != DrillStatus.Phase.FAILED;
+    boolean hasDebrief = drills.debrief() != null;
     boolean begins = running && !wasRunning;
     boolean ends = hasDebrief && !hadDebrief;
     wasRunning = running;

@@ -49,7 +49,7 @@ public final class DrillPanel extends BorderPane {
 
   private static final double HEIGHT_FOR_OPEN_DETAILS = 26;
 
-  private final DrillController desk;
+  private final DrillController drills;
   private final I18n i18n;
   private final Label title = Labels.wrapping("panel-heading");
   private final Label story = Labels.wrapping();
@@ -68,15 +68,15 @@ public final class DrillPanel extends BorderPane {
   private final ActionButton finish;
   private final ChecklistView checklist;
   private final StackPane goals;
-  private final Confirmation ask;
+  private final Confirmation confirmation;
   private final Map<String, TaskCard> cards = new LinkedHashMap<>();
   private List<Diagnosis> shownDiagnoses = List.of();
   private boolean watching;
   private @Nullable MessageKey waiting;
 
   /** Creates the panel for the current drill. */
-  public DrillPanel(DrillController desk, I18n i18n) {
-    this.desk = desk;
+  public DrillPanel(DrillController drills, I18n i18n) {
+    this.drills = drills;
     this.i18n = i18n;
     setId("drill");
     getStyleClass().add("drill-panel");
@@ -85,21 +85,21 @@ public final class DrillPanel extends BorderPane {
     story.setId("drill-story");
     state.setId("drill-state");
     tasks.setId("drill-tasks");
-    diagnosis = new DiagnosisForm(desk, i18n);
+    diagnosis = new DiagnosisForm(drills, i18n);
     given.setId("drill-diagnoses");
     finish = new ActionButton("drill-finish", this::askToFinish);
     finish.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     checklist = new ChecklistView("drill-checklist", ChecklistMsg.HEADING_RUNNING, i18n);
     goals = Boxes.styled(new StackPane(checklist, finish), "drill-finish");
-    ask = new Confirmation("drill-finish", i18n);
-    ask.setOnClose(this::show);
+    confirmation = new Confirmation("drill-finish", i18n);
+    confirmation.setOnClose(this::show);
     tasksHead = Labels.bound(i18n.bind(DrillMsg.TASKS), "column-head");
-    name = new NamePrompt(desk, i18n);
+    name = new NamePrompt(drills, i18n);
     terminal = new TerminalLine(i18n);
     rules.setId("drill-rules");
-    begin = new ActionButton("drill-begin", desk::begin);
+    begin = new ActionButton("drill-begin", drills::begin);
     begin.setVisible(false);
-    again = new ActionButton("drill-again", () -> desk.repeat(true));
+    again = new ActionButton("drill-again", () -> drills.repeat(true));
     for (ActionButton next : List.of(begin, again)) {
       next.button().getStyleClass().add("kit-primary");
       next.getStyleClass().add("drill-next-step");
@@ -111,7 +111,7 @@ public final class DrillPanel extends BorderPane {
     scroll.setId("drill-scroll");
     setTop(state);
     setCenter(scroll);
-    setBottom(new VBox(goals, ask, diagnosis, begin, again));
+    setBottom(new VBox(goals, confirmation, diagnosis, begin, again));
     i18n.languageProperty().addListener((o, was, is) -> resetContent());
     show();
   }
@@ -123,18 +123,18 @@ public final class DrillPanel extends BorderPane {
   }
 
   /** Sets the placeholder shown while there is no drill. */
-  public void setPlaceholder(MessageKey words) {
-    waiting = words;
+  public void setPlaceholder(MessageKey message) {
+    waiting = message;
     show();
   }
 
   private void askToFinish() {
-    ask.ask(Text.of(DrillMsg.FINISH_ASK), DrillMsg.FINISH, this::finish);
+    confirmation.ask(Text.of(DrillMsg.FINISH_ASK), DrillMsg.FINISH, this::finish);
     show();
   }
 
   private void finish() {
-    desk.giveUp();
+    drills.giveUp();
     show();
   }
 
@@ -150,19 +150,19 @@ public final class DrillPanel extends BorderPane {
 
   /** Updates the panel several times a second while it is visible. */
   public void show() {
-    DrillStatus view = desk.view();
-    Labels.setShown(story, view != null);
+    DrillStatus status = drills.status();
+    Labels.setShown(story, status != null);
     Labels.setShown(
-        tasksHead, view != null && view.tasks().stream().anyMatch(task -> rank(task) > 0));
-    showNextStep(view);
-    boolean running = view != null && view.phase() == Phase.RUNNING;
+        tasksHead, status != null && status.tasks().stream().anyMatch(task -> rank(task) > 0));
+    showNextStep(status);
+    boolean running = status != null && status.phase() == Phase.RUNNING;
     Labels.setShown(
         diagnosis,
-        running && !watching && !ask.isVisible() && view != null && !view.choices().isEmpty());
-    Labels.setShown(terminal, view != null && view.workplace() != Workplace.CONSOLE);
+        running && !watching && !confirmation.isVisible() && status != null && !status.choices().isEmpty());
+    Labels.setShown(terminal, status != null && status.workplace() != Workplace.CONSOLE);
     Labels.setShown(state, !running || watching); // A trainee has the clock above the page.
-    name.show(!watching && (view == null ? waiting != null : view.phase() != Phase.OVER));
-    if (view == null) {
+    name.show(!watching && (status == null ? waiting != null : status.phase() != Phase.OVER));
+    if (status == null) {
       MessageKey instead = waiting;
       title.setText(i18n.text(instead == null ? DrillMsg.NO_DRILL : InstructorMsg.EXERCISE));
       state.setText(i18n.text(instead == null ? DrillMsg.NO_DRILL_WHY : instead));
@@ -170,20 +170,20 @@ public final class DrillPanel extends BorderPane {
       cards.clear();
       current.getChildren().clear();
     } else {
-      title.setText(view.title().in(i18n.language()));
-      story.setText(view.story().in(i18n.language()));
-      state.setText(i18n.text(describeState(view)));
-      showTasks(view);
-      checklist.show(view.checklist(), this::hasRoomForDetail);
-      diagnosis.show(view.choices(), view.nodes());
-      diagnosis.showResult(currentAnswer(view));
-      showDiagnoses(view);
+      title.setText(status.title().in(i18n.language()));
+      story.setText(status.story().in(i18n.language()));
+      state.setText(i18n.text(describeState(status)));
+      showTasks(status);
+      checklist.show(status.checklist(), this::hasRoomForDetail);
+      diagnosis.show(status.choices(), status.nodes());
+      diagnosis.showResult(currentAnswer(status));
+      showDiagnoses(status);
     }
     if (!running) {
-      ask.close();
+      confirmation.close();
     }
     Labels.setShown(goals, running);
-    Labels.setShown(finish, !ask.isVisible() && !watching);
+    Labels.setShown(finish, !confirmation.isVisible() && !watching);
     finish.show(i18n, DrillMsg.FINISH, DrillMsg.FINISH_MEANS, running);
   }
 
@@ -192,14 +192,14 @@ public final class DrillPanel extends BorderPane {
         >= (item.allowsPass() ? HEIGHT_FOR_ALL_DETAILS : HEIGHT_FOR_OPEN_DETAILS);
   }
 
-  private void showNextStep(@Nullable DrillStatus view) {
-    boolean isBriefing = view != null && view.phase() == Phase.BRIEFING;
+  private void showNextStep(@Nullable DrillStatus status) {
+    boolean isBriefing = status != null && status.phase() == Phase.BRIEFING;
     boolean hasAppeared = isBriefing && !begin.isVisible();
     Labels.setShown(rules, isBriefing);
     Labels.setShown(begin, isBriefing);
-    Labels.setShown(again, view != null && view.phase() == Phase.FAILED && desk.canRepeat());
-    if (view != null) {
-      rules.setText(i18n.text(DrillMsg.RULES, view.timeMs() / 60_000.0, view.passPercent()));
+    Labels.setShown(again, status != null && status.phase() == Phase.FAILED && drills.canRepeat());
+    if (status != null) {
+      rules.setText(i18n.text(DrillMsg.RULES, status.timeMs() / 60_000.0, status.passPercent()));
     }
     begin.show(i18n, DrillMsg.BEGIN, DrillMsg.BEGIN_MEANS, true);
     again.show(i18n, DrillMsg.TRY_AGAIN, DrillMsg.AGAIN_MEANS, true);
@@ -208,15 +208,15 @@ public final class DrillPanel extends BorderPane {
     }
   }
 
-  static Text describeState(DrillStatus view) {
-    Text obstacle = view.obstacle();
-    Long left = view.remainingMicros();
-    return switch (view.phase()) {
+  static Text describeState(DrillStatus status) {
+    Text obstacle = status.obstacle();
+    Long left = status.remainingMicros();
+    return switch (status.phase()) {
       case BRIEFING -> Text.of(DrillMsg.PHASE_BRIEFING);
       case WAITING -> Text.of(DrillMsg.PHASE_WAITING);
       case PREPARING -> Text.of(DrillMsg.PHASE_PREPARING);
       case RUNNING -> Text.of(DrillMsg.PHASE_RUNNING, formatTime(left == null ? 0 : left));
-      case OVER -> DrillFormatter.endReason(view.end());
+      case OVER -> DrillFormatter.endReason(status.end());
       case FAILED -> obstacle == null ? Text.of(DrillMsg.OBSTACLE_NOT_READY) : obstacle;
     };
   }
@@ -226,27 +226,27 @@ public final class DrillPanel extends BorderPane {
     return ElapsedTimeFormatter.minutes(micros + SECOND - 1);
   }
 
-  private void showTasks(DrillStatus view) {
-    cards.keySet().removeIf(id -> view.tasks().stream().noneMatch(each -> hasId(each, id)));
-    for (TaskState task : view.tasks()) {
+  private void showTasks(DrillStatus status) {
+    cards.keySet().removeIf(id -> status.tasks().stream().noneMatch(each -> hasId(each, id)));
+    for (TaskState task : status.tasks()) {
       String id = task.task().id();
-      TaskCard card = cards.computeIfAbsent(id, name -> new TaskCard(name, desk, i18n));
+      TaskCard card = cards.computeIfAbsent(id, name -> new TaskCard(name, drills, i18n));
       card.show(
           task,
-          view.outstanding().byTask().get(id),
-          view.nowMicros(),
-          view.phase() == Phase.RUNNING && !watching);
+          status.outstanding().byTask().get(id),
+          status.nowMicros(),
+          status.phase() == Phase.RUNNING && !watching);
     }
     // Open tasks come before the story, newest first, so that a new one is always visible.
     List<TaskCard> open =
         cardsOf(
-            view.tasks().stream()
+            status.tasks().stream()
                 .filter(task -> rank(task) == 0)
                 .sorted(
                     Comparator.comparingLong(task -> -Objects.requireNonNull(task.givenMicros()))));
     List<TaskCard> others =
         cardsOf(
-            view.tasks().stream()
+            status.tasks().stream()
                 .filter(task -> rank(task) > 0)
                 .sorted(DrillPanel::compareByUrgency));
     if (!current.getChildren().equals(open)) {
@@ -278,20 +278,20 @@ public final class DrillPanel extends BorderPane {
     return task.stage().isOver() ? 2 : 1;
   }
 
-  private void showDiagnoses(DrillStatus view) {
-    if (view.diagnoses().equals(shownDiagnoses)) {
+  private void showDiagnoses(DrillStatus status) {
+    if (status.diagnoses().equals(shownDiagnoses)) {
       return;
     }
-    shownDiagnoses = view.diagnoses();
+    shownDiagnoses = status.diagnoses();
     given.getChildren().setAll(shownDiagnoses.stream().map(this::diagnosisLabel).toList());
   }
 
   /** The last diagnosis, unless a new question has been asked since. */
-  private static @Nullable Diagnosis currentAnswer(DrillStatus view) {
-    Diagnosis last = view.diagnoses().isEmpty() ? null : view.diagnoses().getLast();
+  private static @Nullable Diagnosis currentAnswer(DrillStatus status) {
+    Diagnosis last = status.diagnoses().isEmpty() ? null : status.diagnoses().getLast();
     boolean isOutdated =
         last != null
-            && view.tasks().stream()
+            && status.tasks().stream()
                 .filter(task -> task.task().standard() instanceof Standard.Diagnose)
                 .filter(task -> task.stage() == Stage.OPEN)
                 .anyMatch(task -> Objects.requireNonNull(task.givenMicros()) > last.atMicros());

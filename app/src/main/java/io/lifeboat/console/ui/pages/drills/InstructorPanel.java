@@ -32,7 +32,7 @@ public final class InstructorPanel extends BorderPane {
   private static final int ROWS = 4;
   private static final String DRAFT = "my-drill";
 
-  private final InstructorController desk;
+  private final InstructorController instructor;
   private final DrillController drills;
   private final I18n i18n;
   private final Label trainee = Labels.wrapping();
@@ -51,7 +51,7 @@ public final class InstructorPanel extends BorderPane {
   private final ActionButton take;
   private final ActionButton back;
   private final ActionButton delete;
-  private final Confirmation ask;
+  private final Confirmation confirmation;
   private final Label note = Labels.wrapping("drill-state");
   private List<ClusterCheckpoint> shown = List.of();
   private String proposed = "";
@@ -61,12 +61,12 @@ public final class InstructorPanel extends BorderPane {
    * @param editing opens the drill editor with the given text
    */
   public InstructorPanel(
-      InstructorController desk,
+      InstructorController instructor,
       DrillController drills,
       I18n i18n,
       Runnable choosing,
       Consumer<String> editing) {
-    this.desk = desk;
+    this.instructor = instructor;
     this.drills = drills;
     this.i18n = i18n;
     setId("instructor");
@@ -75,18 +75,18 @@ public final class InstructorPanel extends BorderPane {
     trainee.setId("instructor-trainee");
     team.setId("instructor-team");
     shared = Labels.bound(i18n.bind(InstructorMsg.TEAM_SHARED), "muted");
-    show = new ActionButton("instructor-show", desk::showTrainee);
+    show = new ActionButton("instructor-show", instructor::showTrainee);
     hold = new ActionButton("instructor-hold", this::togglePause);
     exercise.setId("instructor-exercise");
     choose = new ActionButton("instructor-choose", choosing);
-    make = new ActionButton("instructor-make", () -> desk.draftDrill(DRAFT, editing));
+    make = new ActionButton("instructor-make", () -> instructor.draftDrill(DRAFT, editing));
     Confirmation leaveQuestion = new Confirmation("instructor-leave", i18n);
     leave =
         new ActionButton(
             "instructor-leave",
             () ->
                 leaveQuestion.ask(
-                    Text.of(InstructorMsg.LEAVE_ASK), InstructorMsg.LEAVE_REALLY, desk::leave));
+                    Text.of(InstructorMsg.LEAVE_ASK), InstructorMsg.LEAVE_REALLY, instructor::leave));
     list.setId("instructor-conditions");
     list.setCellFactory(view -> createCell());
     list.accessibleTextProperty().bind(i18n.bind(InstructorMsg.CONDITIONS));
@@ -99,9 +99,9 @@ public final class InstructorPanel extends BorderPane {
     Inputs.setPrompt(name, i18n.bind(InstructorMsg.NAME));
     name.textProperty().addListener((o, was, is) -> refresh());
     take = new ActionButton("instructor-take", this::saveCheckpoint);
-    back = new ActionButton("instructor-backtrack", () -> withSelectedCheckpoint(desk::backtrack));
+    back = new ActionButton("instructor-backtrack", () -> withSelectedCheckpoint(instructor::backtrack));
     delete = new ActionButton("instructor-delete", () -> withSelectedCheckpoint(this::askToDelete));
-    ask = new Confirmation("instructor-delete", i18n);
+    confirmation = new Confirmation("instructor-delete", i18n);
     note.setId("instructor-note");
     VBox content =
         Boxes.column(
@@ -124,7 +124,7 @@ public final class InstructorPanel extends BorderPane {
             detail,
             unreadable,
             Boxes.flow("drill-tools", back, delete),
-            ask,
+            confirmation,
             name,
             Boxes.flow("drill-tools", take));
     ScrollPane scroll = LiveScrollPane.vertical(content);
@@ -140,7 +140,7 @@ public final class InstructorPanel extends BorderPane {
 
   /** Suggest a name unless the user has typed one. */
   private void suggestName() {
-    String next = i18n.text(InstructorMsg.NAME_FIRST, desk.checkpoints().size() + 1);
+    String next = i18n.text(InstructorMsg.NAME_FIRST, instructor.checkpoints().size() + 1);
     if (name.getText().equals(proposed)) {
       name.setText(next);
     }
@@ -148,22 +148,22 @@ public final class InstructorPanel extends BorderPane {
   }
 
   private void togglePause() {
-    desk.hold(!desk.isTraineePaused());
+    instructor.hold(!instructor.isTraineePaused());
     refresh();
   }
 
   private void saveCheckpoint() {
-    desk.saveCheckpoint(name.getText());
+    instructor.saveCheckpoint(name.getText());
     proposed = name.getText();
     refresh();
   }
 
   private void askToDelete(ClusterCheckpoint chosen) {
-    ask.ask(
+    confirmation.ask(
         Text.of(InstructorMsg.DELETE_ASK, chosen.name()),
         InstructorMsg.DELETE_REALLY,
         () -> {
-          desk.deleteCheckpoint(chosen);
+          instructor.deleteCheckpoint(chosen);
           refresh();
         });
   }
@@ -178,14 +178,14 @@ public final class InstructorPanel extends BorderPane {
 
   /** Updates the panel several times a second while it is visible. */
   public void show() {
-    desk.refresh();
+    instructor.refresh();
     refresh();
   }
 
   private void refresh() {
-    if (!desk.checkpoints().equals(shown)) {
+    if (!instructor.checkpoints().equals(shown)) {
       ClusterCheckpoint chosen = list.getSelectionModel().getSelectedItem();
-      shown = desk.checkpoints();
+      shown = instructor.checkpoints();
       list.getItems().setAll(shown);
       if (chosen == null) {
         list.getSelectionModel().selectFirst();
@@ -198,23 +198,23 @@ public final class InstructorPanel extends BorderPane {
       }
     }
     suggestName();
-    Labels.showOrHide(note, i18n, desk.statusMessage());
-    List<String> names = desk.team();
+    Labels.showOrHide(note, i18n, instructor.statusMessage());
+    List<String> names = instructor.team();
     team.setText(
         names.isEmpty()
             ? i18n.text(InstructorMsg.TEAM_NOBODY)
             : i18n.text(InstructorMsg.TEAM_MEMBERS, names));
     Labels.setShown(shared, names.size() > 1);
-    boolean open = desk.isTraineeShown();
+    boolean open = instructor.isTraineeShown();
     trainee.setText(i18n.text(open ? InstructorMsg.TRAINEE_SHOWN : InstructorMsg.TRAINEE_HIDDEN));
     show.show(i18n, InstructorMsg.SHOW_TRAINEE, InstructorMsg.SHOW_TRAINEE_MEANS, true);
-    boolean held = desk.isTraineePaused();
+    boolean held = instructor.isTraineePaused();
     hold.show(
         i18n,
         held ? InstructorMsg.GO_ON : InstructorMsg.HOLD,
         held ? InstructorMsg.GO_ON_MEANS : InstructorMsg.HOLD_MEANS,
         true);
-    DrillStatus drill = drills.view();
+    DrillStatus drill = drills.status();
     exercise.setText(
         drill == null
             ? i18n.text(InstructorMsg.EXERCISE_FREE)
@@ -223,7 +223,7 @@ public final class InstructorPanel extends BorderPane {
                 drill.title().in(i18n.language()),
                 String.valueOf(drill.seed())));
     choose.show(i18n, InstructorMsg.EXERCISE_CHOOSE, InstructorMsg.EXERCISE_CHOOSE_MEANS, true);
-    boolean recorded = desk.isRecorded();
+    boolean recorded = instructor.isRecorded();
     make.show(
         i18n,
         InstructorMsg.MAKE_DRILL,
@@ -245,17 +245,17 @@ public final class InstructorPanel extends BorderPane {
                 chosen.running().size(),
                 chosen.term(),
                 chosen.commitIndex()));
-    int bad = desk.unreadableCount();
+    int bad = instructor.unreadableCount();
     Labels.showOrHide(unreadable, bad == 0 ? "" : i18n.text(InstructorMsg.UNREADABLE, bad));
-    boolean can = chosen != null && !desk.isBusy();
-    InstructorMsg cannot = desk.isBusy() ? InstructorMsg.BUSY : InstructorMsg.CHOOSE_ONE;
+    boolean can = chosen != null && !instructor.isBusy();
+    InstructorMsg cannot = instructor.isBusy() ? InstructorMsg.BUSY : InstructorMsg.CHOOSE_ONE;
     back.show(i18n, InstructorMsg.BACKTRACK, can ? InstructorMsg.BACKTRACK_MEANS : cannot, can);
     delete.show(i18n, InstructorMsg.DELETE, can ? InstructorMsg.DELETE_MEANS : cannot, can);
     if (!can) {
-      ask.close();
+      confirmation.close();
     }
     boolean named = !name.getText().isBlank();
-    Text obstacle = desk.refusalReason();
+    Text obstacle = instructor.refusalReason();
     String line =
         obstacle != null
             ? i18n.text(obstacle)

@@ -12,22 +12,22 @@ import javafx.scene.layout.StackPane;
 /** Pauses the clock of a trainee who is on call alone. It is hidden for all others. */
 final class PauseButton extends StackPane {
 
-  private final DrillController desk;
+  private final DrillController drills;
   private final I18n i18n;
   private final ActionButton button;
 
-  PauseButton(DrillController desk, I18n i18n) {
-    this.desk = desk;
+  PauseButton(DrillController drills, I18n i18n) {
+    this.drills = drills;
     this.i18n = i18n;
     button =
         new ActionButton(
-            "drill-pause", () -> desk.pausableClock().ifPresent(DrillClock::togglePause));
+            "drill-pause", () -> drills.pausableClock().ifPresent(DrillClock::togglePause));
     setMinWidth(USE_PREF_SIZE);
     getChildren().add(button);
   }
 
   void show() {
-    Optional<DrillClock> clock = desk.pausableClock();
+    Optional<DrillClock> clock = drills.pausableClock();
     Labels.setShown(this, clock.isPresent());
     if (clock.filter(DrillClock::isPaused).isPresent()) {
       button.show(i18n, OnCallMsg.RESUME, OnCallMsg.RESUME_MEANS, true);

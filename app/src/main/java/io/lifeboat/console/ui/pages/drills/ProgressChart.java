@@ -26,20 +26,20 @@ final class ProgressChart extends Pane {
   private static final double PX = 12;
 
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final Canvas canvas = new Canvas();
   private List<Attempt> shown = List.of();
 
-  ProgressChart(I18n i18n, Appearance look) {
+  ProgressChart(I18n i18n, Appearance appearance) {
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     setId("drill-progress");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     getChildren().add(canvas);
     setMinHeight(HEIGHT);
     setPrefHeight(HEIGHT);
     widthProperty().addListener((o, was, is) -> paint());
-    look.themeProperty().addListener((o, was, is) -> paint());
+    appearance.themeProperty().addListener((o, was, is) -> paint());
     i18n.languageProperty().addListener((o, was, is) -> paint());
   }
 
@@ -51,7 +51,7 @@ final class ProgressChart extends Pane {
   private void paint() {
     canvas.setWidth(getWidth());
     canvas.setHeight(HEIGHT);
-    Palette palette = look.theme().palette();
+    Palette palette = appearance.theme().palette();
     GraphicsContext g = canvas.getGraphicsContext2D();
     g.setFill(palette.plot());
     g.fillRect(0, 0, getWidth(), HEIGHT);

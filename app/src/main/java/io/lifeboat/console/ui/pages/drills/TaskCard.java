@@ -30,24 +30,24 @@ final class TaskCard extends VBox {
   private final Label missing = Labels.wrapping("drill-stage");
   private final VBox hints = new VBox();
   private final ActionButton hint;
-  private final Confirmation ask;
+  private final Confirmation confirmation;
   private int hintCost;
 
-  TaskCard(String id, DrillController desk, I18n i18n) {
+  TaskCard(String id, DrillController drills, I18n i18n) {
     this.i18n = i18n;
     setId("drill-task-" + id);
     getStyleClass().add("drill-task");
     stage.setId("drill-stage-" + id);
     missing.setId("drill-missing-" + id);
-    ask = new Confirmation("drill-hint-" + id, i18n);
-    hint = new ActionButton("drill-hint-" + id, () -> askForHint(() -> desk.takeHint(id)));
-    ask.setOnClose(() -> Labels.setShown(hint, true));
+    confirmation = new Confirmation("drill-hint-" + id, i18n);
+    hint = new ActionButton("drill-hint-" + id, () -> askForHint(() -> drills.takeHint(id)));
+    confirmation.setOnClose(() -> Labels.setShown(hint, true));
     cue.setTooltip(requirement);
-    getChildren().addAll(cue, missing, stage, hints, hint, ask);
+    getChildren().addAll(cue, missing, stage, hints, hint, confirmation);
   }
 
   private void askForHint(Runnable take) {
-    ask.ask(Text.of(DrillMsg.HINT_MEANS, hintCost), Text.of(DrillMsg.HINT_PAY, hintCost), take);
+    confirmation.ask(Text.of(DrillMsg.HINT_MEANS, hintCost), Text.of(DrillMsg.HINT_PAY, hintCost), take);
     Labels.setShown(hint, false);
   }
 
@@ -76,9 +76,9 @@ final class TaskCard extends VBox {
       hintCost = all.get(task.hints()).cost();
       hint.show(i18n.text(DrillMsg.HINT, hintCost), i18n.text(DrillMsg.HINT_MEANS, hintCost), true);
     } else {
-      ask.close();
+      confirmation.close();
     }
-    Labels.setShown(hint, more && !ask.isVisible());
+    Labels.setShown(hint, more && !confirmation.isVisible());
     setAccessibleText(String.join(" ", cue.getText(), missing.getText(), stage.getText()));
   }
 

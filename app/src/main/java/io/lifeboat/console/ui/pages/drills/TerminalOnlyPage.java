@@ -13,9 +13,9 @@ import javafx.scene.layout.VBox;
 public final class TerminalOnlyPage extends StackPane {
   private final DrillPanel tasks;
 
-  public TerminalOnlyPage(DrillController desk, I18n i18n) {
+  public TerminalOnlyPage(DrillController drills, I18n i18n) {
     setId("terminal-only");
-    tasks = new DrillPanel(desk, i18n);
+    tasks = new DrillPanel(drills, i18n);
     VBox.setVgrow(tasks, Priority.ALWAYS);
     VBox column =
         Boxes.column(

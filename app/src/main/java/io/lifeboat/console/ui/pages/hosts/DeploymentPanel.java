@@ -98,7 +98,7 @@ public final class DeploymentPanel extends ScrollPane {
   }
 
   public void show(ConsoleState state) {
-    DeploymentState around = state.run().surroundings();
+    DeploymentState around = state.run().deployment();
     boolean inUse =
         topic == Topic.HOSTS ? around.placement() != Placement.THREADS : around.isSecure();
     setContent(inUse ? body : offer);

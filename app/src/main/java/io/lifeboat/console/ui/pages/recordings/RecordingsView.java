@@ -47,7 +47,7 @@ public final class RecordingsView extends BorderPane {
   private static final double DETAILS_FROM_EMS = 97;
 
   private final I18n i18n;
-  private final RecordingsController desk;
+  private final RecordingsController recordings;
   private final FilePicker files;
   private final Consumer<Path> open;
   private final ObservableList<RecordingSummary> rows = FXCollections.observableArrayList();
@@ -62,10 +62,10 @@ public final class RecordingsView extends BorderPane {
    * @param open opens a recording in a separate window
    */
   public RecordingsView(
-      I18n i18n, RecordingsController desk, FilePicker files, Consumer<Path> open) {
+      I18n i18n, RecordingsController recordings, FilePicker files, Consumer<Path> open) {
     this.i18n = i18n;
     asking = new Confirmation("recording", i18n);
-    this.desk = desk;
+    this.recordings = recordings;
     this.files = files;
     this.open = open;
     setId("recordings");
@@ -80,7 +80,7 @@ public final class RecordingsView extends BorderPane {
     VBox below = Boxes.column("recordings-below", buttons(), asking, note, room);
     setCenter(table);
     setBottom(below);
-    desk.setOnChange(this::show);
+    recordings.setOnChange(this::show);
     i18n.languageProperty().addListener((o, was, is) -> show());
     sceneProperty().subscribe(scene -> refreshIfShown());
     nextRefresh.setOnFinished(e -> refreshIfShown());
@@ -88,7 +88,7 @@ public final class RecordingsView extends BorderPane {
 
   private void refreshIfShown() {
     if (getScene() != null) {
-      desk.refresh();
+      recordings.refresh();
     }
   }
 
@@ -99,22 +99,22 @@ public final class RecordingsView extends BorderPane {
     addColumn(RecordingMsg.COLUMN_ABOUT, 330, this::describe);
     addColumn(RecordingMsg.COLUMN_STARTED, 200, this::formatStartTime);
     addColumn(
-        RecordingMsg.COLUMN_LENGTH, 70, one -> ElapsedTimeFormatter.hours(one.lengthMicros()));
-    addDetail(RecordingMsg.COLUMN_NODES, 60, one -> String.valueOf(one.nodes()));
+        RecordingMsg.COLUMN_LENGTH, 70, summary -> ElapsedTimeFormatter.hours(summary.lengthMicros()));
+    addDetail(RecordingMsg.COLUMN_NODES, 60, summary -> String.valueOf(summary.nodes()));
     addDetail(
         RecordingMsg.COLUMN_LEADER_CHANGES,
         130,
-        one -> i18n.number((double) one.leaderChanges(), 0));
-    addDetail(RecordingMsg.COLUMN_FAULTS, 60, one -> i18n.number((double) one.faults(), 0));
-    addColumn(RecordingMsg.COLUMN_BOOKMARKS, 85, one -> i18n.number((double) one.bookmarks(), 0));
+        summary -> i18n.number((double) summary.leaderChanges(), 0));
+    addDetail(RecordingMsg.COLUMN_FAULTS, 60, summary -> i18n.number((double) summary.faults(), 0));
+    addColumn(RecordingMsg.COLUMN_BOOKMARKS, 85, summary -> i18n.number((double) summary.bookmarks(), 0));
     addColumn(
-        RecordingMsg.COLUMN_SIZE, 80, one -> i18n.text(RecordingSummary.formatSize(one.bytes())));
-    addColumn(RecordingMsg.COLUMN_STATE, 100, one -> i18n.text(one.state()));
+        RecordingMsg.COLUMN_SIZE, 80, summary -> i18n.text(RecordingSummary.formatSize(summary.bytes())));
+    addColumn(RecordingMsg.COLUMN_STATE, 100, summary -> i18n.text(summary.state()));
     addColumn(RecordingMsg.COLUMN_NAME, 200, RecordingSummary::name);
     Label empty = Labels.plain("empty-words");
     empty.textProperty().bind(note.textProperty());
     table.setPlaceholder(empty);
-    Inputs.setOnOpen(table, () -> withSelected(one -> open.accept(one.file())));
+    Inputs.setOnOpen(table, () -> withSelected(summary -> open.accept(summary.file())));
     table
         .getSelectionModel()
         .selectedItemProperty()
@@ -155,11 +155,11 @@ public final class RecordingsView extends BorderPane {
     BooleanBinding cannotOpen =
         Bindings.createBooleanBinding(
             () -> {
-              RecordingSummary one = table.getSelectionModel().getSelectedItem();
-              return one == null || one.facts() == 0;
+              RecordingSummary summary = table.getSelectionModel().getSelectedItem();
+              return summary == null || summary.facts() == 0;
             },
             table.getSelectionModel().selectedItemProperty());
-    Button openIt = button("recording-open", RecordingMsg.OPEN, one -> open.accept(one.file()));
+    Button openIt = button("recording-open", RecordingMsg.OPEN, summary -> open.accept(summary.file()));
     openIt.disableProperty().bind(cannotOpen);
     ReportMenu report = new ReportMenu(i18n, this::exportReport);
     report.disableProperty().bind(cannotOpen);
@@ -170,7 +170,7 @@ public final class RecordingsView extends BorderPane {
     title.setId("recording-title");
     Inputs.setPrompt(title, i18n.bind(RecordingMsg.TITLE_PROMPT));
     title.disableProperty().bind(nothing);
-    Consumer<RecordingSummary> setTitle = one -> desk.setTitle(one.file(), title.getText());
+    Consumer<RecordingSummary> setTitle = summary -> recordings.setTitle(summary.file(), title.getText());
     title.setOnAction(e -> withSelected(setTitle));
     Button give = button("recording-entitle", RecordingMsg.GIVE_TITLE, setTitle);
     give.disableProperty().bind(nothing);
@@ -197,41 +197,41 @@ public final class RecordingsView extends BorderPane {
     }
   }
 
-  private void confirmDeletion(RecordingSummary one) {
-    if (one.mayBeInProgress()) {
+  private void confirmDeletion(RecordingSummary summary) {
+    if (summary.mayBeInProgress()) {
       asking.ask(Text.of(RecordingMsg.GOES_ON_STILL), RecordingMsg.DELETE_YES, null);
     } else {
       asking.ask(
-          Text.of(RecordingMsg.DELETE_ASKED, one.name()),
+          Text.of(RecordingMsg.DELETE_ASKED, summary.name()),
           RecordingMsg.DELETE_YES,
-          () -> desk.delete(one.file()));
+          () -> recordings.delete(summary.file()));
     }
   }
 
-  private void export(RecordingSummary one) {
+  private void export(RecordingSummary summary) {
     files
         .save(
             getScene().getWindow(),
             i18n.text(RecordingMsg.FILES),
             Gzip.SUFFIX,
-            RecordingExport.suggestName(one.file()))
-        .ifPresent(to -> desk.export(one.file(), to));
+            RecordingExport.suggestName(summary.file()))
+        .ifPresent(to -> recordings.export(summary.file(), to));
   }
 
   private void exportReport(ReportFormat format) {
     withSelected(
-        one ->
+        summary ->
             files
                 .save(
                     getScene().getWindow(),
                     i18n.text(RecordingMsg.REPORT),
                     format.suffix(),
-                    Recordings.stem(one.file()) + format.suffix())
-                .ifPresent(to -> desk.writeReport(one.file(), format, i18n.language(), to)));
+                    Recordings.stem(summary.file()) + format.suffix())
+                .ifPresent(to -> recordings.writeReport(summary.file(), format, i18n.language(), to)));
   }
 
   private void show() {
-    if (!rows.equals(desk.recordings())) {
+    if (!rows.equals(recordings.recordings())) {
       replaceRows();
     }
     if (rows.stream().anyMatch(RecordingSummary::awaitsFirstFact)) {
@@ -239,20 +239,20 @@ public final class RecordingsView extends BorderPane {
     }
     table.refresh();
     String said =
-        i18n.text(desk.message())
-            + desk.limitWarning().map(warning -> "  " + i18n.text(warning)).orElse("");
+        i18n.text(recordings.message())
+            + recordings.limitWarning().map(warning -> "  " + i18n.text(warning)).orElse("");
     note.setText(
-        desk.deleted().isEmpty()
+        recordings.deleted().isEmpty()
             ? said
             : said
                 + "  "
-                + i18n.text(RecordingMsg.DELETED, desk.deleted().size(), desk.deleted().getLast()));
+                + i18n.text(RecordingMsg.DELETED, recordings.deleted().size(), recordings.deleted().getLast()));
   }
 
   private void replaceRows() {
     var selection = table.getSelectionModel();
     RecordingSummary chosen = selection.getSelectedItem();
-    rows.setAll(desk.recordings());
+    rows.setAll(recordings.recordings());
     rows.stream()
         .filter(row -> chosen != null && row.file().equals(chosen.file()))
         .findFirst()
@@ -260,12 +260,12 @@ public final class RecordingsView extends BorderPane {
   }
 
   /** The recording's title, if any, and a summary of what happened. */
-  private String describe(RecordingSummary one) {
-    String about = i18n.text(one.description());
-    return one.title().isEmpty() ? about : one.title() + ": " + about;
+  private String describe(RecordingSummary summary) {
+    String about = i18n.text(summary.description());
+    return summary.title().isEmpty() ? about : summary.title() + ": " + about;
   }
 
-  private String formatStartTime(RecordingSummary one) {
-    return one.startedAt() == null ? "–" : i18n.dateTime(one.startedAt(), FormatStyle.MEDIUM);
+  private String formatStartTime(RecordingSummary summary) {
+    return summary.startedAt() == null ? "–" : i18n.dateTime(summary.startedAt(), FormatStyle.MEDIUM);
   }
 }

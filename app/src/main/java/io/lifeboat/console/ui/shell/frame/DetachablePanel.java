@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class DetachablePanel extends StackPane {
   private final Lazy<? extends Node> content;
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final MessageKey title;
   private final Consumer<Scene> onDetach;
   private @Nullable Stage stage;
@@ -33,13 +33,13 @@ final class DetachablePanel extends StackPane {
       Lazy<? extends Node> content,
       MessageKey title,
       I18n i18n,
-      Appearance look,
+      Appearance appearance,
       Consumer<Scene> onDetach) {
     this.onDetach = onDetach;
     this.content = content;
     this.title = title;
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     sceneProperty()
         .addListener(
             (o, was, is) -> {
@@ -81,10 +81,10 @@ final class DetachablePanel extends StackPane {
     getChildren().setAll(away);
     BorderPane root = new BorderPane(content.get());
     root.getStyleClass().add("detached");
-    Scene scene = new Scene(root, 900 * look.textScale(), 560 * look.textScale());
+    Scene scene = new Scene(root, 900 * appearance.textScale(), 560 * appearance.textScale());
     Carets.stopBlinkingWhenUnfocused(scene);
     onDetach.accept(scene);
-    Themes.apply(scene, look.theme(), look.textScale());
+    Themes.apply(scene, appearance.theme(), appearance.textScale());
     Stage window = new Stage();
     window.titleProperty().bind(i18n.bind(title));
     window.setScene(scene);
@@ -114,7 +114,7 @@ final class DetachablePanel extends StackPane {
   /** Applies the current theme and text size to the detached window. */
   void restyle() {
     if (stage != null) {
-      Themes.apply(stage.getScene(), look.theme(), look.textScale());
+      Themes.apply(stage.getScene(), appearance.theme(), appearance.textScale());
     }
   }
 }

@@ -25,7 +25,7 @@ import javafx.scene.Scene;
 /** Tracks which panels are selected or detached, and draws only the visible ones. */
 public final class Panels {
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final Map<String, Deck> decks = new LinkedHashMap<>();
   private final Map<String, Panel> panels = new LinkedHashMap<>();
   private final Map<String, Place> places = new LinkedHashMap<>();
@@ -48,9 +48,9 @@ public final class Panels {
    *
    * @param reveal shows a hidden deck
    */
-  public Panels(I18n i18n, Appearance look, Consumer<Deck> reveal) {
+  public Panels(I18n i18n, Appearance appearance, Consumer<Deck> reveal) {
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     this.reveal = reveal;
   }
 
@@ -79,7 +79,7 @@ public final class Panels {
   public void add(
       Deck deck, String id, MessageKey name, Lazy<? extends Node> view, Painter painter) {
     DetachablePanel place =
-        new DetachablePanel(view, name, i18n, look, scene -> onDetach.accept(scene));
+        new DetachablePanel(view, name, i18n, appearance, scene -> onDetach.accept(scene));
     panels.put(id, new Panel(id, name, deck, place, painter));
     deck.add(id, i18n.bind(name), place);
   }

@@ -20,29 +20,29 @@ public final class WindowLayout {
   private static final String SHOWN = "shown";
   private static final String HIDDEN = "hidden";
 
-  private final WorkspaceLayout arrangement;
+  private final WorkspaceLayout workspace;
   private final Panels panels;
   private final BooleanProperty moreActions;
 
-  public WindowLayout(WorkspaceLayout arrangement, Panels panels, BooleanProperty moreActions) {
-    this.arrangement = arrangement;
+  public WindowLayout(WorkspaceLayout workspace, Panels panels, BooleanProperty moreActions) {
+    this.workspace = workspace;
     this.panels = panels;
     this.moreActions = moreActions;
   }
 
   /** The position of the divider above the dock, from 0 to 1. */
   public double dockDivider() {
-    return arrangement.withDock().position();
+    return workspace.withDock().position();
   }
 
   /** The position of the divider next to the side, from 0 to 1. */
   public double sideDivider() {
-    return arrangement.withSide().position();
+    return workspace.withSide().position();
   }
 
   public void setDividers(double ofDock, double ofSide) {
-    arrangement.withDock().setUserPosition(ofDock);
-    arrangement.withSide().setUserPosition(ofSide);
+    workspace.withDock().setUserPosition(ofDock);
+    workspace.withSide().setUserPosition(ofSide);
   }
 
   /** The selected page and the selected tab of the dock, by the name of their deck. */

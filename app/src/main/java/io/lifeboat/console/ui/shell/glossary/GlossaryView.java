@@ -185,9 +185,9 @@ public final class GlossaryView extends SearchOverlay {
   private void showDefinition(String name, String meaning, @Nullable String source) {
     Label title = Labels.of(name, "detail-title");
     title.setId("glossary-name");
-    Label words = Labels.of(meaning, "glossary-meaning");
-    words.setId("glossary-meaning");
-    page.getChildren().addAll(title, words);
+    Label label = Labels.of(meaning, "glossary-meaning");
+    label.setId("glossary-meaning");
+    page.getChildren().addAll(title, label);
     Set<Term> others = glossary.findTerms(meaning);
     others.removeIf(term -> glossary.name(term).equals(name));
     if (!others.isEmpty()) {

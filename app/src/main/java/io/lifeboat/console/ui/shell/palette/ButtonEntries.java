@@ -110,7 +110,7 @@ public final class ButtonEntries {
     String effect = onlyOpens ? i18n.text(UiMsg.PALETTE_ONLY_OPENS) : help;
     String line =
         Stream.of(place, orEmpty(button.getAccessibleText()), effect)
-            .filter(words -> !words.isEmpty() && !words.equals(label))
+            .filter(text -> !text.isEmpty() && !text.equals(label))
             .collect(Collectors.joining(" · "));
     Runnable run =
         () -> {

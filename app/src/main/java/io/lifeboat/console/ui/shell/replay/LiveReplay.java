@@ -91,8 +91,8 @@ public final class LiveReplay implements ReplayController, AutoCloseable {
 
   /** The frozen state stays until the user touches the bar. */
   @Override
-  public long positionMicros(PlaybackStatus standing) {
-    return touched ? standing.atMicros() : frozenAt;
+  public long positionMicros(PlaybackStatus status) {
+    return touched ? status.atMicros() : frozenAt;
   }
 
   @Override

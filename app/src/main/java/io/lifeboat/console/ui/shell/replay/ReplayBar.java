@@ -52,7 +52,7 @@ public final class ReplayBar extends VBox {
 
   private final I18n i18n;
   private final ReplayController controller;
-  private final Consumer<String> say;
+  private final Consumer<String> showMessage;
   private final ScrubTrack track;
   private final Label position = Labels.plain("replay-position");
   private final Label status = Labels.plain("muted");
@@ -72,15 +72,15 @@ public final class ReplayBar extends VBox {
 
   /**
    * @param controller controls the replay
-   * @param say shows a line to the user
+   * @param showMessage shows a line to the user
    */
-  public ReplayBar(I18n i18n, Appearance look, ReplayController controller, Consumer<String> say) {
+  public ReplayBar(I18n i18n, Appearance appearance, ReplayController controller, Consumer<String> showMessage) {
     this.i18n = i18n;
     this.controller = controller;
-    this.say = say;
+    this.showMessage = showMessage;
     setId("replay-bar");
     getStyleClass().add("replay-bar");
-    track = new ScrubTrack(look, moment -> withPlayer(player -> player.seek(moment)));
+    track = new ScrubTrack(appearance, moment -> withPlayer(player -> player.seek(moment)));
     track.accessibleTextProperty().bind(i18n.bind(ReplayMsg.TRACK));
     HBox.setHgrow(track, Priority.ALWAYS);
     position.setId("replay-position");
@@ -194,7 +194,7 @@ public final class ReplayBar extends VBox {
         player -> {
           String before = ReplayTimeFormatter.format(player.requestedMicros());
           if (!move.test(player)) {
-            say.accept(i18n.text(ReplayMsg.NOTHING_THERE));
+            showMessage.accept(i18n.text(ReplayMsg.NOTHING_THERE));
           } else if (before.equals(ReplayTimeFormatter.format(player.requestedMicros()))) {
             smallStepMicros = player.requestedMicros();
           }
@@ -227,7 +227,7 @@ public final class ReplayBar extends VBox {
       withPlayer(move);
       boolean hasMoved = forward ? isLoading(progress) || at < progress.endMicros() : at > 0;
       if (!hasMoved) {
-        say.accept(i18n.text(ReplayMsg.NOTHING_THERE));
+        showMessage.accept(i18n.text(ReplayMsg.NOTHING_THERE));
       }
     }
   }
@@ -257,7 +257,7 @@ public final class ReplayBar extends VBox {
       note.clear();
       controller.saveNote(text, bookmark);
       String at = ReplayTimeFormatter.format(controller.noteTimestamp(player.status().atMicros()));
-      say.accept(i18n.text(bookmark ? ReplayMsg.BOOKMARKED : ReplayMsg.NOTED, at));
+      showMessage.accept(i18n.text(bookmark ? ReplayMsg.BOOKMARKED : ReplayMsg.NOTED, at));
     }
   }
 
@@ -320,9 +320,9 @@ public final class ReplayBar extends VBox {
     if (player == null) {
       return;
     }
-    PlaybackStatus standing = player.status();
-    long at = controller.positionMicros(standing);
-    Progress progress = updateLandmarks(player, standing);
+    PlaybackStatus playback = player.status();
+    long at = controller.positionMicros(playback);
+    Progress progress = updateLandmarks(player, playback);
     long end = progress.endMicros();
     track.show(at, end, Math.max(controller.endMicros(), estimateTotalMicros(progress)), landmarks);
     position.setText(
@@ -331,10 +331,10 @@ public final class ReplayBar extends VBox {
             ReplayTimeFormatter.format(at),
             ReplayTimeFormatter.format(Math.max(end, controller.endMicros()))));
     showing = true;
-    speed.setValue(standing.speed());
+    speed.setValue(playback.speed());
     showing = false;
-    if (standing.playing() != playing || play.getTooltip() == null) {
-      playing = standing.playing();
+    if (playback.playing() != playing || play.getTooltip() == null) {
+      playing = playback.playing();
       ReplayMsg name = playing ? ReplayMsg.PAUSE : ReplayMsg.PLAY;
       play.setGraphic(new FontIcon(playing ? MaterialDesignP.PAUSE : MaterialDesignP.PLAY));
       play.setTooltip(
@@ -344,16 +344,16 @@ public final class ReplayBar extends VBox {
                   : i18n.text(ReplayMsg.WITH_KEY, name, "Space")));
       play.setAccessibleText(i18n.text(name));
     }
-    status.setText(status(standing, progress));
+    status.setText(status(playback, progress));
   }
 
   /** Updates the landmarks when that is due. Returns the progress to show with them. */
-  private Progress updateLandmarks(ReplayPlayer player, PlaybackStatus standing) {
+  private Progress updateLandmarks(ReplayPlayer player, PlaybackStatus status) {
     long now = System.nanoTime();
     Progress last = drawn;
     if (last != null
-        && isLoading(standing.progress())
-        && standing.atMicros() <= last.endMicros()
+        && isLoading(status.progress())
+        && status.atMicros() <= last.endMicros()
         && now - landmarksAt < READING_NANOS) {
       return last;
     }
@@ -362,8 +362,8 @@ public final class ReplayBar extends VBox {
       List<Landmark> next = player.landmarks();
       landmarks = next.equals(landmarks) ? landmarks : next;
     }
-    drawn = standing.progress();
-    return standing.progress();
+    drawn = status.progress();
+    return status.progress();
   }
 
   /** While loading, the total length is estimated from the part already read. */
@@ -377,13 +377,13 @@ public final class ReplayBar extends VBox {
     return !progress.complete() && progress.bytesRead() + 65_536 < progress.bytes();
   }
 
-  private String status(PlaybackStatus standing, Progress progress) {
-    if (standing.atMicros() == smallStepMicros) {
+  private String status(PlaybackStatus status, Progress progress) {
+    if (status.atMicros() == smallStepMicros) {
       return i18n.text(ReplayMsg.SAME_MILLISECOND, smallStepMicros % 1_000);
     }
     Text damage = progress.describeDamage();
-    if (standing.notesProblem() != null) {
-      return i18n.text(ReplayMsg.NOTES_NOT_KEPT, standing.notesProblem());
+    if (status.notesProblem() != null) {
+      return i18n.text(ReplayMsg.NOTES_NOT_KEPT, status.notesProblem());
     }
     if (damage != null) {
       return i18n.text(damage);

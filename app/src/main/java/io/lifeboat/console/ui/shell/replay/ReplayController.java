@@ -20,8 +20,8 @@ public interface ReplayController {
   default void onUserInteraction() {}
 
   /** The moment shown. */
-  default long positionMicros(PlaybackStatus standing) {
-    return standing.atMicros();
+  default long positionMicros(PlaybackStatus status) {
+    return status.atMicros();
   }
 
   /** The latest time of the live run, which may be ahead of its recording; 0 if unknown. */

@@ -33,7 +33,7 @@ final class ScrubTrack extends Region {
   private static final double SAMPLE_DISTANCE = 3 * MARK;
   private static final long STEP_MICROS = 1_000_000;
 
-  private final Appearance look;
+  private final Appearance appearance;
   private final Canvas canvas = new Canvas();
 
   /** A separate layer, because a long recording has hundreds of marks that rarely move. */
@@ -48,8 +48,8 @@ final class ScrubTrack extends Region {
   /**
    * @param onScrub called with the moment the user points to
    */
-  ScrubTrack(Appearance look, LongConsumer onScrub) {
-    this.look = look;
+  ScrubTrack(Appearance appearance, LongConsumer onScrub) {
+    this.appearance = appearance;
     this.onScrub = onScrub;
     setId("replay-track");
     setAccessibleRole(AccessibleRole.SLIDER);
@@ -60,7 +60,7 @@ final class ScrubTrack extends Region {
     getChildren().addAll(marks, canvas);
     setOnMousePressed(this::scrubToPointer);
     setOnMouseDragged(this::scrubToPointer);
-    look.themeProperty().addListener((o, was, is) -> paintAll());
+    appearance.themeProperty().addListener((o, was, is) -> paintAll());
     focusedProperty().addListener((o, was, is) -> paint());
   }
 
@@ -158,14 +158,14 @@ final class ScrubTrack extends Region {
       // Draw only one of several marks of a kind that would cover most of each other.
       if (place - last[mark.kind().ordinal()] >= MARK) {
         last[mark.kind().ordinal()] = place;
-        paint(g, look.theme().palette(), mark);
+        paint(g, appearance.theme().palette(), mark);
       }
     }
   }
 
   private void paint() {
     GraphicsContext g = canvas.getGraphicsContext2D();
-    Palette palette = look.theme().palette();
+    Palette palette = appearance.theme().palette();
     g.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
     double right = getWidth() - MARGIN;
     drawLine(g, palette.faint(), MARGIN, right, 4);

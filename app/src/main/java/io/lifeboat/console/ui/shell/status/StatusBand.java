@@ -139,9 +139,9 @@ public final class StatusBand extends VBox {
   }
 
   /** Labels the window permanently with its role. */
-  public void showRoleBadge(String id, MessageKey words, Ikon icon) {
+  public void showRoleBadge(String id, MessageKey message, Ikon icon) {
     Label mark = pill(id, icon);
-    mark.textProperty().bind(i18n.bind(words));
+    mark.textProperty().bind(i18n.bind(message));
     marks.getChildren().addFirst(mark);
   }
 

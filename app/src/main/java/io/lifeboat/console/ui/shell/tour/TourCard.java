@@ -34,15 +34,15 @@ record TourCard(Text words, @Nullable String target, List<String> subjects) {
           "tolerance-title",
           "tolerance-choice");
 
-  static TourCard of(Tour now, ConsoleState state) {
-    Optional<DamageProgress> damage = now.damage(state);
+  static TourCard of(Tour current, ConsoleState state) {
+    Optional<DamageProgress> damage = current.damage(state);
     Object damaged = damage.<Object>map(each -> each.damage().node()).orElse("?");
-    Optional<Failover> failover = now.failover(state);
+    Optional<Failover> failover = current.failover(state);
     Object killed = failover.<Object>map(Failover::lost).orElse("?");
     // At least 1, because no nodes are known before the first fact.
     int members = Math.max(1, state.nodes().size());
     int quorum = Quorum.of(members);
-    return switch (now.step()) {
+    return switch (current.step()) {
       case WELCOME -> new TourCard(Text.of(TourMsg.WELCOME, members), "status-band", RING);
       case DAMAGE -> new TourCard(Text.of(TourMsg.DAMAGE), "quick-damage-data", RING);
       case REPAIR -> {
@@ -66,7 +66,7 @@ record TourCard(Text words, @Nullable String target, List<String> subjects) {
       case RESTART -> new TourCard(Text.of(TourMsg.RESTORE, killed), "heal-all", RING);
       case POLICY_OFF -> new TourCard(Text.of(TourMsg.POLICY_OFF), "tolerance-low", TRAFFIC);
       case OVERLOAD -> new TourCard(Text.of(TourMsg.OVERLOAD), "quick-overload", RING);
-      case QUEUED -> withoutPolicy(now, state);
+      case QUEUED -> withoutPolicy(current, state);
       case SHED -> withPolicy(state);
       case DONE -> new TourCard(Text.of(TourMsg.DONE), null, List.of("status-band", "flow"));
     };
@@ -85,15 +85,15 @@ record TourCard(Text words, @Nullable String target, List<String> subjects) {
   }
 
   /** Asks for the policy only when the user has seen why it is needed. */
-  private static TourCard withoutPolicy(Tour now, ConsoleState state) {
+  private static TourCard withoutPolicy(Tour current, ConsoleState state) {
     boolean suffers =
         TrafficSummary.of(state)
             .filter(each -> each.isCongested() && each.of(RequestPriority.CRITICAL).timedOut() > 0)
             .isPresent();
     return suffers
         ? new TourCard(
-            Text.of(TourMsg.TIMED_OUT, DegradationFormatter.of(now.levelWithPolicy())),
-            "tolerance-" + now.levelWithPolicy().name().toLowerCase(Locale.ROOT),
+            Text.of(TourMsg.TIMED_OUT, DegradationFormatter.of(current.levelWithPolicy())),
+            "tolerance-" + current.levelWithPolicy().name().toLowerCase(Locale.ROOT),
             TRAFFIC)
         : new TourCard(Text.of(TourMsg.QUEUED), null, TRAFFIC);
   }

@@ -38,7 +38,7 @@ public final class TourView extends Pane {
   private final Runnable seen;
   private final Region frame = new Region();
   private final Label title = Labels.plain("muted");
-  private final Label words = Labels.wrapping();
+  private final Label label = Labels.wrapping();
   private final Button back;
   private final Button next;
   private final Button skip;
@@ -66,7 +66,7 @@ public final class TourView extends Pane {
     frame.getStyleClass().add("tour-frame");
     frame.setMouseTransparent(true);
     title.setId("tour-title");
-    words.setId("tour-words");
+    label.setId("tour-words");
     back = Buttons.of("tour-back", i18n.bind(TourMsg.BACK), this::goBack, "flat", "small");
     next = Buttons.of("tour-next", this::advance, "small");
     skip = Buttons.of("tour-skip", this::stop, "flat", "small");
@@ -74,7 +74,7 @@ public final class TourView extends Pane {
         Buttons.of("tour-skip-part", i18n.bind(TourMsg.SKIP_PART), this::advance, "flat", "small");
     HBox head = Boxes.centredRow(6, title, Boxes.stretched(new Region()), skip);
     HBox buttons = Boxes.centredRow(6, skipPart, Boxes.stretched(new Region()), back, next);
-    callout = new VBox(4, head, words, buttons);
+    callout = new VBox(4, head, label, buttons);
     callout.setId("tour-callout");
     // Cache the callout: messages move beneath it, and its shadow takes longer to paint than all of
     // them.
@@ -118,14 +118,14 @@ public final class TourView extends Pane {
   }
 
   private void advance() {
-    Tour now = tour;
-    if (now == null || now.step() == Step.DONE) {
+    Tour current = tour;
+    if (current == null || current.step() == Step.DONE) {
       stop();
-      if (now != null && drill != null) {
+      if (current != null && drill != null) {
         drill.run();
       }
     } else {
-      goToStep(now.skip(latest));
+      goToStep(current.skip(latest));
     }
   }
 
@@ -177,18 +177,18 @@ public final class TourView extends Pane {
   public void show(ConsoleState state) {
     latest = state;
     continueRestoring();
-    Tour now = tour;
-    if (now == null) {
+    Tour current = tour;
+    if (current == null) {
       return;
     }
-    goToStep(now.next(state, host.isReplaying().getAsBoolean()));
-    now = tour == null ? now : tour;
-    Step step = now.step();
+    goToStep(current.next(state, host.isReplaying().getAsBoolean()));
+    current = tour == null ? current : tour;
+    Step step = current.step();
     // The first card names the number of nodes.
     callout.setVisible(!state.nodes().isEmpty());
     title.setText(i18n.text(TourMsg.TITLE, step.ordinal() + 1, Step.values().length));
-    TourCard card = TourCard.of(now, state);
-    words.setText(i18n.text(card.words()));
+    TourCard card = TourCard.of(current, state);
+    label.setText(i18n.text(card.words()));
     TourMsg last = drill == null ? TourMsg.CLOSE : TourMsg.DRILL;
     next.setText(i18n.text(step == Step.DONE ? last : TourMsg.NEXT));
     if (!step.isReadingStep() && next.isFocused()) {
@@ -197,7 +197,7 @@ public final class TourView extends Pane {
     }
     next.setDisable(!step.isReadingStep());
     Labels.setShown(skipPart, !step.isReadingStep());
-    Labels.setShown(back, !now.back().equals(now));
+    Labels.setShown(back, !current.back().equals(current));
     skip.setText(i18n.text(step == Step.DONE ? TourMsg.CLOSE : TourMsg.SKIP));
     skip.setVisible(step != Step.DONE || drill != null);
     target = card.target();
@@ -212,11 +212,11 @@ public final class TourView extends Pane {
    * @return whether the key was consumed
    */
   public boolean handleEnterKey(@Nullable Node focused) {
-    Tour now = tour;
-    if (now == null || back.isFocused() || skip.isFocused() || skipPart.isFocused()) {
+    Tour current = tour;
+    if (current == null || back.isFocused() || skip.isFocused() || skipPart.isFocused()) {
       return false;
     }
-    if (now.step().isReadingStep()) {
+    if (current.step().isReadingStep()) {
       advance();
       return true;
     }
@@ -246,7 +246,7 @@ public final class TourView extends Pane {
         Stream.concat(Stream.of(framed), card.subjects().stream().map(this::boundsOf))
             .flatMap(Optional::stream)
             .toList();
-    double em = words.getFont().getSize();
+    double em = label.getFont().getSize();
     Bounds place =
         CardPlacement.find(
             getLayoutBounds(),

@@ -197,9 +197,9 @@ final class FaultFormView extends BorderPane {
     Text problem = plan.problem();
     if (problem != null) {
       commands = List.of();
-      String words = i18n.text(problem);
-      preview.setText(words);
-      inject.show(i18n.text(form.type().message()), words, false);
+      String text = i18n.text(problem);
+      preview.setText(text);
+      inject.show(i18n.text(form.type().message()), text, false);
       return;
     }
     ActionGroup group = actions.group(plan.commands());

@@ -102,11 +102,11 @@ final class LedgerView extends BorderPane {
     lock.show(
         i18n, HealingMsg.LOCK, HealingMsg.LOCK_LINE, actions.isPossible(new HealAll(""), state));
     show(rearm, actions.item("rearm", new RearmFaults()));
-    String why = state.lockReason();
+    String reason = state.lockReason();
     blocked.setText(
-        why == null || why.isBlank()
+        reason == null || reason.isBlank()
             ? i18n.text(NemesisMsg.BLOCKED)
-            : i18n.text(NemesisMsg.BLOCKED_BECAUSE, why));
+            : i18n.text(NemesisMsg.BLOCKED_BECAUSE, reason));
     LedgerViewModel model = LedgerViewModel.of(state);
     if (!model.equals(last)) {
       last = model;

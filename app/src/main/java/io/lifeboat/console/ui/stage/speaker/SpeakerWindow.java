@@ -231,7 +231,7 @@ public final class SpeakerWindow {
   /** The text grows with the window, because a speaker stands away from the screen. */
   private void restyle() {
     double fit = Math.min(window.getWidth() / WIDTH, window.getHeight() / HEIGHT);
-    Style next = new Style(link.look().theme(), Math.clamp(Math.floor(fit * 10) / 10, 0.9, 3));
+    Style next = new Style(link.appearance().theme(), Math.clamp(Math.floor(fit * 10) / 10, 0.9, 3));
     if (!next.equals(style)) {
       style = next;
       Themes.apply(scene, next.theme, next.scale);

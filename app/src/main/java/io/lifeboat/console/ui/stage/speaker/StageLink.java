@@ -20,4 +20,4 @@ public record StageLink(
     StageKeys keys,
     Runnable savePicture,
     I18n i18n,
-    Appearance look) {}
+    Appearance appearance) {}

@@ -112,11 +112,11 @@ class LongRunTest {
   }
 
   private static ConsoleReducer fold(ConsoleReducer start, List<FactRecord> facts) {
-    ConsoleReducer fold = start;
+    ConsoleReducer reducer = start;
     for (FactRecord fact : facts) {
-      fold = fold.next(fact);
+      reducer = reducer.next(fact);
     }
-    return fold;
+    return reducer;
   }
 
   /** The leader is killed, replaced and started again, this many times. */

@@ -62,11 +62,11 @@ class RecordingIndexTest {
     List<FactRecord> facts = RecordedRuns.killed(700);
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);
     List<ConsoleState> expected = new ArrayList<>();
-    ConsoleReducer fold = ConsoleReducer.initial();
-    expected.add(fold.state());
+    ConsoleReducer reducer = ConsoleReducer.initial();
+    expected.add(reducer.state());
     for (FactRecord fact : facts) {
-      fold = ReplayReducer.next(fold, new HistoryLine.OfFact(fact));
-      expected.add(fold.state());
+      reducer = ReplayReducer.next(reducer, new HistoryLine.OfFact(fact));
+      expected.add(reducer.state());
     }
     Random random = new Random(7);
     try (RecordingIndex index = opened(file)) {

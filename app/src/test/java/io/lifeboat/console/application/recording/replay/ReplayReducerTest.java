@@ -70,10 +70,10 @@ class ReplayReducerTest {
   }
 
   private static ConsoleState fold(Facts facts) {
-    ConsoleReducer fold = ConsoleReducer.initial();
+    ConsoleReducer reducer = ConsoleReducer.initial();
     for (FactRecord record : facts.records()) {
-      fold = ReplayReducer.next(fold, new HistoryLine.OfFact(record));
+      reducer = ReplayReducer.next(reducer, new HistoryLine.OfFact(record));
     }
-    return fold.state();
+    return reducer.state();
   }
 }

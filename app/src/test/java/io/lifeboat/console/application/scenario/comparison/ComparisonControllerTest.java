@@ -30,15 +30,15 @@ class ComparisonControllerTest {
   private final List<String> told = new ArrayList<>();
 
   private ComparisonController desk(ComparisonRunner runner) {
-    ComparisonController desk =
+    ComparisonController comparisons =
         new ComparisonController(runner, Thread.ofPlatform().daemon().factory(), home::add);
-    desk.setOnChange(() -> told.add(line(desk)));
-    return desk;
+    comparisons.setOnChange(() -> told.add(line(comparisons)));
+    return comparisons;
   }
 
-  private static String line(ComparisonController desk) {
-    Progress progress = desk.progress();
-    ComparisonResults shown = desk.view();
+  private static String line(ComparisonController comparisons) {
+    Progress progress = comparisons.progress();
+    ComparisonResults shown = comparisons.view();
     return (progress == null ? "idle" : progress.number() + (progress.ending() ? " ending" : ""))
         + ", "
         + (shown == null ? 0 : shown.columns().size());
@@ -60,35 +60,35 @@ class ComparisonControllerTest {
             });
   }
 
-  private static ComparisonMsg said(ComparisonController desk) {
-    return (ComparisonMsg) note(desk).words().key();
+  private static ComparisonMsg said(ComparisonController comparisons) {
+    return (ComparisonMsg) note(comparisons).words().key();
   }
 
-  private static Note note(ComparisonController desk) {
-    return Objects.requireNonNull(desk.note());
+  private static Note note(ComparisonController comparisons) {
+    return Objects.requireNonNull(comparisons.note());
   }
 
-  private static ComparisonResults shown(ComparisonController desk) {
-    return Objects.requireNonNull(desk.view());
+  private static ComparisonResults shown(ComparisonController comparisons) {
+    return Objects.requireNonNull(comparisons.view());
   }
 
   @Test
   void runsVariantsSequentiallyAndReportsProgress() {
     List<String> ran = new ArrayList<>();
-    ComparisonController desk =
+    ComparisonController comparisons =
         desk(
             (scenario, config, variant) -> {
               ran.add(variant.name() + " " + config.seed() + " " + config.policy().fileName());
               return ComparedRuns.run(scenario.name(), config.seed(), variant);
             });
-    desk.run(ORDER);
-    assertThat(desk.isBusy()).isTrue();
-    until(() -> !desk.isBusy());
+    comparisons.run(ORDER);
+    assertThat(comparisons.isBusy()).isTrue();
+    until(() -> !comparisons.isBusy());
     assertThat(ran).containsExactly("none 7 conservative.lua", "retry 7 conservative.lua");
     assertThat(told).containsExactly("1, 0", "1, 0", "1, 1", "2, 1", "2, 2", "idle, 2");
-    assertThat(said(desk)).isEqualTo(ComparisonMsg.NOTE_DONE);
-    assertThat(note(desk).error()).isFalse();
-    var column = shown(desk).columns().getFirst();
+    assertThat(said(comparisons)).isEqualTo(ComparisonMsg.NOTE_DONE);
+    assertThat(note(comparisons).error()).isFalse();
+    var column = shown(comparisons).columns().getFirst();
     assertThat(column.figures())
         .containsEntry(ComparisonMetric.ACKNOWLEDGED, 1_600L)
         .containsEntry(ComparisonMetric.LOST, 2L)
@@ -97,34 +97,34 @@ class ComparisonControllerTest {
             ComparisonMetric.RECOVERED, ComparisonMetric.P99, ComparisonMetric.WRONG);
     assertThat(column.moments().getFirst())
         .isEqualTo(new ComparisonResults.RequestSample(0, 0.25, 200, 0, 0));
-    assertThat(shown(desk).maxRate()).isEqualTo(200);
-    assertThat(shown(desk).maxSeconds()).isEqualTo(15);
+    assertThat(shown(comparisons).maxRate()).isEqualTo(200);
+    assertThat(shown(comparisons).maxSeconds()).isEqualTo(15);
   }
 
   @Test
   void ignoresRequestsWhileComparisonRuns() {
     CountDownLatch go = new CountDownLatch(1);
     AtomicInteger ran = new AtomicInteger();
-    ComparisonController desk =
+    ComparisonController comparisons =
         desk(
             (scenario, config, variant) -> {
               ran.incrementAndGet();
               go.await();
               return ComparedRuns.run(scenario.name(), config.seed(), variant);
             });
-    desk.run(ORDER);
-    desk.run(ORDER);
-    desk.open(Path.of("nowhere.json"));
+    comparisons.run(ORDER);
+    comparisons.run(ORDER);
+    comparisons.open(Path.of("nowhere.json"));
     go.countDown();
-    until(() -> !desk.isBusy());
+    until(() -> !comparisons.isBusy());
     assertThat(ran).hasValue(2);
-    assertThat(said(desk)).isEqualTo(ComparisonMsg.NOTE_DONE);
+    assertThat(said(comparisons)).isEqualTo(ComparisonMsg.NOTE_DONE);
   }
 
   @Test
   void cancelInterruptsOnceAndKeepsPartialResults() {
     AtomicInteger interruptions = new AtomicInteger();
-    ComparisonController desk =
+    ComparisonController comparisons =
         desk(
             (scenario, config, variant) -> {
               if (variant.level() != ToleranceLevel.NONE) {
@@ -137,24 +137,24 @@ class ComparisonControllerTest {
               }
               return ComparedRuns.run(scenario.name(), config.seed(), variant);
             });
-    desk.cancel();
-    desk.run(ORDER);
-    until(() -> Objects.requireNonNull(desk.progress()).number() == 2);
-    desk.cancel();
-    desk.cancel();
+    comparisons.cancel();
+    comparisons.run(ORDER);
+    until(() -> Objects.requireNonNull(comparisons.progress()).number() == 2);
+    comparisons.cancel();
+    comparisons.cancel();
     assertThat(told).contains("2 ending, 1");
-    until(() -> !desk.isBusy());
+    until(() -> !comparisons.isBusy());
     assertThat(interruptions).hasValue(1);
-    assertThat(said(desk)).isEqualTo(ComparisonMsg.NOTE_CANCELLED);
-    assertThat(note(desk).words().arguments()).containsExactly(1, 2);
-    assertThat(shown(desk).columns()).hasSize(1);
+    assertThat(said(comparisons)).isEqualTo(ComparisonMsg.NOTE_CANCELLED);
+    assertThat(note(comparisons).words().arguments()).containsExactly(1, 2);
+    assertThat(shown(comparisons).columns()).hasSize(1);
   }
 
   @Test
   void closeAbortsRunAndAwaitsTermination() {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch ended = new CountDownLatch(1);
-    ComparisonController desk =
+    ComparisonController comparisons =
         desk(
             (scenario, config, variant) -> {
               begun.countDown();
@@ -165,43 +165,43 @@ class ComparisonControllerTest {
               }
               throw new AssertionError("never reached");
             });
-    desk.close();
-    desk.run(ORDER);
+    comparisons.close();
+    comparisons.run(ORDER);
     until(() -> begun.getCount() == 0);
-    desk.close();
+    comparisons.close();
     assertThat(ended.getCount()).isZero();
   }
 
   @Test
   void showsErrorMessageWhenRunFails() {
-    ComparisonController desk =
+    ComparisonController comparisons =
         desk(
             (scenario, config, variant) -> {
               throw new IllegalStateException("no space left");
             });
-    desk.run(ORDER);
-    until(() -> !desk.isBusy());
-    assertThat(note(desk).error()).isTrue();
-    assertThat(said(desk)).isEqualTo(ComparisonMsg.NOTE_FAILED);
-    assertThat(String.valueOf(note(desk).words().arguments().getLast())).contains("no space left");
-    assertThat(desk.view()).isNull();
+    comparisons.run(ORDER);
+    until(() -> !comparisons.isBusy());
+    assertThat(note(comparisons).error()).isTrue();
+    assertThat(said(comparisons)).isEqualTo(ComparisonMsg.NOTE_FAILED);
+    assertThat(String.valueOf(note(comparisons).words().arguments().getLast())).contains("no space left");
+    assertThat(comparisons.view()).isNull();
   }
 
   @Test
   void savesAndOpensReports(@TempDir Path folder) throws Exception {
-    ComparisonController desk =
+    ComparisonController comparisons =
         desk((scenario, config, it) -> ComparedRuns.run(scenario.name(), config.seed(), it));
-    desk.run(ORDER);
-    until(() -> !desk.isBusy());
-    ComparisonResults before = shown(desk);
-    desk.save(folder.resolve("saved"));
-    until(() -> !desk.isBusy());
-    assertThat(said(desk)).isEqualTo(ComparisonMsg.NOTE_SAVED);
+    comparisons.run(ORDER);
+    until(() -> !comparisons.isBusy());
+    ComparisonResults before = shown(comparisons);
+    comparisons.save(folder.resolve("saved"));
+    until(() -> !comparisons.isBusy());
+    assertThat(said(comparisons)).isEqualTo(ComparisonMsg.NOTE_SAVED);
     Path saved = folder.resolve("saved.json");
     assertThat(ComparisonReader.parse(Files.readString(saved)).runs()).hasSize(2);
-    desk.save(folder.resolve("saved"));
-    until(() -> !desk.isBusy());
-    assertThat(said(desk)).isEqualTo(ComparisonMsg.FILE_EXISTS);
+    comparisons.save(folder.resolve("saved"));
+    until(() -> !comparisons.isBusy());
+    assertThat(said(comparisons)).isEqualTo(ComparisonMsg.FILE_EXISTS);
 
     ComparisonController other = desk(refusing());
     other.open(saved);
@@ -214,15 +214,15 @@ class ComparisonControllerTest {
   }
 
   private void assertRefused(
-      ComparisonController desk, Path file, @Nullable String text, ComparisonMsg why)
+      ComparisonController comparisons, Path file, @Nullable String text, ComparisonMsg why)
       throws Exception {
     if (text != null) {
       Files.writeString(file, text);
     }
-    desk.open(file);
-    until(() -> !desk.isBusy());
-    assertThat(said(desk)).isEqualTo(why);
-    assertThat(note(desk).error()).isTrue();
+    comparisons.open(file);
+    until(() -> !comparisons.isBusy());
+    assertThat(said(comparisons)).isEqualTo(why);
+    assertThat(note(comparisons).error()).isTrue();
   }
 
   private static ComparisonRunner refusing() {
@@ -233,11 +233,11 @@ class ComparisonControllerTest {
 
   @Test
   void loadsScenarioDescriptionsOnRefresh() {
-    ComparisonController desk = desk(refusing());
-    assertThat(desk.scenarioSummary("leader-loss")).isEmpty();
-    desk.refresh();
-    until(() -> desk.scenarioSummary("leader-loss").isPresent());
-    ScenarioSummary offer = desk.scenarioSummary("leader-loss").orElseThrow();
+    ComparisonController comparisons = desk(refusing());
+    assertThat(comparisons.scenarioSummary("leader-loss")).isEmpty();
+    comparisons.refresh();
+    until(() -> comparisons.scenarioSummary("leader-loss").isPresent());
+    ScenarioSummary offer = comparisons.scenarioSummary("leader-loss").orElseThrow();
     assertThat(offer.durationMs()).isEqualTo(15_000);
     assertThat(offer.description("en")).isNotBlank().isNotEqualTo(offer.description("zh"));
   }

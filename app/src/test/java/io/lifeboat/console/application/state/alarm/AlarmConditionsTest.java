@@ -503,8 +503,8 @@ class AlarmConditionsTest {
   @Test
   void twoLeadersInOneTermRaisePermanentSafetyAlarm() {
     Facts facts = Facts.healthy(3).elected(3, 18).pause(40).elected(1, 18);
-    ConsoleReducer fold = foldLater(facts, 0);
-    AlarmLine line = fold.state().alarms().active().getFirst();
+    ConsoleReducer reducer = foldLater(facts, 0);
+    AlarmLine line = reducer.state().alarms().active().getFirst();
     assertThat(line.key().id()).isEqualTo("safety-broken/election-safety");
     assertThat(line.priority()).isEqualTo(AlarmPriority.CRITICAL);
     assertThat(english(line.title())).isEqualTo("Election Safety is broken");
@@ -518,12 +518,12 @@ class AlarmConditionsTest {
   void freezesAlarmListAfterClusterStops() {
     Facts facts = Facts.healthy(3).killed(1).pause(3_000).killed(2);
     facts.add(new Fact.ClusterStopped());
-    ConsoleReducer fold = foldLater(facts, 3_600_000);
-    assertThat(fold.nextDueMicros()).isEqualTo(Long.MAX_VALUE);
-    List<String> left = ids(fold.state().alarms().active());
+    ConsoleReducer reducer = foldLater(facts, 3_600_000);
+    assertThat(reducer.nextDueMicros()).isEqualTo(Long.MAX_VALUE);
+    List<String> left = ids(reducer.state().alarms().active());
     assertThat(left).containsExactlyInAnyOrder("no-leader/cluster", "quorum-margin-zero/cluster");
     ConsoleReducer acknowledged =
-        fold.next(new AlarmAction.AcknowledgeAll(), last(facts) + 9_000_000);
+        reducer.next(new AlarmAction.AcknowledgeAll(), last(facts) + 9_000_000);
     assertThat(acknowledged.state().alarms().unacknowledgedCount()).isZero();
     assertThat(ids(acknowledged.state().alarms().active())).isEqualTo(left);
   }
@@ -551,17 +551,17 @@ class AlarmConditionsTest {
   @Test
   void logsAlarmTransitionsAsEvents() {
     Facts facts = Facts.healthy(5).isolated(4, 5).pause(5_000).levels(1, 1, 1, 10);
-    ConsoleReducer fold = facts.fold();
-    AlarmKey alarm = fold.state().alarms().active().getFirst().key();
+    ConsoleReducer reducer = facts.fold();
+    AlarmKey alarm = reducer.state().alarms().active().getFirst().key();
     long now = last(facts);
-    fold =
-        fold.next(new AlarmAction.Acknowledge(alarm), now)
+    reducer =
+        reducer.next(new AlarmAction.Acknowledge(alarm), now)
             .next(new AlarmAction.Shelve(alarm, ShelvingPeriod.FIVE_MINUTES), now + 1)
             .next(new AlarmAction.Unshelve(alarm), now + 2)
             .next(new AlarmAction.Shelve(alarm, ShelvingPeriod.FIVE_MINUTES), now + 3)
             .next(now + 300_000_003);
     List<ClusterEvent> told =
-        fold.state().events().stream()
+        reducer.state().events().stream()
             .filter(o -> o.category() == ClusterEvent.Category.ALARM)
             .toList();
     assertThat(told)

@@ -52,8 +52,8 @@ class AlarmMachineTest {
       return give(new AlarmInput.Acknowledged());
     }
 
-    Bench shelved(ShelvingPeriod time) {
-      return give(new AlarmInput.Shelved(time));
+    Bench shelved(ShelvingPeriod period) {
+      return give(new AlarmInput.Shelved(period));
     }
 
     Bench later(long ms) {
@@ -246,11 +246,11 @@ class AlarmMachineTest {
 
   @ParameterizedTest
   @CsvSource({"FIVE_MINUTES, 5", "A_QUARTER, 15", "AN_HOUR, 60"})
-  void unshelvesWhenShelfTimeExpires(ShelvingPeriod time, int minutes) {
-    assertThat(time.minutes()).isEqualTo(minutes);
+  void unshelvesWhenShelfTimeExpires(ShelvingPeriod period, int minutes) {
+    assertThat(period.minutes()).isEqualTo(minutes);
     Bench bench = new Bench().in("unacknowledged");
     long from = bench.nowMs;
-    bench.shelved(time).at(from + minutes * 60_000L - 1);
+    bench.shelved(period).at(from + minutes * 60_000L - 1);
     assertThat(bench.alarm.state()).isEqualTo(AlarmState.SHELVED);
     bench.later(1);
     assertThat(bench.alarm.state()).isEqualTo(AlarmState.UNACKNOWLEDGED);

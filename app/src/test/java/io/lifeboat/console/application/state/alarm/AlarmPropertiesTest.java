@@ -151,7 +151,7 @@ class AlarmPropertiesTest {
     Trial trial = new Trial();
     for (Happening happening : life) {
       trial.happens(happening);
-      AlarmSummary view = trial.book.view();
+      AlarmSummary alarms = trial.book.view();
       for (AlarmKey key : KEYS) {
         if (trial.plain.get(key).isOwed()) {
           assertThat(trial.state(key))
@@ -159,17 +159,17 @@ class AlarmPropertiesTest {
               .isIn(AlarmState.UNACKNOWLEDGED, AlarmState.RETURNED, AlarmState.SHELVED);
         }
       }
-      assertThat(Collections.disjoint(Alarms.keys(view.active()), Alarms.keys(view.shelved())))
+      assertThat(Collections.disjoint(Alarms.keys(alarms.active()), Alarms.keys(alarms.shelved())))
           .isTrue();
-      assertThat(view.shelved())
+      assertThat(alarms.shelved())
           .allSatisfy(
               line ->
                   assertThat(line.shelvedUntilMicros())
                       .isBetween(
                           trial.step * STEP_MICROS,
                           trial.step * STEP_MICROS + ShelvingPeriod.AN_HOUR.micros()));
-      assertThat(view.listedAlarms().size() + view.summarizedAlarms().size())
-          .isEqualTo(view.active().size());
+      assertThat(alarms.listedAlarms().size() + alarms.summarizedAlarms().size())
+          .isEqualTo(alarms.active().size());
     }
   }
 

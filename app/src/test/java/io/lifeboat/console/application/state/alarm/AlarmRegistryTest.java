@@ -179,15 +179,15 @@ class AlarmRegistryTest {
     manyLinks(22, 1_000);
     holds(25_000, QUORUM);
     pass(30_000);
-    AlarmSummary view = book.view();
-    assertThat(view.flood()).isTrue();
-    assertThat(view.recent()).isEqualTo(23);
-    assertThat(view.active()).hasSize(23);
-    assertThat(view.listedAlarms()).hasSize(10);
-    assertThat(view.listedAlarms().getFirst().key()).isEqualTo(QUORUM);
-    assertThat(view.summarizedAlarms()).hasSize(13);
-    assertThat(view.unacknowledgedCount()).isEqualTo(23);
-    assertThat(say(view.summary())).isEqualTo("13 more alarms, 13 unacknowledged");
+    AlarmSummary alarms = book.view();
+    assertThat(alarms.flood()).isTrue();
+    assertThat(alarms.recent()).isEqualTo(23);
+    assertThat(alarms.active()).hasSize(23);
+    assertThat(alarms.listedAlarms()).hasSize(10);
+    assertThat(alarms.listedAlarms().getFirst().key()).isEqualTo(QUORUM);
+    assertThat(alarms.summarizedAlarms()).hasSize(13);
+    assertThat(alarms.unacknowledgedCount()).isEqualTo(23);
+    assertThat(say(alarms.summary())).isEqualTo("13 more alarms, 13 unacknowledged");
     act(31_000, new AlarmAction.AcknowledgeAll());
     assertThat(say(book.view().summary())).isEqualTo("13 more alarms");
   }

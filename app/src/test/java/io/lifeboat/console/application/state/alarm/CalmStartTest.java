@@ -93,11 +93,11 @@ class CalmStartTest {
   }
 
   private static ConsoleReducer fold(List<FactRecord> records) {
-    ConsoleReducer fold = ConsoleReducer.initial();
+    ConsoleReducer reducer = ConsoleReducer.initial();
     for (FactRecord record : records) {
-      fold = fold.until(record.atMicros() - 1).next(record);
+      reducer = reducer.until(record.atMicros() - 1).next(record);
     }
-    return fold;
+    return reducer;
   }
 
   @ParameterizedTest
@@ -111,16 +111,16 @@ class CalmStartTest {
   @Test
   void serviceStatusIsUnknownUntilFirstClientIsServed() {
     Facts facts = start(1);
-    ConsoleReducer fold = ConsoleReducer.initial();
+    ConsoleReducer reducer = ConsoleReducer.initial();
     for (FactRecord record : facts.records()) {
-      fold = fold.next(record);
+      reducer = reducer.next(record);
       boolean served =
-          fold.state().run().phase().name().equals("RUNNING") && !fold.state().run().isStarting();
+          reducer.state().run().phase().name().equals("RUNNING") && !reducer.state().run().isStarting();
       if (!served) {
-        assertThat(fold.state().service().status()).isEqualTo(ServiceStatus.UNKNOWN);
+        assertThat(reducer.state().service().status()).isEqualTo(ServiceStatus.UNKNOWN);
       }
     }
-    assertThat(fold.state().service().status()).isEqualTo(ServiceStatus.UP);
+    assertThat(reducer.state().service().status()).isEqualTo(ServiceStatus.UP);
   }
 
   @Test

@@ -177,9 +177,9 @@ class CausesAndAlarmsTest {
     return facts.fold().next(facts.records().getLast().atMicros() + ms * 1_000);
   }
 
-  private static List<String> shown(ConsoleReducer fold) {
+  private static List<String> shown(ConsoleReducer reducer) {
     Messages english = Messages.strict(Language.ENGLISH);
-    return fold.state().visibleAlarms().active().stream()
+    return reducer.state().visibleAlarms().active().stream()
         .map(line -> english.format(line.title()))
         .toList();
   }
@@ -214,8 +214,8 @@ class CausesAndAlarmsTest {
 
   @Test
   void keepsIndividualAlarmsForDrillsAndReports() {
-    ConsoleReducer fold = after(Row.MAJORITY.happen(), 2_000);
-    assertThat(fold.state().alarms().active())
+    ConsoleReducer reducer = after(Row.MAJORITY.happen(), 2_000);
+    assertThat(reducer.state().alarms().active())
         .extracting(line -> line.key().kind())
         .contains(
             AlarmKind.QUORUM_LOST,
@@ -270,11 +270,11 @@ class CausesAndAlarmsTest {
 
   @Test
   void acknowledgingCauseAcknowledgesConsequences() {
-    ConsoleReducer fold = after(Row.MAJORITY.happen(), 2_000);
-    long now = fold.state().nowMicros() + 3_000_000;
-    AlarmSummary seen = fold.state().visibleAlarms();
+    ConsoleReducer reducer = after(Row.MAJORITY.happen(), 2_000);
+    long now = reducer.state().nowMicros() + 3_000_000;
+    AlarmSummary seen = reducer.state().visibleAlarms();
     AlarmKey cause = seen.active().getFirst().key();
-    ConsoleReducer answered = fold;
+    ConsoleReducer answered = reducer;
     for (AlarmAction each : seen.withConsequences(new AlarmAction.Acknowledge(cause))) {
       answered = answered.next(each, now);
     }
@@ -310,11 +310,11 @@ class CausesAndAlarmsTest {
     Facts facts = Facts.healthy(3).pause(5_000).add(new Fact.NodeFrozen(N1)).pause(3_000);
     facts.add(new Fact.NodeUnfrozen(N1)).ready(2, 2);
     facts.add(new Fact.RoleChanged(N1, Role.FOLLOWER, 2));
-    ConsoleReducer fold = after(facts, 3_000);
-    assertThat(fold.state().alarms().active()).isNotEmpty();
-    assertThat(shown(fold)).isEmpty();
-    assertThat(fold.state().visibleAlarms().history()).isNotEmpty();
-    assertThat(fold.state().alarms().groupedByCause(true).active())
+    ConsoleReducer reducer = after(facts, 3_000);
+    assertThat(reducer.state().alarms().active()).isNotEmpty();
+    assertThat(shown(reducer)).isEmpty();
+    assertThat(reducer.state().visibleAlarms().history()).isNotEmpty();
+    assertThat(reducer.state().alarms().groupedByCause(true).active())
         .as("a trainee answers each one")
         .isNotEmpty();
   }
@@ -322,10 +322,10 @@ class CausesAndAlarmsTest {
   @Test
   void linkThatBecomesPartOfIsolationIsNotListedAsCleared() {
     Facts facts = Facts.healthy(5).pause(5_000).cut(N1, N3).pause(20_000).isolated(3, 5);
-    ConsoleReducer fold = after(facts, 5_000);
+    ConsoleReducer reducer = after(facts, 5_000);
 
-    assertThat(shown(fold)).singleElement().asString().startsWith("All links of n3 are cut");
-    assertThat(fold.state().alarms().groupedByCause(true).active()).as("for a trainee").hasSize(1);
+    assertThat(shown(reducer)).singleElement().asString().startsWith("All links of n3 are cut");
+    assertThat(reducer.state().alarms().groupedByCause(true).active()).as("for a trainee").hasSize(1);
   }
 
   @Test

@@ -36,8 +36,8 @@ class DegradationAlarmsTest {
 
   private static List<AlarmLine> lines(Facts facts, long afterMs) {
     long at = facts.records().getLast().atMicros() + afterMs * 1_000;
-    ConsoleReducer fold = facts.fold().next(at);
-    return fold.state().alarms().active();
+    ConsoleReducer reducer = facts.fold().next(at);
+    return reducer.state().alarms().active();
   }
 
   private static Facts calm() {

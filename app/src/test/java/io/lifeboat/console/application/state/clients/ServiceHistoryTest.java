@@ -47,9 +47,9 @@ class ServiceHistoryTest {
   void debriefAgreesWithAccountOfItsTime(int seconds) {
     DrillRun run = DrillRun.begun().tell(ClientSamples.second(0, SERVED));
     load(run, seconds, TROUBLED).end(LogbookCommand.DrillEnd.GIVEN_UP);
-    DrillReducer fold = load(run, 3, SERVED).fold();
+    DrillReducer reducer = load(run, 3, SERVED).fold();
 
-    Debrief debrief = Debrief.of(fold, Objects.requireNonNull(fold.course()));
+    Debrief debrief = Debrief.of(reducer, Objects.requireNonNull(reducer.progress()));
 
     assertThat(debrief.clients().total().due()).isEqualTo(100L * seconds);
     assertThat(debrief.clients().total().notSent()).isEqualTo(40L * seconds);
@@ -91,7 +91,7 @@ class ServiceHistoryTest {
 
   @Test
   void traineeSeesOnlyOwnCommandsAndAlarm() {
-    DrillReducer fold =
+    DrillReducer reducer =
         load(DrillRun.begun(), 3, SERVED)
             .tell(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.AUTO))
             .tell(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON))
@@ -102,8 +102,8 @@ class ServiceHistoryTest {
             .starts(1)
             .fold();
 
-    assertThat(labels(fold.actualState())).containsExactly("Start n1", "Kill n1", "Alarm");
-    assertThat(labels(fold.traineeState())).containsExactly("Start n1", "You were paged");
+    assertThat(labels(reducer.actualState())).containsExactly("Start n1", "Kill n1", "Alarm");
+    assertThat(labels(reducer.traineeState())).containsExactly("Start n1", "You were paged");
   }
 
   @Test

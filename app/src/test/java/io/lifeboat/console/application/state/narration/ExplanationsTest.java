@@ -16,18 +16,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ExplanationsTest {
-  private static String in(Language language, String words) {
+  private static String in(Language language, String text) {
     return Messages.strict(language)
-        .format((Text) Phrases.toText(LegacySentences.orParse(null, words)));
+        .format((Text) Phrases.toText(LegacySentences.orParse(null, text)));
   }
 
   @ParameterizedTest
   @EnumSource
   void everyExplanationHasEnglishAndChineseText(Explanation explanation) {
-    String words = explanation.with(explanation.sampleArguments());
-    assertThat(in(Language.ENGLISH, words)).isNotBlank().doesNotContain("{");
+    String text = explanation.with(explanation.sampleArguments());
+    assertThat(in(Language.ENGLISH, text)).isNotBlank().doesNotContain("{");
     if (explanation != Explanation.READ_VALUE) {
-      assertThat(in(Language.CHINESE, words)).containsPattern("\\p{IsHan}").doesNotContain("{");
+      assertThat(in(Language.CHINESE, text)).containsPattern("\\p{IsHan}").doesNotContain("{");
     }
   }
 
@@ -44,8 +44,8 @@ class ExplanationsTest {
           another change is under way: adding n4 | 另一处变更正在进行：加入 n4
           a record is damaged (n1-1.log, index 5); its files were left as they are | 一条记录已损坏（n1-1.log，索引 5）；文件原样保留
           """)
-  void translatesClusterMessagesIntoChinese(String words, String expected) {
-    assertThat(in(Language.CHINESE, words)).isEqualTo(expected);
+  void translatesClusterMessagesIntoChinese(String text, String expected) {
+    assertThat(in(Language.CHINESE, text)).isEqualTo(expected);
   }
 
   @Test

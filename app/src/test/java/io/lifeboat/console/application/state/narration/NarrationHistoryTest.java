@@ -61,21 +61,21 @@ class NarrationHistoryTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
   void narratesRandomFactSequences(long seed) {
     RandomRun run = new RandomRun(seed);
-    ConsoleReducer fold = ConsoleReducer.initial();
+    ConsoleReducer reducer = ConsoleReducer.initial();
     List<Messages> languages =
         List.of(Messages.strict(Language.ENGLISH), Messages.strict(Language.CHINESE));
     for (int i = 0; i < 400; i++) {
       FactRecord record = run.next();
-      ConsoleReducer next = fold.next(record);
-      for (Narrator.NarratedEvent told : fold.eventsOf(record, next)) {
+      ConsoleReducer next = reducer.next(record);
+      for (Narrator.NarratedEvent told : reducer.eventsOf(record, next)) {
         for (Messages messages : languages) {
           assertThat(messages.format(told.occurrence().title())).isNotBlank();
           assertThat(messages.format(told.occurrence().explanation())).isNotBlank();
         }
       }
-      fold = next;
+      reducer = next;
     }
-    for (ClusterEvent o : fold.state().events()) {
+    for (ClusterEvent o : reducer.state().events()) {
       assertThat(o.evidence()).hasSizeLessThanOrEqualTo(ClusterEvent.EVIDENCE);
       assertThat(o.untilMicros()).isGreaterThanOrEqualTo(o.atMicros());
       Set<Long> sequences = new HashSet<>();

@@ -420,12 +420,12 @@ class NarrativeTest {
             new Fact.MessageSent(N1, N2, MessageKind.HEARTBEAT, 1),
             new Fact.MessageAnswered(N1, N2, MessageKind.APPEND, 1, true),
             new Fact.MessageUnanswered(N1, N2, MessageKind.CLIENT, 1));
-    ConsoleReducer fold = Facts.healthy(3).fold();
+    ConsoleReducer reducer = Facts.healthy(3).fold();
     for (Fact fact : quiet) {
       FactRecord record = new FactRecord(100, 1_000_000, "n1", null, fact);
-      ConsoleReducer next = fold.next(record);
-      assertThat(fold.eventsOf(record, next)).as(fact.toString()).isEmpty();
-      assertThat(next.state().events()).isEqualTo(fold.state().events());
+      ConsoleReducer next = reducer.next(record);
+      assertThat(reducer.eventsOf(record, next)).as(fact.toString()).isEmpty();
+      assertThat(next.state().events()).isEqualTo(reducer.state().events());
     }
   }
 }

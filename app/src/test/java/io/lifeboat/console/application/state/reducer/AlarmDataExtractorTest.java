@@ -95,10 +95,10 @@ class AlarmDataExtractorTest {
             null,
             false);
     Fact told = new Fact.ReplicaDigest(NodeId.of(1), 7, "00");
-    AlarmEngine desk =
+    AlarmEngine controller =
         AlarmEngine.BLANK.next(new FactRecord(1, 1_000, "test", null, told), bad).desk();
 
-    AlarmLine line = desk.view().active().getFirst();
+    AlarmLine line = controller.view().active().getFirst();
     String name = property.name().toLowerCase(Locale.ROOT).replace('_', '-');
     assertThat(line.key().id()).isEqualTo("safety-broken/" + name);
     assertThat(line.evidence()).isEqualTo(EVIDENCE);

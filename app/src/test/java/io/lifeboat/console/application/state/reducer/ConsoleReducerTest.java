@@ -436,11 +436,11 @@ class ConsoleReducerTest {
   @Test
   void earlierStateIsUnchangedByLaterFacts() {
     Facts facts = Facts.healthy(3);
-    ConsoleReducer fold = facts.fold();
-    ConsoleState before = fold.state();
+    ConsoleReducer reducer = facts.fold();
+    ConsoleState before = reducer.state();
     int occurrences = before.events().size();
     ConsoleReducer after =
-        fold.next(new FactRecord(99, 99_000, "n1", null, new Fact.NodeKilled(N1)));
+        reducer.next(new FactRecord(99, 99_000, "n1", null, new Fact.NodeKilled(N1)));
     assertThat(before.events()).hasSize(occurrences);
     assertThat(before.service().leader()).isEqualTo(N1);
     assertThat(after.state().service().leader()).isNull();

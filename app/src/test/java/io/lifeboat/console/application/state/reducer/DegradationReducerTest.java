@@ -43,15 +43,15 @@ class DegradationReducerTest {
 
   @Test
   void unreportedValuesAreUnknown() {
-    DegradationState view = of(Facts.healthy(3));
-    assertThat(view.tolerance()).isNull();
-    assertThat(view.level()).isNull();
-    assertThat(view.health().latest()).isNull();
-    assertThat(view.gateway().latest()).isEmpty();
-    assertThat(view.policy().source()).isNull();
-    assertThat(view.treatment(RequestKind.WRITE, RequestPriority.CRITICAL)).isEmpty();
-    assertThat(view.switchOf(DegradeSwitch.READ_ONLY)).isEmpty();
-    assertThat(view.isOn(DegradeSwitch.READ_ONLY)).isFalse();
+    DegradationState degradation = of(Facts.healthy(3));
+    assertThat(degradation.tolerance()).isNull();
+    assertThat(degradation.level()).isNull();
+    assertThat(degradation.health().latest()).isNull();
+    assertThat(degradation.gateway().latest()).isEmpty();
+    assertThat(degradation.policy().source()).isNull();
+    assertThat(degradation.treatment(RequestKind.WRITE, RequestPriority.CRITICAL)).isEmpty();
+    assertThat(degradation.switchOf(DegradeSwitch.READ_ONLY)).isEmpty();
+    assertThat(degradation.isOn(DegradeSwitch.READ_ONLY)).isFalse();
   }
 
   @Test
@@ -68,11 +68,11 @@ class DegradationReducerTest {
             "drill",
             null,
             null));
-    SwitchState view = of(facts).switchOf(DegradeSwitch.STALE_READS).orElseThrow();
-    assertThat(view.computedOn()).isTrue();
-    assertThat(view.on()).isFalse();
-    assertThat(view.isForced()).isTrue();
-    assertThat(view.local()).isTrue();
+    SwitchState switchState = of(facts).switchOf(DegradeSwitch.STALE_READS).orElseThrow();
+    assertThat(switchState.computedOn()).isTrue();
+    assertThat(switchState.on()).isFalse();
+    assertThat(switchState.isForced()).isTrue();
+    assertThat(switchState.local()).isTrue();
     assertThat(of(facts).isDegraded()).isFalse();
     assertThat(facts.state().service().status()).isEqualTo(ServiceStatus.UP);
   }
@@ -94,8 +94,8 @@ class DegradationReducerTest {
     Facts facts = Facts.healthy(3);
     long at = facts.state().nowMicros() + 1_000;
     facts.add(Degradations.forced(DegradeSwitch.READ_ONLY, at, MINUTE_MS));
-    SwitchState view = of(facts).switchOf(DegradeSwitch.READ_ONLY).orElseThrow();
-    assertThat(view.untilMicros()).isEqualTo(at + MINUTE_MS * 1_000);
+    SwitchState switchState = of(facts).switchOf(DegradeSwitch.READ_ONLY).orElseThrow();
+    assertThat(switchState.untilMicros()).isEqualTo(at + MINUTE_MS * 1_000);
   }
 
   /** What was turned in an earlier run is told late; it says nothing of when this one began. */

@@ -45,39 +45,39 @@ class DetectionReducerTest {
 
   @Test
   void integrityIsUnknownBeforeScan() {
-    DetectionState view = after();
+    DetectionState detection = after();
 
-    assertThat(view.filesOf(N2).scan()).isNull();
-    assertThat(view.filesOf(N2).findings()).isEmpty();
-    assertThat(view.stateOf(N2).integrity()).isEqualTo(Integrity.NOT_KNOWN);
-    assertThat(view.isDamaged(N2)).isFalse();
+    assertThat(detection.filesOf(N2).scan()).isNull();
+    assertThat(detection.filesOf(N2).findings()).isEmpty();
+    assertThat(detection.stateOf(N2).integrity()).isEqualTo(Integrity.NOT_KNOWN);
+    assertThat(detection.isDamaged(N2)).isFalse();
   }
 
   @Test
   void scanMarksOnePartCorruptAndOthersIntact() {
-    DetectionState view =
+    DetectionState detection =
         after(
             DamageRun.damage(ScanOccasion.ON_DEMAND),
             DamageRun.scrubbed(2, ScanOccasion.ON_DEMAND, 1));
 
-    assertThat(view.filesOf(N2).scan()).isNotNull();
-    assertThat(view.filesOf(N2).findings())
+    assertThat(detection.filesOf(N2).scan()).isNotNull();
+    assertThat(detection.filesOf(N2).findings())
         .extracting(Finding::part)
         .containsOnly(FilePart.JOURNAL);
-    assertThat(List.of(N1, N2, N3)).filteredOn(view::isDamaged).containsExactly(N2);
-    assertThat(view.filesOf(N2).verdict().foundMicros()).isNotNull();
+    assertThat(List.of(N1, N2, N3)).filteredOn(detection::isDamaged).containsExactly(N2);
+    assertThat(detection.filesOf(N2).verdict().foundMicros()).isNotNull();
   }
 
   @Test
   void cleanScanClearsEarlierFindings() {
-    DetectionState view =
+    DetectionState detection =
         after(
             DamageRun.damage(ScanOccasion.ON_DEMAND),
             DamageRun.scrubbed(2, ScanOccasion.ON_DEMAND, 1),
             DamageRun.scrubbed(2, ScanOccasion.ON_DEMAND, 0));
 
-    assertThat(view.isDamaged(N2)).isFalse();
-    assertThat(view.filesOf(N2).findings()).isEmpty();
+    assertThat(detection.isDamaged(N2)).isFalse();
+    assertThat(detection.filesOf(N2).findings()).isEmpty();
   }
 
   @Test
@@ -100,14 +100,14 @@ class DetectionReducerTest {
 
   @Test
   void laterAgreementClearsDivergence() {
-    DetectionState view =
+    DetectionState detection =
         after(
             DamageRun.differ(600, List.of(N3)),
             new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)));
 
-    assertThat(view.difference()).isNull();
-    assertThat(view.isDamaged(N3)).isFalse();
-    assertThat(view.stateOf(N3).index()).isEqualTo(720);
+    assertThat(detection.difference()).isNull();
+    assertThat(detection.isDamaged(N3)).isFalse();
+    assertThat(detection.stateOf(N3).index()).isEqualTo(720);
   }
 
   @Test
@@ -174,11 +174,11 @@ class DetectionReducerTest {
   @Test
   void memoryCorruptionPersistsUntilRestartDespiteMatchingDigests() {
     Fact.DamageFound changed = changedValue();
-    DetectionState view = after(changed, new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)));
+    DetectionState detection = after(changed, new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)));
 
-    assertThat(view.stateOf(N3).integrity()).isEqualTo(Integrity.DAMAGED);
-    assertThat(view.stateOf(N3).changedKey()).isEqualTo("k7");
-    assertThat(view.filesOf(N3).findings()).as("its files are sound").isEmpty();
+    assertThat(detection.stateOf(N3).integrity()).isEqualTo(Integrity.DAMAGED);
+    assertThat(detection.stateOf(N3).changedKey()).isEqualTo("k7");
+    assertThat(detection.filesOf(N3).findings()).as("its files are sound").isEmpty();
     assertThat(after(changed, new Fact.NodeStarting(N3)).isDamaged(N3)).isFalse();
   }
 
@@ -201,25 +201,25 @@ class DetectionReducerTest {
 
   @Test
   void keepsJournalRecordsPerNode() {
-    DetectionState view =
+    DetectionState detection =
         after(
             new Fact.JournalRecords(N2, List.of(DamageRun.record())),
             new Fact.JournalRecords(N1, List.of()));
 
-    assertThat(view.records()).containsOnlyKeys(N1, N2);
-    assertThat(view.records().get(N2).records()).containsExactly(DamageRun.record());
+    assertThat(detection.records()).containsOnlyKeys(N1, N2);
+    assertThat(detection.records().get(N2).records()).containsExactly(DamageRun.record());
   }
 
   @Test
   void marksBackupCorruptAfterFailedCheck() {
     BackupInfo backup = new BackupInfo("b1", 600, 214, 18_912, "2026-07-01T10:00:00Z");
-    DetectionState view =
+    DetectionState detection =
         after(
             new Fact.BackupWritten(backup, 31_000),
             new Fact.BackupChecked("b1", "state.bin: SHA-256 differs"));
 
-    assertThat(view.backups()).hasSize(1);
-    assertThat(view.backups().getFirst().damage()).contains("SHA-256");
+    assertThat(detection.backups()).hasSize(1);
+    assertThat(detection.backups().getFirst().damage()).contains("SHA-256");
   }
 
   @Test
@@ -246,15 +246,15 @@ class DetectionReducerTest {
     BackupInfo pruned = new BackupInfo("pruned", 5, 2, 90, earlier.createdAt());
     BackupInfo last = new BackupInfo("last", 8, 2, 90, earlier.createdAt());
 
-    DetectionState view =
+    DetectionState detection =
         after(
             new Fact.BackupWritten(pruned, 1),
             new Fact.BackupWritten(last, 1),
             new Fact.BackupChecked("last", "cut off"),
             new Fact.BackupsListed(List.of(earlier, last), List.of(), Map.of()));
 
-    assertThat(view.backups()).map(DetectionState.BackupState::backup).containsExactly(earlier, last);
-    assertThat(view.backups().getLast().damage()).isEqualTo("cut off");
+    assertThat(detection.backups()).map(DetectionState.BackupState::backup).containsExactly(earlier, last);
+    assertThat(detection.backups().getLast().damage()).isEqualTo("cut off");
   }
 
   @Test

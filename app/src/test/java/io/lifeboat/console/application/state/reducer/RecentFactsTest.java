@@ -16,19 +16,19 @@ class RecentFactsTest {
     Facts facts = Facts.healthy(3).pause(1_200).killed(1).pause(1_200).ready(2, 2).pause(900);
     recent.fold(facts);
     FactRecord middle = facts.records().get(facts.records().size() - 4);
-    ReplaySegment moment =
+    ReplaySegment segment =
         recent.facts().segmentAround(facts.state().failovers().getLast()).orElseThrow();
     ConsoleReducer again = ConsoleReducer.initial();
     for (FactRecord each : facts.records()) {
       again = again.next(each);
       if (each.atMicros() >= middle.atMicros()) {
-        ConsoleState shown = moment.stateAt(each.atMicros());
+        ConsoleState shown = segment.stateAt(each.atMicros());
         assertThat(shown.nodes()).isEqualTo(again.state().nodes());
         assertThat(shown.service()).isEqualTo(again.state().service());
       }
     }
-    assertThat(moment.endMicros()).isEqualTo(again.state().nowMicros());
-    assertThat(moment.stateAt(middle.atMicros()).nowMicros()).isEqualTo(middle.atMicros());
+    assertThat(segment.endMicros()).isEqualTo(again.state().nowMicros());
+    assertThat(segment.stateAt(middle.atMicros()).nowMicros()).isEqualTo(middle.atMicros());
   }
 
   @Test
@@ -37,9 +37,9 @@ class RecentFactsTest {
     Failover first = facts.state().failovers().getLast();
     passAnHour(facts);
 
-    ReplaySegment moment = recent.facts().segmentAround(first).orElseThrow();
-    assertThat(moment.stateAt(first.startedAtMicros()).service().leader()).isNull();
-    assertThat(moment.endMicros() - moment.startMicros()).isLessThan(2 * RecentFacts.KEPT_MICROS);
+    ReplaySegment segment = recent.facts().segmentAround(first).orElseThrow();
+    assertThat(segment.stateAt(first.startedAtMicros()).service().leader()).isNull();
+    assertThat(segment.endMicros() - segment.startMicros()).isLessThan(2 * RecentFacts.KEPT_MICROS);
 
     passAnHour(facts.killed(2).pause(600).ready(3, 3));
     assertThat(recent.facts().segmentAround(first)).as("only the last one").isEmpty();

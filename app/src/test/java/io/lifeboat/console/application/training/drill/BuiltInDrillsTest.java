@@ -68,8 +68,8 @@ class BuiltInDrillsTest {
     drill.tasks().forEach(task -> told.add(task.cue().words()));
     for (BilingualText phrase : told) {
       for (String kind : kinds) {
-        String words = phrase.english().toLowerCase(Locale.ROOT);
-        assertThat(words).doesNotContain(kind).doesNotContain(kind.replace('-', ' '));
+        String text = phrase.english().toLowerCase(Locale.ROOT);
+        assertThat(text).doesNotContain(kind).doesNotContain(kind.replace('-', ' '));
       }
     }
   }

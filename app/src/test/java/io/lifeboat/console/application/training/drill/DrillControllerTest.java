@@ -31,11 +31,11 @@ class DrillControllerTest {
   @TempDir Path directory;
   private final List<String> opened = new ArrayList<>();
   private final ConcurrentLinkedQueue<Runnable> home = new ConcurrentLinkedQueue<>();
-  private DrillController desk;
+  private DrillController drills;
 
   @BeforeEach
   void make() {
-    desk =
+    drills =
         new DrillController(
             (drill, seed) -> opened.add(drill.id() + " " + seed),
             new DrillFiles(directory.resolve("own")),
@@ -56,13 +56,13 @@ class DrillControllerTest {
     Files.writeString(
         directory.resolve("own").resolve("mine.json"),
         DrillRun.text().replace("\"the-leader-dies\"", "\"mine\""));
-    desk.refresh();
+    drills.refresh();
     work();
-    assertThat(desk.entries()).hasSize(BuiltInDrills.ALL.size() + 1);
-    assertThat(desk.entries().getLast().own()).isTrue();
-    assertThat(desk.entries().getFirst().best()).isNull();
-    desk.start(desk.entries().getLast().drill(), 9);
-    desk.choose(BlindDrill.drill(), 4);
+    assertThat(drills.entries()).hasSize(BuiltInDrills.ALL.size() + 1);
+    assertThat(drills.entries().getLast().own()).isTrue();
+    assertThat(drills.entries().getFirst().best()).isNull();
+    drills.start(drills.entries().getLast().drill(), 9);
+    drills.choose(BlindDrill.drill(), 4);
     assertThat(opened).containsExactly("mine 9", "blind 4");
   }
 
@@ -82,9 +82,9 @@ class DrillControllerTest {
                 null,
                 "Ada",
                 true));
-    desk.refresh();
+    drills.refresh();
     work();
-    assertThat(desk.entries())
+    assertThat(drills.entries())
         .filteredOn(DrillController.ListEntry::isPassed)
         .extracting(entry -> entry.drill().id())
         .containsExactly("the-leader-dies");
@@ -95,9 +95,9 @@ class DrillControllerTest {
     String text =
         DrillRun.text()
             .replaceFirst("\"cluster\": *\\{", "\"cluster\": {\"policy\": \"mine.lua\", ");
-    desk.start(DrillParser.parse("drill", text), 9);
+    drills.start(DrillParser.parse("drill", text), 9);
     assertThat(opened).isEmpty();
-    assertThat(Messages.of(Language.ENGLISH).format(Objects.requireNonNull(desk.statusMessage())))
+    assertThat(Messages.of(Language.ENGLISH).format(Objects.requireNonNull(drills.statusMessage())))
         .contains("mine.lua");
   }
 
@@ -105,34 +105,34 @@ class DrillControllerTest {
   void finishedDrillIsDebriefedAndSavedOnce() {
     AtomicLong nanos = new AtomicLong(1);
     PlayedCluster cluster = new PlayedCluster(() -> nanos.get() / 1_000);
-    desk.setName("Ada");
+    drills.setName("Ada");
     try (DrillSession session =
         DrillSession.of(cluster, BuiltInDrills.load("the-leader-dies"), 7, nanos::get, false)) {
-      desk.attach(session);
+      drills.attach(session);
       cluster.start();
-      await().until(() -> session.view().phase() == DrillStatus.Phase.PREPARING);
+      await().until(() -> session.status().phase() == DrillStatus.Phase.PREPARING);
       nanos.addAndGet(2_000_000_000L);
       cluster.beat();
-      await().until(() -> session.view().phase() == DrillStatus.Phase.RUNNING);
-      assertThat(desk.debrief()).isNull();
-      desk.giveUp();
+      await().until(() -> session.status().phase() == DrillStatus.Phase.RUNNING);
+      assertThat(drills.debrief()).isNull();
+      drills.giveUp();
       await()
           .atMost(Duration.ofMinutes(1))
           .until(
               () -> {
                 work();
-                return desk.results().done().size() == 1;
+                return drills.results().done().size() == 1;
               });
     }
-    assertThat(desk.debrief().score().end()).isEqualTo(DrillEnd.GIVEN_UP);
-    assertThat(desk.results().done().getFirst().name()).isEqualTo("Ada");
-    assertThat(desk.entries().getFirst().best()).as("ended early").isNull();
-    assertThat(desk.entries().getFirst().isPassed()).isFalse();
-    desk.repeat(true);
+    assertThat(drills.debrief().score().end()).isEqualTo(DrillEnd.GIVEN_UP);
+    assertThat(drills.results().done().getFirst().name()).isEqualTo("Ada");
+    assertThat(drills.entries().getFirst().best()).as("ended early").isNull();
+    assertThat(drills.entries().getFirst().isPassed()).isFalse();
+    drills.repeat(true);
     assertThat(opened).containsExactly("the-leader-dies 7");
-    assertThat(desk.next().orElseThrow().id()).isEqualTo(BuiltInDrills.NAMES.get(1));
-    desk.leave();
-    assertThat(desk.next().orElseThrow().id())
+    assertThat(drills.next().orElseThrow().id()).isEqualTo(BuiltInDrills.NAMES.get(1));
+    drills.leave();
+    assertThat(drills.next().orElseThrow().id())
         .as("still not completed")
         .isEqualTo("the-leader-dies");
   }
@@ -140,33 +140,33 @@ class DrillControllerTest {
   @Test
   void asksForNameOnlyOnce() throws Exception {
     TraineeName names = new TraineeName(directory.resolve("data").resolve("name.txt"));
-    desk.useName(names.load(), names::save);
-    assertThat(desk.needsName()).isTrue();
+    drills.useName(names.load(), names::save);
+    assertThat(drills.needsName()).isTrue();
 
-    desk.answerName("");
-    desk.useName(names.load(), names::save);
-    assertThat(desk.needsName()).isFalse();
+    drills.answerName("");
+    drills.useName(names.load(), names::save);
+    assertThat(drills.needsName()).isFalse();
 
-    desk.answerName(" 李\n雷 ");
+    drills.answerName(" 李\n雷 ");
     assertThat(names.load()).isEqualTo("李 雷");
 
-    desk.setHostingGuest(true);
-    assertThat(desk.name()).isEmpty();
-    desk.answerName("Guest");
-    desk.setHostingGuest(false);
-    assertThat(List.of(desk.name(), names.load())).containsOnly("李 雷");
+    drills.setHostingGuest(true);
+    assertThat(drills.name()).isEmpty();
+    drills.answerName("Guest");
+    drills.setHostingGuest(false);
+    assertThat(List.of(drills.name(), names.load())).containsOnly("李 雷");
   }
 
   @Test
   void savesDrillTextOnlyWhenValid() {
-    desk.save(DrillRun.text().replace("\"the-leader-dies\"", "\"mine\""), null, drill -> {});
+    drills.save(DrillRun.text().replace("\"the-leader-dies\"", "\"mine\""), null, drill -> {});
     work();
-    assertThat(Messages.strict(Language.ENGLISH).format(desk.statusMessage()))
+    assertThat(Messages.strict(Language.ENGLISH).format(drills.statusMessage()))
         .isEqualTo("Saved as mine.drill.json.");
-    assertThat(desk.entries()).extracting(each -> each.drill().id()).contains("mine");
-    desk.save(DrillRun.text().replace("\"basic\"", "\"easy\""), null, drill -> {});
+    assertThat(drills.entries()).extracting(each -> each.drill().id()).contains("mine");
+    drills.save(DrillRun.text().replace("\"basic\"", "\"easy\""), null, drill -> {});
     work();
-    assertThat(Messages.strict(Language.ENGLISH).format(desk.statusMessage()))
+    assertThat(Messages.strict(Language.ENGLISH).format(drills.statusMessage()))
         .isEqualTo("Not saved: there is an error at line 3, column 12.");
   }
 
@@ -184,9 +184,9 @@ class DrillControllerTest {
         kill);
     long killedMicros = run.fault(3, FaultPhase.COMPLETED).records().getLast().atMicros();
 
-    DrillReducer fold = run.calm(10).end(DrillEnd.GIVEN_UP).fold();
+    DrillReducer reducer = run.calm(10).end(DrillEnd.GIVEN_UP).fold();
 
-    assertThat(Debrief.of(fold, fold.course()).truth())
+    assertThat(Debrief.of(reducer, reducer.progress()).truth())
         .filteredOn(span -> span.lane() == Debrief.Lane.BROKEN)
         .extracting(Debrief.Span::toMicros)
         .containsExactly(killedMicros);
@@ -194,8 +194,8 @@ class DrillControllerTest {
 
   @Test
   void debriefComparesObservedAndActualEvents() {
-    DrillReducer fold = DrillRun.model().fold();
-    Debrief debrief = Debrief.of(fold, fold.course());
+    DrillReducer reducer = DrillRun.model().fold();
+    Debrief debrief = Debrief.of(reducer, reducer.progress());
     assertThat(debrief.seen())
         .extracting(Debrief.Mark::kind)
         .containsExactly(

@@ -22,7 +22,7 @@ class DrillOnRealClusterTest {
             BuiltInDrills.load("the-leader-dies"), 7, directory.resolve("drill.jsonl"));
     assertThat(played.view().obstacle()).isNull();
     assertThat(played.live().end()).isEqualTo(DrillEnd.DONE);
-    assertThat(played.fold().course().diagnoses()).anyMatch(Diagnosis::right);
+    assertThat(played.fold().progress().diagnoses()).anyMatch(Diagnosis::right);
     assertThat(played.recorded().score()).contains(played.live());
     assertThat(played.live().percent()).as(String.join("\n", played.notes())).isGreaterThan(70);
   }

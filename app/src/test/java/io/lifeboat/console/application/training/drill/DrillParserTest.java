@@ -140,13 +140,13 @@ class DrillParserTest {
           "id": "said"            | "id": "seen"        | 19:12 | task "seen" is there twice
           "section": "Raft §5.2"  | "section": 52       | 25:50 | "section" must be
           """)
-  void reportsErrorWithLocation(String was, String is, String place, String words) {
+  void reportsErrorWithLocation(String was, String is, String place, String text) {
     String wrong = SOUND.replaceFirst(java.util.regex.Pattern.quote(was), is);
     assertThat(wrong).isNotEqualTo(SOUND);
     assertThatThrownBy(() -> DrillParser.parse("mine.json", wrong))
         .isInstanceOf(BadScenarioException.class)
         .hasMessageStartingWith("mine.json:" + place + ": ")
-        .hasMessageContaining(words);
+        .hasMessageContaining(text);
   }
 
   @Test

@@ -77,13 +77,13 @@ class DrillReducerTest {
 
   @Test
   void clockTicksBetweenFactsDoNotChangeScore() {
-    DrillReducer fold = DrillReducer.initial();
+    DrillReducer reducer = DrillReducer.initial();
     for (FactRecord record : DrillRun.model().records()) {
       // As a view does it that looks while no fact comes.
-      assertThat(fold.advanceTo(record.atMicros() - 1).course()).isEqualTo(fold.course());
-      fold = fold.next(record);
+      assertThat(reducer.advanceTo(record.atMicros() - 1).progress()).isEqualTo(reducer.progress());
+      reducer = reducer.next(record);
     }
-    assertThat(ScoreCalculator.of(fold.course())).isEqualTo(DrillRun.model().score());
+    assertThat(ScoreCalculator.of(reducer.progress())).isEqualTo(DrillRun.model().score());
   }
 
   @Test
@@ -455,7 +455,7 @@ class DrillReducerTest {
   void scoreReportsMissingFacts() {
     DrillRun run = DrillRun.begun().tell(new Fact.FactsDropped(3));
     assertThat(run.score().missing()).isEqualTo(3);
-    assertThat(run.fold().afterGap(2).course().missing()).isEqualTo(5);
+    assertThat(run.fold().afterGap(2).progress().missing()).isEqualTo(5);
   }
 
   @Test

@@ -81,9 +81,9 @@ public final class DrillRun {
   }
 
   /** The id it got. */
-  public String give(Command command, Actor by) {
+  public String give(Command command, Actor actor) {
     String id = "c" + ++commands;
-    facts.add(new Fact.CommandRequested(new CommandId(id), command, by));
+    facts.add(new Fact.CommandRequested(new CommandId(id), command, actor));
     return id;
   }
 
@@ -176,15 +176,15 @@ public final class DrillRun {
   }
 
   public DrillReducer fold() {
-    DrillReducer fold = DrillReducer.initial();
+    DrillReducer reducer = DrillReducer.initial();
     for (FactRecord record : records()) {
-      fold = fold.next(record);
+      reducer = reducer.next(record);
     }
-    return fold;
+    return reducer;
   }
 
   DrillReducer.DrillProgress course() {
-    return java.util.Objects.requireNonNull(fold().course());
+    return java.util.Objects.requireNonNull(fold().progress());
   }
 
   public DrillScore score() {

@@ -58,9 +58,9 @@ class DrillSessionTest {
     String text = session.drill().text().replace("\"do\": \"kill\"", "\"do\": \"fill-disk\"");
     try (DrillSession refused =
         DrillSession.of(cluster, DrillParser.parse("d.json", text), 7, nanos::get, false)) {
-      until("the refusal", () -> refused.view().phase() == Phase.FAILED);
+      until("the refusal", () -> refused.status().phase() == Phase.FAILED);
 
-      assertThat(refused.view().obstacle())
+      assertThat(refused.status().obstacle())
           .extracting(Text::key)
           .isEqualTo(PaxosMsg.STEP_NOT_OFFERED);
     }
@@ -80,16 +80,16 @@ class DrillSessionTest {
   }
 
   private void begin() {
-    assertThat(session.view().phase()).isEqualTo(Phase.WAITING);
+    assertThat(session.status().phase()).isEqualTo(Phase.WAITING);
     cluster.start();
-    until("preparing", () -> session.view().phase() == Phase.PREPARING);
+    until("preparing", () -> session.status().phase() == Phase.PREPARING);
     pass(2_000);
-    until("running", () -> session.view().phase() == Phase.RUNNING);
+    until("running", () -> session.status().phase() == Phase.RUNNING);
     until("the tasks that hold throughout", () -> openTasks() == 2);
   }
 
   private long openTasks() {
-    return session.view().tasks().stream().filter(task -> task.stage() == Stage.OPEN).count();
+    return session.status().tasks().stream().filter(task -> task.stage() == Stage.OPEN).count();
   }
 
   private void breakIt() {
@@ -110,7 +110,7 @@ class DrillSessionTest {
   @Test
   void runsDrillFromStartToScore() throws Exception {
     begin();
-    assertThat(session.view().remainingMicros()).isBetween(179_000_000L, 180_000_000L);
+    assertThat(session.status().remainingMicros()).isBetween(179_000_000L, 180_000_000L);
     breakIt();
     until("alarm and diagnosis are asked for", () -> openTasks() == 4);
     cluster.submit(new ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0));
@@ -121,16 +121,16 @@ class DrillSessionTest {
     cluster.submit(new StartNode(N1));
     pass(1_500);
     pass(1_500);
-    until("the end", () -> session.view().phase() == Phase.OVER);
+    until("the end", () -> session.status().phase() == Phase.OVER);
 
-    assertThat(session.view().end()).isEqualTo(DrillEnd.DONE);
-    DrillScore live = Objects.requireNonNull(session.view().score());
+    assertThat(session.status().end()).isEqualTo(DrillEnd.DONE);
+    DrillScore live = Objects.requireNonNull(session.status().score());
     assertThat(live.points()).isEqualTo(67);
-    DrillReducer fold = DrillReducer.initial();
+    DrillReducer reducer = DrillReducer.initial();
     for (FactRecord record : cluster.told()) {
-      fold = fold.next(record);
+      reducer = reducer.next(record);
     }
-    assertThat(ScoreCalculator.of(fold.course())).isEqualTo(live);
+    assertThat(ScoreCalculator.of(reducer.progress())).isEqualTo(live);
   }
 
   @Test
@@ -154,12 +154,12 @@ class DrillSessionTest {
           cluster.submit(new LogbookCommand.TakeHint("restore", 1));
         });
     until(
-        "the last fact", () -> session.view().tasks().stream().anyMatch(task -> task.hints() > 0));
+        "the last fact", () -> session.status().tasks().stream().anyMatch(task -> task.hints() > 0));
     assertThat(asked(new LogbookCommand.EndDrill(DrillEnd.DONE))).isFalse();
 
     cluster.submit(new StartNode(N1));
-    until("the end", () -> session.view().phase() == Phase.OVER);
-    assertThat(session.view().score().passed()).isTrue();
+    until("the end", () -> session.status().phase() == Phase.OVER);
+    assertThat(session.status().score().passed()).isTrue();
   }
 
   @Test
@@ -169,13 +169,13 @@ class DrillSessionTest {
     cluster.start();
     passAndAwait(2_000);
     passAndAwait(600_000);
-    assertThat(session.view().phase()).isEqualTo(Phase.BRIEFING);
+    assertThat(session.status().phase()).isEqualTo(Phase.BRIEFING);
 
     session.begin();
     pass(2_000);
 
-    until("running", () -> session.view().phase() == Phase.RUNNING);
-    assertThat(session.view().choices()).hasSize(6).contains(MalfunctionKind.NODE_KILLED);
+    until("running", () -> session.status().phase() == Phase.RUNNING);
+    assertThat(session.status().choices()).hasSize(6).contains(MalfunctionKind.NODE_KILLED);
   }
 
   @Test
@@ -185,9 +185,9 @@ class DrillSessionTest {
 
     pass(6_100);
 
-    until("the end", () -> session.view().phase() == Phase.FAILED);
-    assertThat(session.view().score()).isNull();
-    assertThat(session.view().obstacle()).isEqualTo(Text.of(DrillMsg.END_NO_FAULT));
+    until("the end", () -> session.status().phase() == Phase.FAILED);
+    assertThat(session.status().score()).isNull();
+    assertThat(session.status().obstacle()).isEqualTo(Text.of(DrillMsg.END_NO_FAULT));
     assertThat(new RecordedScore(session.reducer(), null, null, 0, false).result()).isEmpty();
   }
 
@@ -214,7 +214,7 @@ class DrillSessionTest {
         .containsSubsequence("kill", "damage-files", "start");
     passAndAwait(100);
     pass(16_000);
-    until("the end", () -> session.view().phase() == Phase.FAILED);
+    until("the end", () -> session.status().phase() == Phase.FAILED);
   }
 
   @Test
@@ -223,7 +223,7 @@ class DrillSessionTest {
     cluster.delay(KillNode.class);
     passAndAwait(6_100);
     passAndAwait(30_000);
-    assertThat(session.view().phase()).isEqualTo(Phase.RUNNING);
+    assertThat(session.status().phase()).isEqualTo(Phase.RUNNING);
 
     cluster.catchUp();
     pass(1_100);
@@ -261,7 +261,7 @@ class DrillSessionTest {
   void hidesTitleOfIncident() {
     Drill incident = BuiltInIncidents.all().getFirst().drill();
     try (DrillSession played = DrillSession.withBriefing(cluster, incident, 7)) {
-      assertThat(played.view().title().english()).isEqualTo("On call: a real incident");
+      assertThat(played.status().title().english()).isEqualTo("On call: a real incident");
     }
   }
 
@@ -273,22 +273,22 @@ class DrillSessionTest {
   /** Returns when the session has acted on the new time. */
   private void passAndAwait(long ms) {
     for (long step : List.of(ms - 1, 1L)) {
-      long target = session.view().nowMicros() + step * 1_000;
+      long target = session.status().nowMicros() + step * 1_000;
       pass(step);
-      until("the time", () -> session.view().nowMicros() >= target);
+      until("the time", () -> session.status().nowMicros() >= target);
     }
   }
 
   @Test
   void holdStopsClockAndComingMalfunctions() {
     begin();
-    long left = session.view().remainingMicros();
+    long left = session.status().remainingMicros();
     hold(true);
 
     passAndAwait(600_000);
 
     assertThat(cluster.asked()).noneMatch(KillNode.class::isInstance);
-    assertThat(session.view().remainingMicros()).isBetween(left - 1_000, left);
+    assertThat(session.status().remainingMicros()).isBetween(left - 1_000, left);
     hold(false);
     passAndAwait(5_000);
     assertThat(cluster.asked()).noneMatch(KillNode.class::isInstance);
@@ -312,9 +312,9 @@ class DrillSessionTest {
     hold(true);
     passAndAwait(600_000);
     hold(false);
-    until("the end", () -> session.view().phase() == Phase.OVER);
+    until("the end", () -> session.status().phase() == Phase.OVER);
 
-    DrillScore score = Objects.requireNonNull(session.view().score());
+    DrillScore score = Objects.requireNonNull(session.status().score());
     assertThat(score.points()).isEqualTo(70);
     assertThat(score.times().diagnoseMicros()).isBetween(3_000_000L, 4_000_000L);
     assertThat(score.times().acknowledgeMicros()).isLessThan(4_000_000L);
@@ -328,9 +328,9 @@ class DrillSessionTest {
 
     passAndAwait(600_000);
 
-    assertThat(session.view().phase()).isEqualTo(Phase.PREPARING);
+    assertThat(session.status().phase()).isEqualTo(Phase.PREPARING);
     hold(false);
-    until("running", () -> session.view().phase() == Phase.RUNNING);
+    until("running", () -> session.status().phase() == Phase.RUNNING);
   }
 
   @Test
@@ -340,8 +340,8 @@ class DrillSessionTest {
     until("the name", () -> asked(new LogbookCommand.Attend("Ada", true)));
     session.giveUp();
 
-    until("the end", () -> session.view().phase() == Phase.OVER);
-    assertThat(Objects.requireNonNull(session.view().score()).attendance().trainees())
+    until("the end", () -> session.status().phase() == Phase.OVER);
+    assertThat(Objects.requireNonNull(session.status().score()).attendance().trainees())
         .containsExactly("Ada");
   }
 
@@ -350,23 +350,23 @@ class DrillSessionTest {
     begin();
     breakIt();
     pass(180_000);
-    until("the end", () -> session.view().phase() == Phase.OVER);
-    assertThat(session.view().end()).isEqualTo(DrillEnd.TIME_OVER);
+    until("the end", () -> session.status().phase() == Phase.OVER);
+    assertThat(session.status().end()).isEqualTo(DrillEnd.TIME_OVER);
   }
 
   @Test
   void givingUpEndsAndScoresDrill() {
     begin();
     session.giveUp();
-    until("the end", () -> session.view().phase() == Phase.OVER);
-    assertThat(session.view().end()).isEqualTo(DrillEnd.GIVEN_UP);
-    assertThat(Objects.requireNonNull(session.view().score()).of()).isEqualTo(70);
+    until("the end", () -> session.status().phase() == Phase.OVER);
+    assertThat(session.status().end()).isEqualTo(DrillEnd.GIVEN_UP);
+    assertThat(Objects.requireNonNull(session.status().score()).of()).isEqualTo(70);
   }
 
   @Test
   void hidesUnassignedTasksAndTheirHints() {
     begin();
-    assertThat(session.view().tasks())
+    assertThat(session.status().tasks())
         .extracting(task -> task.task().id())
         .containsExactly("serve", "data");
     session.takeHint("diagnose");
@@ -376,8 +376,8 @@ class DrillSessionTest {
   @Test
   void failsWhenClusterNeverBecomesReady() {
     pass(91_000);
-    until("it failed", () -> session.view().phase() == Phase.FAILED);
-    assertThat(session.view().obstacle()).isNotNull();
+    until("it failed", () -> session.status().phase() == Phase.FAILED);
+    assertThat(session.status().obstacle()).isNotNull();
     assertThat(cluster.asked()).isEmpty();
   }
 
@@ -386,6 +386,6 @@ class DrillSessionTest {
     begin();
     session.close();
     session.close();
-    assertThat(session.view().phase()).isEqualTo(Phase.RUNNING);
+    assertThat(session.status().phase()).isEqualTo(Phase.RUNNING);
   }
 }

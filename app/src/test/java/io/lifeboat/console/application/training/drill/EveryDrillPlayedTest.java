@@ -55,7 +55,7 @@ class EveryDrillPlayedTest {
     assertThat(played.fold().traineeState().alarms().history())
         .as(notes)
         .anyMatch(each -> each.alarm().kind() == AlarmKind.QUORUM_LOST);
-    assertThat(played.fold().course().tasks())
+    assertThat(played.fold().progress().tasks())
         .filteredOn(task -> task.stage() == TaskState.Stage.MISSED)
         .extracting(task -> task.task().id())
         .as(notes)
@@ -109,7 +109,7 @@ class EveryDrillPlayedTest {
         played.live().points(),
         played.live().of());
     assertThat(played.live().end()).as(String.join("\n", played.notes())).isEqualTo(DrillEnd.DONE);
-    assertThat(played.fold().course().malfunctions())
+    assertThat(played.fold().progress().malfunctions())
         .as(String.join("\n", played.notes()))
         .hasSize(drill.selectMalfunctions(seed).size())
         .allMatch(each -> each.diagnosedMicros() != null);

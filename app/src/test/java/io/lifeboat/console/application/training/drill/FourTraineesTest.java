@@ -99,7 +99,7 @@ class FourTraineesTest {
               .as(notes)
               .isGreaterThanOrEqualTo(CAREFUL_PERCENT);
           softly
-              .assertThat(played.fold().course().malfunctions())
+              .assertThat(played.fold().progress().malfunctions())
               .as(notes)
               .allMatch(each -> each.diagnosedMicros() != null);
           softly

@@ -32,7 +32,7 @@ final class HarmfulShortcuts {
         session.drill().selectMalfunctions(session.seed()).stream()
             .anyMatch(each -> each.kind().isDamage());
     List<Diagnosis> right =
-        session.view().diagnoses().stream()
+        session.status().diagnoses().stream()
             .filter(
                 each -> each.right() && !(damagesLater && each.malfunction().startsWith("link")))
             .toList();

@@ -70,7 +70,7 @@ final class IncidentTrainee implements FactListener {
   }
 
   private boolean isAsked() {
-    return ModelTrainee.isOpen(session.view(), Standard.Diagnose.class);
+    return ModelTrainee.isOpen(session.status(), Standard.Diagnose.class);
   }
 
   private List<Set<NodeId>> silentLinks() {
@@ -98,7 +98,7 @@ final class IncidentTrainee implements FactListener {
   }
 
   private void diagnose(ConsoleState seen) {
-    if (!seen.run().surroundings().slowDisks().isEmpty()) {
+    if (!seen.run().deployment().slowDisks().isEmpty()) {
       return; // a slow disk also silences links; the general rules name it
     }
     List<Set<NodeId>> silent = silentLinks();

@@ -198,8 +198,8 @@ final class ModelTrainee implements FactListener {
 
   /** Looks, and does the next thing; called several times a second. */
   synchronized void act() {
-    DrillStatus view = session.view();
-    if (view.phase() != DrillStatus.Phase.RUNNING || order == Order.IDLE) {
+    DrillStatus status = session.status();
+    if (status.phase() != DrillStatus.Phase.RUNNING || order == Order.IDLE) {
       return;
     }
     ConsoleState seen = session.reducer().traineeState();
@@ -209,18 +209,18 @@ final class ModelTrainee implements FactListener {
     if (postponed.isEmpty()) {
       acknowledge(seen);
     }
-    look(view, seen);
+    look(status, seen);
     if (order != Order.NEVER_DIAGNOSES) {
-      diagnose(view, seen);
-      readPrice(view);
+      diagnose(status, seen);
+      readPrice(status);
     }
     if (order == Order.HARMFUL) {
       return;
     }
     if (runbook == null) {
-      remedy(view, seen);
-    } else if (!postponed.isEmpty() || !isOpen(view, Standard.Diagnose.class)) {
-      runbook.act(session.reducer().course());
+      remedy(status, seen);
+    } else if (!postponed.isEmpty() || !isOpen(status, Standard.Diagnose.class)) {
+      runbook.act(session.reducer().progress());
     }
   }
 
@@ -243,8 +243,8 @@ final class ModelTrainee implements FactListener {
 
   // Diagnosis
 
-  private void diagnose(DrillStatus view, ConsoleState seen) {
-    if (!isOpen(view, Standard.Diagnose.class)) {
+  private void diagnose(DrillStatus status, ConsoleState seen) {
+    if (!isOpen(status, Standard.Diagnose.class)) {
       return;
     }
     if (refusal != null) {
@@ -263,7 +263,7 @@ final class ModelTrainee implements FactListener {
       } else if (node.status() == NodeStatus.QUARANTINED) {
         say(MalfunctionKind.FILE_DAMAGE, List.of(id));
       } else if (node.status() == NodeStatus.KILLED
-          && !session.reducer().course().actions().stream()
+          && !session.reducer().progress().actions().stream()
               .anyMatch(each -> CommandNames.targets(each.command()).contains(id))) {
         say(
             ledBeforeItEnded.getOrDefault(id, false)
@@ -275,7 +275,7 @@ final class ModelTrainee implements FactListener {
       }
     }
     seen.run()
-        .surroundings()
+        .deployment()
         .slowDisks()
         .forEach(id -> say(MalfunctionKind.DISK_SLOW, List.of(id)));
     if (seen.detection().difference() == null && !Objects.equals(price, firstPrice)) {
@@ -291,7 +291,7 @@ final class ModelTrainee implements FactListener {
       }
     }
     Set<AlarmKind> raised = new HashSet<>();
-    Long broke = view.begunMicros();
+    Long broke = status.begunMicros();
     for (AlarmTransition each : seen.alarms().history()) {
       if (broke != null
           && each.reason() == AlarmTransition.Reason.RAISED
@@ -312,7 +312,7 @@ final class ModelTrainee implements FactListener {
     double rate = seen.client().acknowledgedPerSecond() + seen.client().refusedPerSecond();
     busy = rate > 3.0 * seen.workload().operationsPerSecond() ? busy + 1 : 0;
     if (seen.service().leaderReady()
-        && TrafficSummary.of(seen).filter(now -> now.retryFactor() > 3).isPresent()) {
+        && TrafficSummary.of(seen).filter(traffic -> traffic.retryFactor() > 3).isPresent()) {
       say(MalfunctionKind.RETRY_STORM, List.of());
     }
     if (busy > 10) {
@@ -335,7 +335,7 @@ final class ModelTrainee implements FactListener {
     switch (raised.alarm().subject()) {
       case AlarmSubject.Node(NodeId node) -> {
         boolean runs =
-            seen.node(node).map(view -> view.status() == NodeStatus.RUNNING).orElse(false);
+            seen.node(node).map(observed -> observed.status() == NodeStatus.RUNNING).orElse(false);
         if (runs && !isSilent(node)) {
           say(MalfunctionKind.NODE_ISOLATED, List.of(node));
         }
@@ -379,20 +379,20 @@ final class ModelTrainee implements FactListener {
 
   // Looking and mending
 
-  static boolean isOpen(DrillStatus view, Class<? extends Standard> standard) {
-    return view.tasks().stream()
+  static boolean isOpen(DrillStatus status, Class<? extends Standard> standard) {
+    return status.tasks().stream()
         .anyMatch(
             task -> task.stage() == Stage.OPEN && standard.isInstance(task.task().standard()));
   }
 
-  private void readPrice(DrillStatus view) {
-    if (view.story().english().contains("key price") && once("read", 2)) {
+  private void readPrice(DrillStatus status) {
+    if (status.story().english().contains("key price") && once("read", 2)) {
       cluster.submit(new OperatorCommand.ClientRead("price"), Actor.OPERATOR);
     }
   }
 
-  private void look(DrillStatus view, ConsoleState seen) {
-    boolean wanted = isOpen(view, Standard.Act.class) || isOpen(view, Standard.ReplicasAgree.class);
+  private void look(DrillStatus status, ConsoleState seen) {
+    boolean wanted = isOpen(status, Standard.Act.class) || isOpen(status, Standard.ReplicasAgree.class);
     boolean mended =
         seen.detection().repairs().values().stream()
             .noneMatch(repair -> repair.last().phase() == RepairPhase.STARTED);
@@ -401,15 +401,15 @@ final class ModelTrainee implements FactListener {
     }
   }
 
-  private void remedy(DrillStatus view, ConsoleState seen) {
+  private void remedy(DrillStatus status, ConsoleState seen) {
     boolean mayMend =
         !postponed.isEmpty()
-            || isOpen(view, Standard.NodesRunning.class)
-            || isOpen(view, Standard.Margin.class)
-            || isOpen(view, Standard.ReplicasAgree.class)
-            || isOpen(view, Standard.NothingBroken.class);
+            || isOpen(status, Standard.NodesRunning.class)
+            || isOpen(status, Standard.Margin.class)
+            || isOpen(status, Standard.ReplicasAgree.class)
+            || isOpen(status, Standard.NothingBroken.class);
     if (order != Order.NEVER_DIAGNOSES
-        && isOpen(view, Standard.QueueShort.class)
+        && isOpen(status, Standard.QueueShort.class)
         && once("level", 8)) {
       give(
           new SwitchCommand.ChooseLevel(ServiceLevel.REDUCED, "model", "overload", 30_000L, false));
@@ -417,7 +417,7 @@ final class ModelTrainee implements FactListener {
     if (!mayMend || (underWay != null && !underWay.isDone())) {
       return;
     }
-    Fact.Certificates certificates = seen.run().surroundings().certificates();
+    Fact.Certificates certificates = seen.run().deployment().certificates();
     if (!certificates.refused().isEmpty()
         && certificates.clocksAhead().isEmpty()
         && once("renew", 8)) {

@@ -60,14 +60,14 @@ class OraclePlayedTest {
     witness.await(
         90,
         () ->
-            session.view().tasks().stream()
+            session.status().tasks().stream()
                 .anyMatch(each -> each.task().standard() instanceof Standard.Acknowledge));
     stage.give(new LogbookCommand.ActOnAlarm(null, LogbookCommand.AlarmAct.ACKNOWLEDGE, 0));
     int outages = witness.all(Fact.ServiceUnavailable.class).size();
     witness.await(60, () -> witness.all(Fact.ServiceUnavailable.class).size() > outages);
     stage.give(new NemesisCommand.KillNode(N1, 0));
     witness.await(60, () -> stage.isQuietFor(6));
-    assertThat(session.view().checklist().item(Checklist.Kind.MARGIN).orElseThrow().state())
+    assertThat(session.status().checklist().item(Checklist.Kind.MARGIN).orElseThrow().state())
         .isEqualTo(Checklist.State.OPEN);
 
     session.diagnose(MalfunctionKind.LINK_CUT, List.of(N1, NodeId.of(2)));

@@ -37,13 +37,13 @@ public final class PlayedCluster implements Cluster {
   private final List<FactRecord> told = new ArrayList<>();
   private final List<Command> asked = new ArrayList<>();
   private final List<Class<?>> refused = new ArrayList<>();
-  private final LongSupplier micros;
+  private final LongSupplier nowMicros;
   private int commands;
   private Class<?> delayedKind;
   private Runnable delayed;
 
-  public PlayedCluster(LongSupplier micros) {
-    this.micros = micros;
+  public PlayedCluster(LongSupplier nowMicros) {
+    this.nowMicros = nowMicros;
   }
 
   /** Every fact so far. */
@@ -91,10 +91,10 @@ public final class PlayedCluster implements Cluster {
   }
 
   @Override
-  public synchronized Submission submit(Command command, Actor by) {
+  public synchronized Submission submit(Command command, Actor actor) {
     CommandId id = new CommandId("c" + ++commands);
     asked.add(command);
-    tell(new Fact.CommandRequested(id, command, by), null);
+    tell(new Fact.CommandRequested(id, command, actor), null);
     if (refused.remove(command.getClass())) {
       Outcome failure = new Outcome.Fail(FailReason.ENGINE, Explanation.NO_ANSWER.of());
       tell(new Fact.CommandCompleted(id, failure), null);
@@ -146,7 +146,7 @@ public final class PlayedCluster implements Cluster {
 
   private void tell(Fact fact, CommandId cause) {
     FactRecord record =
-        new FactRecord(told.size() + 1L, micros.getAsLong(), FactRecord.CONDUCTOR, cause, fact);
+        new FactRecord(told.size() + 1L, nowMicros.getAsLong(), FactRecord.CONDUCTOR, cause, fact);
     told.add(record);
     listeners.forEach(listener -> listener.onFact(record));
   }

@@ -57,14 +57,14 @@ record PlayedDrill(
                   if (!onCall.isAwaitingVerdict()) {
                     trainee.act();
                   }
-                  DrillStatus.Phase phase = session.view().phase();
+                  DrillStatus.Phase phase = session.status().phase();
                   return phase == DrillStatus.Phase.OVER || phase == DrillStatus.Phase.FAILED;
                 });
-        DrillStatus view = session.view();
-        DrillReducer fold = session.reducer();
+        DrillStatus status = session.status();
+        DrillReducer reducer = session.reducer();
         writer.close();
         return new PlayedDrill(
-            session.view().score(), RecordedScore.of(recording), fold, view, trainee.notes());
+            session.status().score(), RecordedScore.of(recording), reducer, status, trainee.notes());
       }
     } finally {
       writer.close();

@@ -7,12 +7,12 @@ import java.util.function.LongSupplier;
 public final class PlayedSession {
   private PlayedSession() {}
 
-  public static DrillSession of(Cluster cluster, Drill drill, long seed, LongSupplier nanos) {
-    return DrillSession.of(cluster, drill, seed, nanos, false);
+  public static DrillSession of(Cluster cluster, Drill drill, long seed, LongSupplier nanoTime) {
+    return DrillSession.of(cluster, drill, seed, nanoTime, false);
   }
 
   public static DrillSession withBriefing(
-      Cluster cluster, Drill drill, long seed, LongSupplier nanos) {
-    return DrillSession.of(cluster, drill, seed, nanos, true);
+      Cluster cluster, Drill drill, long seed, LongSupplier nanoTime) {
+    return DrillSession.of(cluster, drill, seed, nanoTime, true);
   }
 }

@@ -66,7 +66,7 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
     }
 
     boolean areTasksOver() {
-      return Objects.requireNonNull(session.reducer().course()).tasks().stream()
+      return Objects.requireNonNull(session.reducer().progress()).tasks().stream()
           .filter(each -> !each.task().id().equals("hand-over"))
           .allMatch(
               each ->
@@ -135,17 +135,17 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
           new Stage(cluster, session, witness, suspicions, inspection, new SplittableRandom(seed));
       Supplier<List<String>> trainee = hire.apply(stage);
       cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
-      witness.await(100, () -> session.view().phase() == DrillStatus.Phase.RUNNING);
-      assertThat(session.view().phase())
-          .as("%s", session.view().obstacle())
+      witness.await(100, () -> session.status().phase() == DrillStatus.Phase.RUNNING);
+      assertThat(session.status().phase())
+          .as("%s", session.status().obstacle())
           .isEqualTo(DrillStatus.Phase.RUNNING);
       List<String> notes = trainee.get();
       long played = witness.now();
       witness.await(15, () -> witness.now() > played + 4 * Oracle.SECOND && stage.isQuietFor(4));
       session.giveUp();
-      witness.await(60, () -> session.view().end() != null);
+      witness.await(60, () -> session.status().end() != null);
       return new RandomPlay(
-          Objects.requireNonNull(session.view().score(), "the drill has no score"),
+          Objects.requireNonNull(session.status().score(), "the drill has no score"),
           inspection.judge(),
           notes);
     }

@@ -121,9 +121,9 @@ final class RandomTrainee {
   /** The cluster as the solution sees it: a change may get lost, or reach a wrong node. */
   private final class Hands implements Cluster {
     @Override
-    public Submission submit(Command command, Actor by) {
+    public Submission submit(Command command, Actor actor) {
       if (command instanceof LogbookCommand || command.requiredRole() == AccessRole.VIEWER) {
-        return cluster.submit(command, by);
+        return cluster.submit(command, actor);
       }
       CompletableFuture<Outcome> outcome = new CompletableFuture<>();
       wanted.add(
@@ -131,7 +131,7 @@ final class RandomTrainee {
             if (blunders.spoils(command)) {
               outcome.complete(Outcome.Ok.PLAIN);
             } else {
-              cluster.submit(command, by).outcome().thenAccept(outcome::complete);
+              cluster.submit(command, actor).outcome().thenAccept(outcome::complete);
             }
           });
       return new Submission(new CommandId("wanted"), outcome);

@@ -25,7 +25,7 @@ public final class ScriptedTrainee implements TraineeClassController.WindowContr
   private final Queue<Runnable> home = new ConcurrentLinkedQueue<>();
   private final Script script;
   private final Recordings recordings;
-  private final TraineeClassController attending;
+  private final TraineeClassController controller;
   private Runnable move = () -> {};
 
   public enum Script {
@@ -38,16 +38,16 @@ public final class ScriptedTrainee implements TraineeClassController.WindowContr
   private ScriptedTrainee(Path data, Script script) {
     this.script = script;
     recordings = new Recordings(data.resolve("recordings"));
-    attending = new TraineeClassController(data.resolve("seats"), this, Runnable::run, home::add);
+    controller = new TraineeClassController(data.resolve("seats"), this, Runnable::run, home::add);
   }
 
   /** Exits when the class is over, and leaves the last status in the file {@code status}. */
   public static void main(String[] arguments) throws IOException {
     Path data = Files.createDirectories(Path.of(arguments[2]));
     ScriptedTrainee trainee = new ScriptedTrainee(data, Script.valueOf(arguments[3]));
-    trainee.attending.join(arguments[0], arguments[1]);
+    trainee.controller.join(arguments[0], arguments[1]);
     Awaitility.await().pollInSameThread().atMost(Duration.ofMinutes(8)).until(trainee::step);
-    Files.writeString(data.resolve("status"), trainee.attending.statusMessage().key().key());
+    Files.writeString(data.resolve("status"), trainee.controller.statusMessage().key().key());
     System.exit(0);
   }
 
@@ -56,7 +56,7 @@ public final class ScriptedTrainee implements TraineeClassController.WindowContr
       task.run();
     }
     move.run();
-    return !attending.isJoined();
+    return !controller.isJoined();
   }
 
   @Override
@@ -72,12 +72,12 @@ public final class ScriptedTrainee implements TraineeClassController.WindowContr
     try {
       Recorder recorder = recordings.startRecording(cluster, _ -> {});
       DrillSession session = DrillSession.of(cluster, drill, seed);
-      attending.attach(session, recorder.file(), recorder::close);
+      controller.attach(session, recorder.file(), recorder::close);
       ModelTrainee model = new ModelTrainee(cluster, session, ModelTrainee.Order.AS_ASKED);
       cluster.subscribe(model);
       move =
           () -> {
-            if (session.view().phase() == DrillStatus.Phase.RUNNING) {
+            if (session.status().phase() == DrillStatus.Phase.RUNNING) {
               open(session);
               move = model::act;
             }

@@ -51,10 +51,10 @@ class TaskConditionsTest {
         "'members', 'nodes': ['n2'], 'without': ['n1'] | n1 is still a member | false",
         "'latency', 'mostMs': 100 | no requests | false"
       })
-  void openTaskSaysWhatIsMissing(String standard, String words, boolean isMetByStart) {
+  void openTaskSaysWhatIsMissing(String standard, String text, boolean isMetByStart) {
     DrillRun run = asking(standard).leaderDies().cue("restore").calm(3);
 
-    assertThat(missing(run)).contains(words);
+    assertThat(missing(run)).contains(text);
     assertThat(isMet(run)).isFalse();
     assertThat(isMet(run.starts(1).calm(3))).isEqualTo(isMetByStart);
   }

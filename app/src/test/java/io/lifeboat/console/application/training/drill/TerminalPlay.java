@@ -83,17 +83,17 @@ final class TerminalPlay {
         awaitUnlessOver(
             session,
             () ->
-                session.view().tasks().stream()
+                session.status().tasks().stream()
                     .anyMatch(task -> task.stage() == TaskState.Stage.OPEN));
         runInShell(lines.subList(split + 1, lines.size()), store.latest(), home);
-        long typed = session.view().nowMicros();
+        long typed = session.status().nowMicros();
         if (!lines.getLast().equals(FINISH_AT_ONCE)) {
           awaitUnlessOver(
-              session, () -> !isSolution && session.view().nowMicros() > typed + SETTLE_MICROS);
+              session, () -> !isSolution && session.status().nowMicros() > typed + SETTLE_MICROS);
         }
         session.giveUp();
         awaitUnlessOver(session, () -> false);
-        return Debrief.of(session.reducer(), session.reducer().course());
+        return Debrief.of(session.reducer(), session.reducer().progress());
       }
     }
   }
@@ -104,9 +104,9 @@ final class TerminalPlay {
         .until(
             () ->
                 condition.getAsBoolean()
-                    || session.view().phase() == DrillStatus.Phase.OVER
-                    || session.view().phase() == DrillStatus.Phase.FAILED);
-    assertThat(session.view().obstacle()).isNull();
+                    || session.status().phase() == DrillStatus.Phase.OVER
+                    || session.status().phase() == DrillStatus.Phase.FAILED);
+    assertThat(session.status().obstacle()).isNull();
   }
 
   private static void runInShell(List<String> typed, ConsoleState state, Path home)

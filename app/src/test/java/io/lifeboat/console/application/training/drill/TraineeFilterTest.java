@@ -34,10 +34,10 @@ class TraineeFilterTest {
 
   private static List<FactRecord> seen(List<FactRecord> all) {
     List<FactRecord> seen = new ArrayList<>();
-    TraineeFilter view = TraineeFilter.START;
+    TraineeFilter filter = TraineeFilter.START;
     for (FactRecord record : all) {
-      TraineeFilter.Step step = view.next(record);
-      view = step.view();
+      TraineeFilter.Step step = filter.next(record);
+      filter = step.view();
       if (step.seen() != null) {
         seen.add(step.seen());
       }
@@ -46,11 +46,11 @@ class TraineeFilterTest {
   }
 
   private static ConsoleState picture(List<FactRecord> facts) {
-    ConsoleReducer fold = ConsoleReducer.ofTrainee();
+    ConsoleReducer reducer = ConsoleReducer.ofTrainee();
     for (FactRecord record : facts) {
-      fold = fold.next(record);
+      reducer = reducer.next(record);
     }
-    return fold.state();
+    return reducer.state();
   }
 
   @Test
@@ -170,8 +170,8 @@ class TraineeFilterTest {
         .extracting(FactRecord::fact)
         .anyMatch(
             fact ->
-                fact instanceof Fact.CommandRequested asked
-                    && asked.command() instanceof LogbookCommand.GiveCue);
+                fact instanceof Fact.CommandRequested request
+                    && request.command() instanceof LogbookCommand.GiveCue);
   }
 
   @Test

@@ -24,13 +24,13 @@ class CheckpointStoreTest {
   @TempDir Path directory;
   private Path data;
   private Path folder;
-  private CheckpointStore conditions;
+  private CheckpointStore checkpoints;
 
   @BeforeEach
   void make() throws IOException {
     data = directory.resolve("data");
     folder = directory.resolve("conditions");
-    conditions = new CheckpointStore(folder);
+    checkpoints = new CheckpointStore(folder);
     write("n1/n1-1.log", "entries of n1");
     write("n2/n2-1.log", "entries of n2");
     write("lifeboat-cluster.properties", "nodes=3");
@@ -64,19 +64,19 @@ class CheckpointStoreTest {
   }
 
   private ClusterCheckpoint take(String takenAt) throws IOException {
-    return conditions.save(data, described(takenAt));
+    return checkpoints.save(data, described(takenAt));
   }
 
   @Test
   void restoresIdenticalFilesAndConfiguration() throws IOException {
     ClusterCheckpoint taken = take("2026-11-23T17:02:00.123Z");
-    assertThat(conditions.list().conditions()).containsExactly(taken);
+    assertThat(checkpoints.list().conditions()).containsExactly(taken);
     assertThat(taken.files())
         .containsOnlyKeys("lifeboat-cluster.properties", "n1/n1-1.log", "n2/n2-1.log");
     write("n1/n1-1.log", "other entries");
 
     Path back = Files.createDirectory(directory.resolve("back"));
-    conditions.restore(taken, back);
+    checkpoints.restore(taken, back);
     assertThat(back.resolve("n1/n1-1.log")).hasContent("entries of n1");
     assertThat(back.resolve("n2/n2-1.log")).hasContent("entries of n2");
     assertThat(back.resolve("lifeboat.lock")).doesNotExist();
@@ -98,7 +98,7 @@ class CheckpointStoreTest {
       out.write("entries of n3".getBytes(java.nio.charset.StandardCharsets.UTF_8));
     }
     Path back = Files.createDirectory(directory.resolve("back"));
-    assertThatThrownBy(() -> conditions.restore(taken, back))
+    assertThatThrownBy(() -> checkpoints.restore(taken, back))
         .isInstanceOf(CheckpointStore.DamagedException.class)
         .hasMessageContaining("n2/n2-1.log")
         .hasMessageContaining("SHA-256");
@@ -119,11 +119,11 @@ class CheckpointStoreTest {
     refused(taken, "missing");
   }
 
-  private void refused(ClusterCheckpoint taken, String why) throws IOException {
+  private void refused(ClusterCheckpoint taken, String reason) throws IOException {
     Path back = Files.createTempDirectory(directory, "back");
-    assertThatThrownBy(() -> conditions.restore(taken, back))
+    assertThatThrownBy(() -> checkpoints.restore(taken, back))
         .isInstanceOf(CheckpointStore.DamagedException.class)
-        .hasMessageContaining(why);
+        .hasMessageContaining(reason);
   }
 
   @Test
@@ -132,7 +132,7 @@ class CheckpointStoreTest {
     Path description = folder.resolve(taken.id()).resolve("condition.json");
     Files.writeString(
         description, Files.readString(description).replace("n1/n1-1.log", "../../n1-1.log"));
-    ClusterCheckpoint read = conditions.list().conditions().getFirst();
+    ClusterCheckpoint read = checkpoints.list().conditions().getFirst();
     refused(read, "not a name below a data directory");
   }
 
@@ -150,8 +150,8 @@ class CheckpointStoreTest {
             sound.replace("\"id\" : \"c-", "\"id\" : \"d-"),
             sound.replace("2026-11-23T17:02:00Z", "yesterday"))) {
       Files.writeString(description, bad);
-      assertThat(conditions.list().unreadable()).as(bad).containsExactly(taken.id());
-      assertThat(conditions.list().conditions()).hasSize(1);
+      assertThat(checkpoints.list().unreadable()).as(bad).containsExactly(taken.id());
+      assertThat(checkpoints.list().conditions()).hasSize(1);
     }
     assertThat(description).exists();
   }
@@ -160,9 +160,9 @@ class CheckpointStoreTest {
   void listsNewestFirstAndDeletesIndividually() throws IOException {
     ClusterCheckpoint older = take("2026-11-23T17:02:00Z");
     ClusterCheckpoint newer = take("2026-11-24T17:02:00Z");
-    assertThat(conditions.list().conditions()).containsExactly(newer, older);
-    conditions.delete(newer);
-    assertThat(conditions.list().conditions()).containsExactly(older);
+    assertThat(checkpoints.list().conditions()).containsExactly(newer, older);
+    checkpoints.delete(newer);
+    assertThat(checkpoints.list().conditions()).containsExactly(older);
     assertThat(folder.resolve(newer.id())).doesNotExist();
   }
 
@@ -176,6 +176,6 @@ class CheckpointStoreTest {
     }
     assertThatThrownBy(() -> take("2026-11-23T19:00:00Z"))
         .isInstanceOf(CheckpointStore.FullException.class);
-    assertThat(conditions.list().conditions()).hasSize(CheckpointStore.MAX_CHECKPOINTS);
+    assertThat(checkpoints.list().conditions()).hasSize(CheckpointStore.MAX_CHECKPOINTS);
   }
 }

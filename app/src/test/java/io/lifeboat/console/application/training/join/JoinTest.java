@@ -82,8 +82,8 @@ class JoinTest {
         await(
             JoinMessage.Seen.class,
             seen ->
-                seen.fact().fact() instanceof Fact.CommandRequested asked
-                    && asked.command() instanceof NemesisCommand.RevertFault);
+                seen.fact().fact() instanceof Fact.CommandRequested request
+                    && request.command() instanceof NemesisCommand.RevertFault);
         out.send(JoinJson.write(new JoinMessage.Submit(2, new LogbookCommand.Attend("Bo", true))));
         await(
             JoinMessage.Completed.class,

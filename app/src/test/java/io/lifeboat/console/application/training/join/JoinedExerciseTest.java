@@ -94,7 +94,7 @@ class JoinedExerciseTest {
 
     assertThat(authors(LogbookCommand.TakeHint.class)).containsExactly("Bo");
     assertThat(authors(LogbookCommand.ActOnAlarm.class)).containsExactly("Ada");
-    assertThat(session.reducer().course().attendance().trainees()).containsExactly("Ada", "Bo");
+    assertThat(session.reducer().progress().attendance().trainees()).containsExactly("Ada", "Bo");
     Messages english = Messages.strict(Language.ENGLISH);
     assertThat(english.format(DrillFormatter.diagnosis(ada.view().diagnoses().getFirst())))
         .startsWith("Bo · ");
@@ -194,10 +194,10 @@ class JoinedExerciseTest {
         .map(FactRecord::fact)
         .flatMap(
             fact ->
-                fact instanceof Fact.CommandRequested asked
-                        && asked.actor() == Actor.OPERATOR
-                        && kind.isInstance(asked.command())
-                    ? Stream.of(asked.name())
+                fact instanceof Fact.CommandRequested request
+                        && request.actor() == Actor.OPERATOR
+                        && kind.isInstance(request.command())
+                    ? Stream.of(request.name())
                     : Stream.empty())
         .toList();
   }

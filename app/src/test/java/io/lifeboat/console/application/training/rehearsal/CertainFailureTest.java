@@ -18,20 +18,20 @@ class CertainFailureTest {
 
   @Test
   void failureOnABusyMachineIsNotKnown() {
-    DrillReducer fold = struck().fold();
+    DrillReducer reducer = struck().fold();
     Text reason = Text.of(RehearsalMsg.STEP_UNEXPECTED, 1);
 
-    assertThat(new Play.Scored(fold, fold.course(), List.of(), reason, 0).verdict(true))
+    assertThat(new Play.Scored(reducer, reducer.progress(), List.of(), reason, 0).verdict(true))
         .isEqualTo(Verdict.BROKEN);
-    assertThat(new Play.Scored(fold, fold.course(), List.of(), reason, 5_000).verdict(true))
+    assertThat(new Play.Scored(reducer, reducer.progress(), List.of(), reason, 5_000).verdict(true))
         .isEqualTo(Verdict.NOT_KNOWN);
   }
 
   @Test
   void idlePlayStopsOnlyAfterTheSymptomsWereWatched() {
-    assertThat(CertainFailure.ofDoingNothing(DrillRun.begun().calm(40).fold().course())).isEmpty();
-    assertThat(CertainFailure.ofDoingNothing(struck().calm(15).fold().course())).isEmpty();
-    assertThat(CertainFailure.ofDoingNothing(struck().calm(21).fold().course()))
+    assertThat(CertainFailure.ofDoingNothing(DrillRun.begun().calm(40).fold().progress())).isEmpty();
+    assertThat(CertainFailure.ofDoingNothing(struck().calm(15).fold().progress())).isEmpty();
+    assertThat(CertainFailure.ofDoingNothing(struck().calm(21).fold().progress()))
         .contains(Text.of(ChecklistMsg.NOT_NAMED));
   }
 
@@ -39,8 +39,8 @@ class CertainFailureTest {
   void cureRunsUntilThePassMarkIsOutOfReach() {
     DrillRun run = struck().cue("restore");
 
-    assertThat(CertainFailure.ofCure(run.calm(50).fold().course(), List.of())).isEmpty();
-    assertThat(CertainFailure.ofCure(run.calm(80).fold().course(), List.of()))
+    assertThat(CertainFailure.ofCure(run.calm(50).fold().progress(), List.of())).isEmpty();
+    assertThat(CertainFailure.ofCure(run.calm(80).fold().progress(), List.of()))
         .contains(Text.of(RehearsalMsg.OUT_OF_REACH, 70));
   }
 }

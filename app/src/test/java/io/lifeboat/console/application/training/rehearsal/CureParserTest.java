@@ -38,8 +38,8 @@ class CureParserTest {
     CureStep step =
         parse("\"do\": \"replace-node\", \"node\": \"Faulty\", \"with\": \"n4\"").getFirst();
 
-    assertThat(step.resolve(DrillRun.begun().fold().course())).isEmpty();
-    assertThat(step.resolve(DrillRun.begun().leaderDies().fold().course()))
+    assertThat(step.resolve(DrillRun.begun().fold().progress())).isEmpty();
+    assertThat(step.resolve(DrillRun.begun().leaderDies().fold().progress()))
         .extracting(Step::action)
         .containsExactly(
             new StepAction.Fixed(new OperatorCommand.ReplaceNode(NodeId.of(1), NodeId.of(4))));

@@ -69,9 +69,9 @@ class AlarmBoardTest {
 
   @ParameterizedTest
   @CsvSource({"UNACKNOWLEDGED, n3 is down", "RETURNED, n3 is down (cleared)"})
-  void marksIncludedAlarmThatHasCleared(AlarmState state, String words) {
+  void marksIncludedAlarmThatHasCleared(AlarmState state, String text) {
     assertThat(text(AlarmFormatter.describeIncluded(line(AlarmKind.NODE_DOWN, 3, state))))
-        .isEqualTo(words);
+        .isEqualTo(text);
   }
 
   @Test

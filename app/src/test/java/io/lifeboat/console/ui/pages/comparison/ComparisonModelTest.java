@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ComparisonModelTest {
-  private final ComparisonController desk =
+  private final ComparisonController comparisons =
       new ComparisonController(
           (scenario, config, variant) -> ComparedRuns.run(scenario.name(), config.seed(), variant),
           task ->
@@ -31,7 +31,7 @@ class ComparisonModelTest {
                 }
               },
           Runnable::run);
-  private final ComparisonModel model = new ComparisonModel(desk, "leader-loss");
+  private final ComparisonModel model = new ComparisonModel(comparisons, "leader-loss");
 
   private static @Nullable Object key(@Nullable Text text) {
     return text == null ? null : text.key();
@@ -74,7 +74,7 @@ class ComparisonModelTest {
   @Test
   void enablesSaveAfterRun() {
     model.setSeedText(" 7 ");
-    desk.run(model.order().orElseThrow());
+    comparisons.run(model.order().orElseThrow());
     assertThat(key(model.status())).isEqualTo(ComparisonMsg.NOTE_DONE);
     assertThat(model.canSave()).isTrue();
     assertThat(model.canCancel()).isFalse();
@@ -99,13 +99,13 @@ class ComparisonModelTest {
 
   @Test
   void allChartsShareScales() {
-    desk.run(model.order().orElseThrow());
-    ServiceChartScale plot = ServiceChartScale.of(Objects.requireNonNull(desk.view()));
-    assertThat(plot).isEqualTo(new ServiceChartScale(15, 200));
-    assertThat(plot.tickInterval()).isEqualTo(2);
-    assertThat(plot.x(7.5)).isEqualTo(0.5);
-    assertThat(plot.x(99)).isEqualTo(1);
-    assertThat(plot.y(50)).isEqualTo(0.25);
+    comparisons.run(model.order().orElseThrow());
+    ServiceChartScale scale = ServiceChartScale.of(Objects.requireNonNull(comparisons.view()));
+    assertThat(scale).isEqualTo(new ServiceChartScale(15, 200));
+    assertThat(scale.tickInterval()).isEqualTo(2);
+    assertThat(scale.x(7.5)).isEqualTo(0.5);
+    assertThat(scale.x(99)).isEqualTo(1);
+    assertThat(scale.y(50)).isEqualTo(0.25);
     assertThat(AxisScale.roundUp(201)).isEqualTo(500);
     assertThat(AxisScale.roundUp(1)).isEqualTo(1);
   }

@@ -36,8 +36,8 @@ class DegradationModelsTest {
     return texts.stream().map(DegradationModelsTest::said).toList();
   }
 
-  private static List<String> line(DegradeSwitch name, Facts facts) {
-    return said(SwitchLine.of(name, facts.state(), TrafficSummary.of(facts.state()).orElse(null)));
+  private static List<String> line(DegradeSwitch degradeSwitch, Facts facts) {
+    return said(SwitchLine.of(degradeSwitch, facts.state(), TrafficSummary.of(facts.state()).orElse(null)));
   }
 
   @Test

@@ -33,13 +33,13 @@ final class LogCanvas extends Region {
   private static final double CLICK_PX = 4;
 
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final ObservableValue<Font> font;
   private final Canvas canvas = new Canvas();
   private final BooleanProperty follow = new SimpleBooleanProperty(this, "follow", true);
   private Runnable onChosen = () -> {};
   private Runnable onPaint = () -> {};
-  private LogViewModel picture = LogViewModel.NONE;
+  private LogViewModel model = LogViewModel.NONE;
   private LogViewport window = LogViewport.initial(1);
   private @Nullable NodeId chosen;
   private long selected;
@@ -48,11 +48,11 @@ final class LogCanvas extends Region {
   private boolean dragged;
 
   /** The canvas takes its text size from this font, which follows the style sheets. */
-  LogCanvas(I18n i18n, Appearance look, ObservableValue<Font> font) {
+  LogCanvas(I18n i18n, Appearance appearance, ObservableValue<Font> font) {
     this.font = font;
     font.subscribe(this::requestLayout);
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     setId("log-canvas");
     getStyleClass().add("log-canvas");
     setFocusTraversable(true);
@@ -65,7 +65,7 @@ final class LogCanvas extends Region {
     addEventHandler(MouseEvent.MOUSE_DRAGGED, this::onMouseDragged);
     addEventHandler(MouseEvent.MOUSE_RELEASED, this::onMouseReleased);
     addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
-    follow.addListener((o, was, is) -> setViewport(is ? window.atEnd(picture.bounds()) : window));
+    follow.addListener((o, was, is) -> setViewport(is ? window.atEnd(model.bounds()) : window));
     focusedProperty().addListener((o, was, is) -> paint());
   }
 
@@ -89,12 +89,12 @@ final class LogCanvas extends Region {
 
   /** Paints this state of the logs. */
   void show(LogViewModel next) {
-    boolean sameRows = next.rows().size() == picture.rows().size();
-    picture = next;
+    boolean sameRows = next.rows().size() == model.rows().size();
+    model = next;
     if (!sameRows) {
       requestLayout();
     }
-    window = follow.get() ? window.atEnd(picture.bounds()) : window.clampedTo(picture.bounds());
+    window = follow.get() ? window.atEnd(model.bounds()) : window.clampedTo(model.bounds());
     paint();
   }
 
@@ -104,12 +104,12 @@ final class LogCanvas extends Region {
     if (getWidth() < 100 || getHeight() < 40) {
       return;
     }
-    new LogPainter(canvas.getGraphicsContext2D(), picture, window, layout, look.theme(), i18n)
+    new LogPainter(canvas.getGraphicsContext2D(), model, window, layout, appearance.theme(), i18n)
         .paint(chosen, selected);
   }
 
   LogLayout geometry() {
-    return new LogLayout(getWidth(), getHeight(), picture.rows().size(), fontSize());
+    return new LogLayout(getWidth(), getHeight(), model.rows().size(), fontSize());
   }
 
   private double fontSize() {
@@ -117,7 +117,7 @@ final class LogCanvas extends Region {
   }
 
   private int rowCount() {
-    return Math.max(3, picture.rows().size());
+    return Math.max(3, model.rows().size());
   }
 
   @Override
@@ -134,9 +134,9 @@ final class LogCanvas extends Region {
   protected void layoutChildren() {
     canvas.setWidth(getWidth());
     canvas.setHeight(getHeight());
-    window = window.resized(geometry().cellsWidth(), picture.bounds());
+    window = window.resized(geometry().cellsWidth(), model.bounds());
     if (follow.get()) {
-      window = window.atEnd(picture.bounds());
+      window = window.atEnd(model.bounds());
     }
     paint();
   }
@@ -158,13 +158,13 @@ final class LogCanvas extends Region {
   }
 
   private void zoomAround(double factor, double x) {
-    LogViewport next = window.zoomed(factor, x, picture.bounds());
-    setViewport(follow.get() ? next.atEnd(picture.bounds()) : next);
+    LogViewport next = window.zoomed(factor, x, model.bounds());
+    setViewport(follow.get() ? next.atEnd(model.bounds()) : next);
   }
 
   /** The viewport on the whole log. */
   LogViewport whole() {
-    return window.zoomedToFit(picture.bounds());
+    return window.zoomedToFit(model.bounds());
   }
 
   /** The viewport on single entries around the selection or the centre. */
@@ -172,8 +172,8 @@ final class LogCanvas extends Region {
     long about = selected > 0 ? selected : window.indexAt(window.width() / 2);
     LogViewport next = new LogViewport(window.left(), LogViewport.CELL, window.width());
     return follow.get()
-        ? next.atEnd(picture.bounds())
-        : next.centredOn(picture.bounds().clamp(about), picture.bounds());
+        ? next.atEnd(model.bounds())
+        : next.centredOn(model.bounds().clamp(about), model.bounds());
   }
 
   boolean isShowing(LogViewport viewport) {
@@ -187,15 +187,15 @@ final class LogCanvas extends Region {
 
   /** Scrolls to an index and selects it in the current row. */
   void jumpTo(long index) {
-    long inside = picture.bounds().clamp(index);
+    long inside = model.bounds().clamp(index);
     follow.set(false);
-    window = window.centredOn(inside, picture.bounds());
+    window = window.centredOn(inside, model.bounds());
     selectCell(chosen, inside);
   }
 
   /** Brings the next difference into view. */
   void jumpToDifference() {
-    picture
+    model
         .differenceAfter(selected)
         .ifPresent(
             difference -> {
@@ -203,9 +203,9 @@ final class LogCanvas extends Region {
               if (!window.hasCellLabels()) {
                 window = new LogViewport(window.left(), LogViewport.CELL, window.width());
               }
-              window = window.centredOn(difference.from(), picture.bounds());
+              window = window.centredOn(difference.from(), model.bounds());
               selectCell(
-                  picture.rows().stream()
+                  model.rows().stream()
                       .filter(row -> row.differsAt(difference.from()))
                       .findFirst()
                       .map(Row::node)
@@ -216,8 +216,8 @@ final class LogCanvas extends Region {
 
   /** Selects a cell, in the reference's row if the node has none. Index 0 selects only the node. */
   void selectCell(@Nullable NodeId node, long index) {
-    boolean hasRow = node != null && picture.row(node).isPresent();
-    chosen = hasRow || index == 0 ? node : picture.reference();
+    boolean hasRow = node != null && model.row(node).isPresent();
+    chosen = hasRow || index == 0 ? node : model.reference();
     selected = index;
     updateAccessibleText();
     paint();
@@ -230,7 +230,7 @@ final class LogCanvas extends Region {
       setAccessibleText(i18n.text(LogMsg.CANVAS_HINT));
       return;
     }
-    OptionalLong term = picture.row(node).map(row -> row.log().termAt(selected)).orElseThrow();
+    OptionalLong term = model.row(node).map(row -> row.log().termAt(selected)).orElseThrow();
     setAccessibleText(
         term.isPresent()
             ? i18n.text(LogMsg.CANVAS_CHOSEN, node, selected, term.getAsLong())
@@ -263,7 +263,7 @@ final class LogCanvas extends Region {
       double delta =
           Math.abs(e.getDeltaX()) > Math.abs(e.getDeltaY()) ? e.getDeltaX() : e.getDeltaY();
       double indices = -delta / 40 * Math.max(1, window.width() / window.cell() / 12);
-      scrollAndStopFollowing(window.movedBy(indices, picture.bounds()));
+      scrollAndStopFollowing(window.movedBy(indices, model.bounds()));
     }
     e.consume();
   }
@@ -288,7 +288,7 @@ final class LogCanvas extends Region {
       dragged = true;
       setCursor(Cursor.CLOSED_HAND);
       double left = pressedLeft - (e.getX() - pressedX) / window.cell();
-      scrollAndStopFollowing(window.movedBy(left - window.left(), picture.bounds()));
+      scrollAndStopFollowing(window.movedBy(left - window.left(), model.bounds()));
     }
   }
 
@@ -301,14 +301,14 @@ final class LogCanvas extends Region {
     if (row < 0) {
       return;
     }
-    NodeId node = picture.rows().get(row).node();
+    NodeId node = model.rows().get(row).node();
     boolean onCells = geometry().isOnCells(e.getX());
     long index = onCells ? window.indexAt(e.getX() - geometry().left()) : selected;
     if (onCells) {
       // Stop following, because a cell that moves under the pointer cannot be read.
       follow.set(false);
     }
-    selectCell(node, index < 1 ? 0 : Math.min(index, picture.bounds().last() + 1));
+    selectCell(node, index < 1 ? 0 : Math.min(index, model.bounds().last() + 1));
   }
 
   // Keys
@@ -323,9 +323,9 @@ final class LogCanvas extends Region {
       case RIGHT -> step(e.isShiftDown() ? 10 : 1);
       case UP -> stepRow(-1);
       case DOWN -> stepRow(1);
-      case PAGE_UP -> scrollAndStopFollowing(window.movedBy(-page, picture.bounds()));
-      case PAGE_DOWN -> scrollAndStopFollowing(window.movedBy(page, picture.bounds()));
-      case HOME -> scrollAndStopFollowing(window.movedBy(-window.left(), picture.bounds()));
+      case PAGE_UP -> scrollAndStopFollowing(window.movedBy(-page, model.bounds()));
+      case PAGE_DOWN -> scrollAndStopFollowing(window.movedBy(page, model.bounds()));
+      case HOME -> scrollAndStopFollowing(window.movedBy(-window.left(), model.bounds()));
       case END -> follow.set(true);
       case PLUS -> zoom(ZOOM);
       case MINUS -> zoom(1 / ZOOM);
@@ -338,14 +338,14 @@ final class LogCanvas extends Region {
 
   private void step(long by) {
     long from = selected > 0 ? selected : window.indexAt(window.width() / 2);
-    long index = picture.bounds().clamp(from + by);
+    long index = model.bounds().clamp(from + by);
     follow.set(false);
-    window = window.scrolledTo(index, picture.bounds());
+    window = window.scrolledTo(index, model.bounds());
     selectCell(chosen, index);
   }
 
   private void stepRow(int by) {
-    List<NodeId> nodes = picture.rows().stream().map(Row::node).toList();
+    List<NodeId> nodes = model.rows().stream().map(Row::node).toList();
     if (nodes.isEmpty()) {
       return;
     }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** Paints the visible part of the logs. */
 final class LogPainter {
   private final GraphicsContext g;
-  private final LogViewModel picture;
-  private final LogViewport window;
+  private final LogViewModel model;
+  private final LogViewport viewport;
   private final LogLayout layout;
   private final Palette palette;
   private final I18n i18n;
@@ -30,14 +30,14 @@ final class LogPainter {
 
   LogPainter(
       GraphicsContext g,
-      LogViewModel picture,
-      LogViewport window,
+      LogViewModel model,
+      LogViewport viewport,
       LogLayout layout,
       Theme theme,
       I18n i18n) {
     this.g = g;
-    this.picture = picture;
-    this.window = window;
+    this.model = model;
+    this.viewport = viewport;
     this.layout = layout;
     this.palette = theme.palette();
     this.i18n = i18n;
@@ -54,10 +54,10 @@ final class LogPainter {
   void paint(@Nullable NodeId chosen, long selected) {
     g.clearRect(0, 0, layout.width(), layout.height());
     drawAxis(selected);
-    for (int row = 0; row < picture.rows().size(); row++) {
+    for (int row = 0; row < model.rows().size(); row++) {
       drawNodeName(row, chosen);
       clipToCells(row);
-      if (!picture.rows().get(row).wiped()) {
+      if (!model.rows().get(row).wiped()) {
         drawCells(row);
       }
       g.restore();
@@ -75,17 +75,17 @@ final class LogPainter {
     Canvases.setTextStyle(g, normal, palette.muted(), TextAlignment.LEFT, VPos.CENTER);
     g.fillText(i18n.text(LogMsg.AXIS_INDEX), layout.px() * 0.6, y);
     g.setTextAlign(TextAlignment.CENTER);
-    long step = window.labelStep(layout.px() * 5.2);
-    long first = Math.floorDiv(window.firstIndex(), step) * step;
-    for (long index = first; index <= window.lastIndex(); index += step) {
+    long step = viewport.labelStep(layout.px() * 5.2);
+    long first = Math.floorDiv(viewport.firstIndex(), step) * step;
+    for (long index = first; index <= viewport.lastIndex(); index += step) {
       double x = centreX(index);
       boolean inSight = x > layout.left() + layout.px() && x < right() - layout.px();
       boolean free = selected == 0 || Math.abs(x - centreX(selected)) > layout.px() * 4.6;
-      if (index >= 1 && index <= picture.bounds().last() + 1 && inSight && free) {
+      if (index >= 1 && index <= model.bounds().last() + 1 && inSight && free) {
         g.fillText(i18n.number((double) index, 0), x, y);
       }
     }
-    if (selected >= 1 && window.firstIndex() <= selected && selected <= window.lastIndex()) {
+    if (selected >= 1 && viewport.firstIndex() <= selected && selected <= viewport.lastIndex()) {
       g.setFont(bold);
       g.setFill(palette.text());
       double edge = layout.px() * 2.5;
@@ -101,13 +101,13 @@ final class LogPainter {
   }
 
   private double centreX(long index) {
-    return layout.left() + window.centreX(index);
+    return layout.left() + viewport.centreX(index);
   }
 
   // Names
 
   private void drawNodeName(int at, @Nullable NodeId chosen) {
-    Row row = picture.rows().get(at);
+    Row row = model.rows().get(at);
     double px = layout.px();
     double y = layout.cellTop(at) + layout.cellHeight() / 2;
     if (row.node().equals(chosen)) {
@@ -132,41 +132,41 @@ final class LogPainter {
   }
 
   private void drawCells(int at) {
-    Row row = picture.rows().get(at);
+    Row row = model.rows().get(at);
     double y = layout.cellTop(at);
     for (LogPiece piece :
         LogPiece.of(
-            row.log(), window.firstIndex(), window.lastIndex(), 2 * window.indicesPerPixel())) {
+            row.log(), viewport.firstIndex(), viewport.lastIndex(), 2 * viewport.indicesPerPixel())) {
       boolean celled =
-          window.hasVisibleCells()
+          viewport.hasVisibleCells()
               && (piece.kind() == LogPiece.Kind.ENTRIES || piece.kind() == LogPiece.Kind.NOT_KNOWN);
       if (celled) {
         for (long index = piece.from(); index <= piece.to(); index++) {
           drawCell(row, piece, index, y);
         }
-        if (!window.hasCellLabels()) {
+        if (!viewport.hasCellLabels()) {
           drawBandLabel(piece, y);
         }
       } else {
         drawBand(piece, y);
       }
     }
-    if (!window.hasVisibleCells()) {
+    if (!viewport.hasVisibleCells()) {
       row.differences().forEach(difference -> drawDifferenceBand(difference, y));
     }
   }
 
   private void drawCell(Row row, LogPiece piece, long index, double y) {
-    double gap = window.cell() > 12 ? 2.5 : 0.5;
-    double x = layout.left() + window.x(index) + gap;
-    double w = window.cell() - 2 * gap;
+    double gap = viewport.cell() > 12 ? 2.5 : 0.5;
+    double x = layout.left() + viewport.x(index) + gap;
+    double w = viewport.cell() - 2 * gap;
     double h = layout.cellHeight();
     boolean differs = row.differsAt(index);
     if (piece.committed()) {
       drawBackground(piece, x, y, w, h);
     }
     drawBorder(piece.committed(), differs, x, y, w, h);
-    if (window.hasCellLabels()) {
+    if (viewport.hasCellLabels()) {
       Canvases.setTextStyle(g, normal, palette.text(), TextAlignment.CENTER, VPos.CENTER);
       String term = piece.kind() == LogPiece.Kind.ENTRIES ? Long.toString(piece.term()) : "?";
       g.fillText(term, x + w / 2, y + h / 2, w - 2);
@@ -197,7 +197,7 @@ final class LogPainter {
 
   /** The leader's term has the leader's hue, and other terms alternate between two greys. */
   private Color termColour(long term) {
-    return picture.leads() && term == picture.term()
+    return model.leads() && term == model.term()
         ? palette.plot().interpolate(palette.leader(), 0.4)
         : palette.plot().interpolate(palette.muted(), term % 2 == 0 ? 0.2 : 0.4);
   }
@@ -254,8 +254,8 @@ final class LogPainter {
   }
 
   private void drawBand(LogPiece piece, double y) {
-    double x0 = Math.max(layout.left() - 4, layout.left() + window.x(piece.from()));
-    double x1 = Math.min(right() + 4, layout.left() + window.x(piece.to() + 1));
+    double x0 = Math.max(layout.left() - 4, layout.left() + viewport.x(piece.from()));
+    double x1 = Math.min(right() + 4, layout.left() + viewport.x(piece.to() + 1));
     double w = Math.max(1, x1 - x0);
     drawBackground(piece, x0, y, w, layout.cellHeight());
     drawBorder(piece.committed(), false, x0, y, w, layout.cellHeight());
@@ -263,9 +263,9 @@ final class LogPainter {
   }
 
   private void drawBandLabel(LogPiece piece, double y) {
-    double x0 = Math.max(layout.left(), layout.left() + window.x(piece.from()));
-    double x1 = Math.min(right(), layout.left() + window.x(piece.to() + 1));
-    String words =
+    double x0 = Math.max(layout.left(), layout.left() + viewport.x(piece.from()));
+    double x1 = Math.min(right(), layout.left() + viewport.x(piece.to() + 1));
+    String text =
         switch (piece.kind()) {
           case ENTRIES -> i18n.text(LogMsg.BAND_TERM, piece.term());
           case MIXED -> i18n.text(LogMsg.BAND_MIXED);
@@ -276,15 +276,15 @@ final class LogPainter {
     String shorter = piece.kind() == LogPiece.Kind.ENTRIES ? Long.toString(piece.term()) : "";
     double room = x1 - x0 - 8;
     String fitting =
-        Fonts.width(words, normal) <= room
-            ? words
+        Fonts.width(text, normal) <= room
+            ? text
             : Fonts.width(shorter, normal) <= room ? shorter : "";
     if (!fitting.isEmpty()) {
       double w = Fonts.width(fitting, normal) + 6;
       double h = layout.px() * 1.25;
       double middle = (x0 + x1) / 2;
       double centre = y + layout.cellHeight() / 2;
-      if (piece.kind() != LogPiece.Kind.ENTRIES || window.hasVisibleCells()) {
+      if (piece.kind() != LogPiece.Kind.ENTRIES || viewport.hasVisibleCells()) {
         g.setFill(
             piece.kind() == LogPiece.Kind.ENTRIES ? termColour(piece.term()) : palette.plot());
         g.fillRect(middle - w / 2, centre - h / 2, w, h);
@@ -295,8 +295,8 @@ final class LogPainter {
   }
 
   private void drawDifferenceBand(LogDifference difference, double y) {
-    double x0 = layout.left() + window.x(difference.from());
-    double x1 = layout.left() + window.x(difference.to() + 1);
+    double x0 = layout.left() + viewport.x(difference.from());
+    double x1 = layout.left() + viewport.x(difference.to() + 1);
     if (x1 < layout.left() || x0 > right()) {
       return;
     }
@@ -307,7 +307,7 @@ final class LogPainter {
 
   /** Points to a log that is outside the viewport. */
   private void drawOffscreenIndicator(int at) {
-    Row row = picture.rows().get(at);
+    Row row = model.rows().get(at);
     NodeLog log = row.log();
     double y = layout.cellTop(at) + layout.cellHeight() / 2;
     Canvases.setTextStyle(g, normal, palette.muted(), TextAlignment.LEFT, VPos.CENTER);
@@ -315,7 +315,7 @@ final class LogPainter {
       g.fillText(i18n.text(DetectionPanelMsg.FILES_DISK_EMPTY), layout.left() + 4, y);
     } else if (log.lastIndex() == 0) {
       g.fillText(i18n.text(LogMsg.LOG_EMPTY), layout.left() + 4, y);
-    } else if (log.lastIndex() < window.firstIndex()) {
+    } else if (log.lastIndex() < viewport.firstIndex()) {
       g.fillText(i18n.text(LogMsg.LOG_ENDS_BEFORE, log.lastIndex()), layout.left() + 4, y);
     }
   }
@@ -323,11 +323,11 @@ final class LogPainter {
   // Selection
 
   private void drawSelectionFrame(NodeId chosen, long selected) {
-    for (int row = 0; row < picture.rows().size(); row++) {
-      double x = layout.left() + window.x(selected);
-      double w = Math.max(4, window.cell());
+    for (int row = 0; row < model.rows().size(); row++) {
+      double x = layout.left() + viewport.x(selected);
+      double w = Math.max(4, viewport.cell());
       boolean inSight = x + w > layout.left() && x < right();
-      if (picture.rows().get(row).node().equals(chosen) && inSight) {
+      if (model.rows().get(row).node().equals(chosen) && inSight) {
         g.setStroke(palette.line());
         g.setLineWidth(3);
         g.strokeRect(x, layout.cellTop(row) - 1.5, w, layout.cellHeight() + 3);

@@ -40,13 +40,13 @@ final class LogPanel extends Sheet {
   private final Label hint = Labels.withId(Labels.plain("data-warning"), "log-index-hint");
   private final Button difference;
 
-  LogPanel(Display display, Actions actions, I18n i18n, Appearance look) {
+  LogPanel(Display display, Actions actions, I18n i18n, Appearance appearance) {
     super("log");
     this.display = display;
     this.actions = actions;
     this.i18n = i18n;
     Label key = Labels.bound(i18n.bind(LogMsg.KEY_LINE), "muted");
-    canvas = new LogCanvas(i18n, look, key.fontProperty());
+    canvas = new LogCanvas(i18n, appearance, key.fontProperty());
     compact = new CommandButton("log-compact", actions, i18n);
     FlowPane bar = createToolbar();
     difference =
@@ -75,7 +75,7 @@ final class LogPanel extends Sheet {
     canvas.setOnSelectionChanged(this::onEntrySelected);
     canvas.selectCell(null, 0);
     display.selectedProperty().addListener((o, was, is) -> highlightNode(is));
-    look.themeProperty().addListener((o, was, is) -> canvas.paint());
+    appearance.themeProperty().addListener((o, was, is) -> canvas.paint());
     highlightNode(display.selected());
   }
 
@@ -145,27 +145,27 @@ final class LogPanel extends Sheet {
 
   /** Draws the logs of this state. */
   void show(ConsoleState state) {
-    LogViewModel picture = LogViewModel.of(state);
-    canvas.show(picture);
-    showComparison(picture);
+    LogViewModel model = LogViewModel.of(state);
+    canvas.show(model);
+    showComparison(model);
     NodeId node = display.selected();
-    Labels.setShown(compact, node != null && picture.row(node).isPresent());
+    Labels.setShown(compact, node != null && model.row(node).isPresent());
     if (node != null) {
       compact.show(actions.item("compact", new CompactLog(node)));
     }
     showDetail(state);
   }
 
-  private void showComparison(LogViewModel picture) {
-    NodeId reference = picture.reference();
-    int count = picture.differenceCount();
+  private void showComparison(LogViewModel model) {
+    NodeId reference = model.reference();
+    int count = model.differenceCount();
     difference.setDisable(count == 0);
     if (reference == null) {
       showSentence(i18n.text(LogMsg.COMPARED_NONE), false);
       return;
     }
     boolean broken =
-        picture.rows().stream()
+        model.rows().stream()
             .flatMap(row -> row.differences().stream())
             .anyMatch(LogDifference::committed);
     LogMsg words =
@@ -174,9 +174,9 @@ final class LogPanel extends Sheet {
             : broken ? LogMsg.COMPARED_BROKEN : LogMsg.COMPARED_DIFFER;
     String with =
         i18n.text(
-            picture.leads() ? LogMsg.REFERENCE_LEADER : LogMsg.REFERENCE_UP_TO_DATE,
+            model.leads() ? LogMsg.REFERENCE_LEADER : LogMsg.REFERENCE_UP_TO_DATE,
             reference,
-            picture.term());
+            model.term());
     showSentence(i18n.text(words, with, count), count > 0);
   }
 }

@@ -13,8 +13,8 @@ public final class LogTab extends BorderPane {
   private final Lazy<LogPanel> raft;
   private final Lazy<SlotsPanel> paxos;
 
-  public LogTab(Display display, Actions actions, I18n i18n, Appearance look) {
-    raft = new Lazy<>(() -> new LogPanel(display, actions, i18n, look));
+  public LogTab(Display display, Actions actions, I18n i18n, Appearance appearance) {
+    raft = new Lazy<>(() -> new LogPanel(display, actions, i18n, appearance));
     paxos = new Lazy<>(() -> new SlotsPanel(i18n));
     show(display.shown());
   }

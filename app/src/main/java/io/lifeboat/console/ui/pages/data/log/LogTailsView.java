@@ -27,13 +27,13 @@ public final class LogTailsView extends Region {
   private static final double CHECKSUM_EMS = 6.6;
 
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final Canvas canvas = new Canvas();
   private LogTails shown = new LogTails(List.of(), false);
 
-  public LogTailsView(String id, I18n i18n, Appearance look) {
+  public LogTailsView(String id, I18n i18n, Appearance appearance) {
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     setId(id);
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     canvas.setManaged(false);
@@ -41,8 +41,8 @@ public final class LogTailsView extends Region {
     setMinHeight(USE_PREF_SIZE);
     widthProperty().addListener((o, was, is) -> paint());
     i18n.languageProperty().addListener((o, was, is) -> paint());
-    look.themeProperty().addListener((o, was, is) -> paint());
-    look.textScaleProperty().addListener((o, was, is) -> paint());
+    appearance.themeProperty().addListener((o, was, is) -> paint());
+    appearance.textScaleProperty().addListener((o, was, is) -> paint());
   }
 
   public void show(ConsoleState state) {
@@ -58,7 +58,7 @@ public final class LogTailsView extends Region {
   }
 
   private void paint() {
-    double em = Themes.textPx(look.textScale());
+    double em = Themes.textPx(appearance.textScale());
     double step = Math.round(em * (shown.rows().size() > 5 ? 1.15 : 1.55));
     setPrefHeight(step * shown.rows().size());
     canvas.setWidth(getWidth());
@@ -72,7 +72,7 @@ public final class LogTailsView extends Region {
   }
 
   private void paint(GraphicsContext g, LogTails.Row row, double y, double step, double em) {
-    Palette palette = look.theme().palette();
+    Palette palette = appearance.theme().palette();
     g.setFont(Fonts.bold(em));
     g.setFill(row.runs() ? palette.text() : palette.alarm());
     g.setTextAlign(TextAlignment.LEFT);
@@ -109,7 +109,7 @@ public final class LogTailsView extends Region {
   }
 
   private void paint(GraphicsContext g, LogTails.Entry entry, Bounds box, boolean hatched) {
-    Palette palette = look.theme().palette();
+    Palette palette = appearance.theme().palette();
     switch (entry) {
       case NONE -> {}
       case CURRENT -> fill(g, box, palette.leader(), hatched);
@@ -125,7 +125,7 @@ public final class LogTailsView extends Region {
   }
 
   private void fill(GraphicsContext g, Bounds box, Color colour, boolean hatched) {
-    Palette palette = look.theme().palette();
+    Palette palette = appearance.theme().palette();
     g.setFill(hatched ? palette.risk() : colour);
     g.fillRect(box.getMinX(), box.getMinY(), box.getWidth(), box.getHeight());
     if (hatched) {

@@ -104,10 +104,10 @@ final class ActivationStep extends BorderPane {
             i18n.text(sample == null ? PolicyMsg.STEP_NOW : PolicyLabels.of(sample)),
             "column-head");
     name.setMinWidth(Region.USE_PREF_SIZE);
-    Label words = Labels.of(describeComparison(row.comparison()), "activation-words");
-    words.setId("activation-row-" + index);
-    words.pseudoClassStateChanged(DIFFERS, row.comparison().hasDifferences());
-    rows.addRow(index, name, words);
+    Label label = Labels.of(describeComparison(row.comparison()), "activation-words");
+    label.setId("activation-row-" + index);
+    label.pseudoClassStateChanged(DIFFERS, row.comparison().hasDifferences());
+    rows.addRow(index, name, label);
     GridPane.setValignment(name, VPos.TOP);
   }
 

@@ -56,9 +56,9 @@ final class DryRunPage extends VBox {
   private final FlowPane tables;
   private boolean showing;
 
-  DryRunPage(PolicyController desk, I18n i18n) {
-    this.editor = desk.editor();
-    this.dryRun = desk.dryRun();
+  DryRunPage(PolicyController policies, I18n i18n) {
+    this.editor = policies.editor();
+    this.dryRun = policies.dryRun();
     this.i18n = i18n;
     getStyleClass().add("policy-page");
     mine = new VerdictGrid("mine", i18n);
@@ -149,9 +149,9 @@ final class DryRunPage extends VBox {
           button.setSelected(each == dryRun.choice());
           PolicyMsg reason =
               each == DryRunController.Choice.NOW ? PolicyMsg.NOW_NONE : PolicyMsg.RECORDED_NONE;
-          Label words = reasons.get(each);
-          if (words != null) {
-            Labels.showOrHide(words, possible ? "" : "(" + i18n.text(reason) + ")");
+          Label label = reasons.get(each);
+          if (label != null) {
+            Labels.showOrHide(label, possible ? "" : "(" + i18n.text(reason) + ")");
           }
         });
     showing = false;

@@ -59,24 +59,24 @@ final class EditorPage extends BorderPane {
   private final Label name = Labels.plain("policy-name");
   private final Label state = Labels.plain("policy-state");
   private final PolicyProblemList problems;
-  private final Confirmation ask;
+  private final Confirmation confirmation;
   private final Label refusalWords = Labels.wrapping();
   private final VBox refusal;
   private @Nullable Draft askedAbout;
 
-  EditorPage(PolicyController desk, I18n i18n, FilePicker picker) {
-    this.editor = desk.editor();
-    this.files = desk.files();
-    this.activation = desk.activation();
+  EditorPage(PolicyController policies, I18n i18n, FilePicker picker) {
+    this.editor = policies.editor();
+    this.files = policies.files();
+    this.activation = policies.activation();
     this.i18n = i18n;
     this.picker = picker;
     code = new CodeView(editor.draft(), problem -> i18n.text(problem.text()), editor::onTextEdited);
     code.setOnSave(this::save);
     problems = new PolicyProblemList(i18n, code::goTo);
-    ask = new Confirmation("policy-ask", i18n);
-    ask.setId("policy-ask");
-    ask.addAnswer(Buttons.of("policy-ask-save", i18n.bind(PolicyMsg.ASK_SAVE), this::save));
-    ask.setOnCancel(editor::keepCurrent);
+    confirmation = new Confirmation("policy-ask", i18n);
+    confirmation.setId("policy-ask");
+    confirmation.addAnswer(Buttons.of("policy-ask-save", i18n.bind(PolicyMsg.ASK_SAVE), this::save));
+    confirmation.setOnCancel(editor::keepCurrent);
     Button close =
         Buttons.of(
             "policy-refusal-close", i18n.bind(PolicyMsg.CLOSE_MESSAGE), files::clear, "small");
@@ -87,7 +87,7 @@ final class EditorPage extends BorderPane {
     name.setId("policy-name");
     state.setId("policy-state");
     state.setWrapText(true);
-    VBox top = Boxes.column("policy-tools", createToolbar(), ask, refusal);
+    VBox top = Boxes.column("policy-tools", createToolbar(), confirmation, refusal);
     VBox bottom = Boxes.column("policy-judgement", state, problems);
     setTop(top);
     setCenter(code);
@@ -226,10 +226,10 @@ final class EditorPage extends BorderPane {
   private void showBars(Draft draft) {
     Draft pending = editor.pending();
     if (pending == null) {
-      ask.close();
+      confirmation.close();
     } else if (!pending.equals(askedAbout)) {
       Text question = Text.of(PolicyMsg.ASK_DISCARD, draft.fileName(), pending.fileName());
-      ask.ask(question, PolicyMsg.DISCARD, editor::discard);
+      confirmation.ask(question, PolicyMsg.DISCARD, editor::discard);
     }
     askedAbout = pending;
     Labels.showOrHide(refusalWords, i18n, files.refusal());

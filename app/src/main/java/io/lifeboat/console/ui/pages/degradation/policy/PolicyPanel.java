@@ -37,7 +37,7 @@ public final class PolicyPanel extends BorderPane implements Foldable {
   /** The width at which a table fits next to eighty characters. */
   private static final double WIDE_EM = 74;
 
-  private final PolicyController desk;
+  private final PolicyController policies;
   private final EditorPage editor;
   private final DryRunPage dryRun;
   private final VersionsPage versions;
@@ -64,15 +64,15 @@ public final class PolicyPanel extends BorderPane implements Foldable {
    *
    * @param picker asks for files
    */
-  public PolicyPanel(PolicyController desk, I18n i18n, FilePicker picker) {
-    this.desk = desk;
+  public PolicyPanel(PolicyController policies, I18n i18n, FilePicker picker) {
+    this.policies = policies;
     setId("policies");
     getStyleClass().add("policies");
     setMinSize(280, 150);
-    editor = new EditorPage(desk, i18n, picker);
-    dryRun = new DryRunPage(desk, i18n);
-    versions = new VersionsPage(desk, i18n, () -> openPage(Page.TEXT));
-    step = new ActivationStep(desk.activation(), i18n);
+    editor = new EditorPage(policies, i18n, picker);
+    dryRun = new DryRunPage(policies, i18n);
+    versions = new VersionsPage(policies, i18n, () -> openPage(Page.TEXT));
+    step = new ActivationStep(policies.activation(), i18n);
     dryRunScroll = LiveScrollPane.vertical(dryRun, "policy-scroll");
     SegmentedButton pages = new SegmentedButton();
     pages.getStyleClass().add("pages");
@@ -87,10 +87,10 @@ public final class PolicyPanel extends BorderPane implements Foldable {
       pages.getButtons().add(button);
     }
     head = Boxes.flow("policy-head", pages);
-    desk.editor().setOnChange(this::refresh);
-    desk.files().setOnChange(this::refresh);
-    desk.versions().setOnChange(this::refresh);
-    desk.activation().setOnChange(this::refresh);
+    policies.editor().setOnChange(this::refresh);
+    policies.files().setOnChange(this::refresh);
+    policies.versions().setOnChange(this::refresh);
+    policies.activation().setOnChange(this::refresh);
     i18n.languageProperty()
         .addListener(
             (o, was, is) -> {
@@ -127,7 +127,7 @@ public final class PolicyPanel extends BorderPane implements Foldable {
     Page shown = wide ? beside : page;
     buttons.forEach((each, button) -> button.setSelected(each == shown));
     Labels.setShown(Objects.requireNonNull(buttons.get(Page.TEXT)), !wide);
-    stepOpen = desk.activation().pendingDraft() != null;
+    stepOpen = policies.activation().pendingDraft() != null;
     if (!both.getItems().isEmpty()) {
       divider = both.getDividerPositions()[0];
     }
@@ -174,19 +174,19 @@ public final class PolicyPanel extends BorderPane implements Foldable {
 
   /** Updates the panel while it is visible. */
   public void show() {
-    desk.refresh();
+    policies.refresh();
     dryRun.showChoices();
   }
 
   private void refresh() {
-    boolean asks = desk.activation().pendingDraft() != null;
+    boolean asks = policies.activation().pendingDraft() != null;
     if (asks != stepOpen) {
       layOut();
       if (asks) {
         step.focusCancel();
       }
     }
-    if (desk.editor().pending() != null && page != Page.TEXT && !wide) {
+    if (policies.editor().pending() != null && page != Page.TEXT && !wide) {
       page = Page.TEXT;
       layOut();
     }

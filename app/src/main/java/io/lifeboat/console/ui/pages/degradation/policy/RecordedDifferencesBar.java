@@ -43,13 +43,13 @@ final class RecordedDifferencesBar extends FlowPane {
       return;
     }
     long differing = dryRun.differenceCount();
-    String words =
+    String text =
         differing == 0
             ? i18n.text(PolicyMsg.RECORDED_EQUAL, ticks.size())
             : i18n.text(PolicyMsg.RECORDED_DIFFERS, differing, ticks.size());
     int leftOut = dryRun.skippedCount();
     count.setText(
-        leftOut == 0 ? words : words + " " + i18n.text(PolicyMsg.RECORDED_LEFT_OUT, leftOut));
+        leftOut == 0 ? text : text + " " + i18n.text(PolicyMsg.RECORDED_LEFT_OUT, leftOut));
     showStep(previous, PolicyMsg.PREVIOUS_DIFFERING, -1);
     showStep(next, PolicyMsg.NEXT_DIFFERING, 1);
     double seconds = ticks.get(dryRun.selectedTick()).atMicros() / MICROS_PER_SECOND;

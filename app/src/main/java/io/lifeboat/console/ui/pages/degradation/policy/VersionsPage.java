@@ -47,10 +47,10 @@ final class VersionsPage extends VBox {
   private final FlowPane tools;
   private boolean showing;
 
-  VersionsPage(PolicyController desk, I18n i18n, Runnable onEdit) {
-    this.editor = desk.editor();
-    this.versions = desk.versions();
-    this.activation = desk.activation();
+  VersionsPage(PolicyController policies, I18n i18n, Runnable onEdit) {
+    this.editor = policies.editor();
+    this.versions = policies.versions();
+    this.activation = policies.activation();
     this.i18n = i18n;
     this.onEdit = onEdit;
     getStyleClass().add("policy-page");

@@ -33,10 +33,10 @@ final class CriticalFigures extends HBox {
   }
 
   void show(TrafficModel model) {
-    TrafficSummary now = model.now();
+    TrafficSummary traffic = model.now();
     RequestRates critical = model.of(RequestPriority.CRITICAL);
     served.show(
-        share(now),
+        share(traffic),
         i18n.text(
             critical.ended() + critical.offered() == 0
                 ? Text.of(DegradationPanelMsg.CRITICAL_NONE)
@@ -46,8 +46,8 @@ final class CriticalFigures extends HBox {
                         critical.stale() / critical.ended())
                     : Text.of(DegradationPanelMsg.CRITICAL_SERVED)));
     served.setTroubled(critical.served() < 0.99 * critical.ended());
-    latency.show(latency(now), i18n.text(DegradationPanelMsg.CRITICAL_LATENCY));
-    Double p99 = now == null ? null : now.criticalP99Ms();
+    latency.show(latency(traffic), i18n.text(DegradationPanelMsg.CRITICAL_LATENCY));
+    Double p99 = traffic == null ? null : traffic.criticalP99Ms();
     latency.setTroubled(p99 != null && p99 >= ServiceFormatter.SLOW_MS);
     TrafficSummary before = model.before();
     boolean compares = before != null && before.of(RequestPriority.CRITICAL).ended() > 0;

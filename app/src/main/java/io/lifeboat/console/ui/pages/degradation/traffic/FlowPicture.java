@@ -44,7 +44,7 @@ final class FlowPicture extends Region {
   private static final double BAR = 8;
 
   private final I18n i18n;
-  private final Appearance look;
+  private final Appearance appearance;
   private final Canvas canvas = new Canvas();
   private final Label offered = Labels.plain("flow-heading");
   private final Label outcome;
@@ -58,9 +58,9 @@ final class FlowPicture extends Region {
   private @Nullable TrafficModel model;
   private @Nullable FlowLayout places;
 
-  FlowPicture(I18n i18n, Appearance look) {
+  FlowPicture(I18n i18n, Appearance appearance) {
     this.i18n = i18n;
-    this.look = look;
+    this.appearance = appearance;
     setId("flow");
     offered.setId("flow-offered");
     queue.setId("flow-queue");
@@ -76,7 +76,7 @@ final class FlowPicture extends Region {
     getChildren().addAll(retries.labels());
     setMinSize(0, 0);
     setPrefSize(0, 0);
-    look.themeProperty().subscribe((was, is) -> requestLayout());
+    appearance.themeProperty().subscribe((was, is) -> requestLayout());
   }
 
   private Figure figure(String id, String... styles) {
@@ -88,19 +88,19 @@ final class FlowPicture extends Region {
 
   void show(TrafficModel next) {
     model = next;
-    TrafficSummary now = next.now();
+    TrafficSummary traffic = next.now();
     TrafficSummary before = next.before();
     offered.setText(i18n.text(next.describeOffered()));
-    retries.show(next.impatient(), now == null ? 1 : now.retryFactor());
+    retries.show(next.impatient(), traffic == null ? 1 : traffic.retryFactor());
     queue.setText(
         i18n.text(
             DegradationPanelMsg.FLOW_QUEUE,
-            now == null ? 0 : now.waiting(),
-            now == null || now.waiting() == 0
+            traffic == null ? 0 : traffic.waiting(),
+            traffic == null || traffic.waiting() == 0
                 ? Math.min(0, next.queueGrowth())
                 : next.queueGrowth()));
-    queueBar.show(now == null ? 0 : now.queueShare());
-    Labels.setTroubled(queueBar, now != null && now.isCongested());
+    queueBar.show(traffic == null ? 0 : traffic.queueShare());
+    Labels.setTroubled(queueBar, traffic != null && traffic.isCongested());
     for (RequestPriority priority : RequestPriority.values()) {
       Figure figure = sources.get(priority.ordinal());
       double rate = next.of(priority).offered();
@@ -113,7 +113,7 @@ final class FlowPicture extends Region {
       double rate = each.of(next.total());
       double was = before == null ? rate : each.of(before.total());
       figure.show(
-          now == null ? "–" : perSecond(rate),
+          traffic == null ? "–" : perSecond(rate),
           before == null || Math.round(rate + was) == 0
               ? i18n.text(each.caption())
               : i18n.text(
@@ -200,7 +200,7 @@ final class FlowPicture extends Region {
           layout.right().get(shown.outcomes().indexOf(RequestOutcome.TIMED_OUT))
               + shown.total().timedOut() * layout.scale() / 2;
       retries.draw(
-          canvas.getGraphicsContext2D(), look.theme().palette(), lane, layout.scale(), timedOut);
+          canvas.getGraphicsContext2D(), appearance.theme().palette(), lane, layout.scale(), timedOut);
     }
   }
 
@@ -219,7 +219,7 @@ final class FlowPicture extends Region {
 
   /** Draws the streams, and returns the height at which each passes the gateway. */
   private Map<Stream, Double> draw(TrafficModel shown, FlowLayout layout, double gatewayWidth) {
-    Palette palette = look.theme().palette();
+    Palette palette = appearance.theme().palette();
     GraphicsContext g = canvas.getGraphicsContext2D();
     double end = canvas.getWidth() - BAR;
     g.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());

@@ -60,13 +60,13 @@ record TrafficModel(
   record Chip(String id, Text label, @Nullable Stream stream, String style) {}
 
   static TrafficModel of(ConsoleState state) {
-    TrafficSummary now = TrafficSummary.of(state).orElse(null);
+    TrafficSummary traffic = TrafficSummary.of(state).orElse(null);
     return new TrafficModel(
-        now,
-        now == null ? null : findComparableFlip(state, now.total().offered()),
-        now == null ? List.of() : findChips(state.degradation(), now),
-        describeGateway(state, now),
-        findOutcomes(state, now));
+        traffic,
+        traffic == null ? null : findComparableFlip(state, traffic.total().offered()),
+        traffic == null ? List.of() : findChips(state.degradation(), traffic),
+        describeGateway(state, traffic),
+        findOutcomes(state, traffic));
   }
 
   /**
@@ -74,8 +74,8 @@ record TrafficModel(
    * Retries need the place of stale answers while there are none.
    */
   private static List<RequestOutcome> findOutcomes(
-      ConsoleState state, @Nullable TrafficSummary now) {
-    boolean showsStale = now == null || now.impatient() == null || now.total().stale() > 0;
+      ConsoleState state, @Nullable TrafficSummary traffic) {
+    boolean showsStale = traffic == null || traffic.impatient() == null || traffic.total().stale() > 0;
     boolean hasUnsent = state.client().hasUnsentSince(state.nowMicros() - UNSENT_MICROS);
     return Arrays.stream(RequestOutcome.values())
         .filter(each -> showsStale || each != RequestOutcome.STALE)
@@ -141,23 +141,23 @@ record TrafficModel(
         : flip;
   }
 
-  private static List<Chip> findChips(DegradationState view, TrafficSummary now) {
+  private static List<Chip> findChips(DegradationState degradation, TrafficSummary traffic) {
     List<Chip> chips = new ArrayList<>();
-    for (DegradeSwitch name : DegradeSwitch.values()) {
-      view.switchOf(name)
+    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
+      degradation.switchOf(degradeSwitch)
           .filter(DegradationState.SwitchState::isTurnedOn)
           .ifPresent(
               turned ->
                   chips.add(
                       new Chip(
-                          "chip-" + DegradationFormatter.of(name).key().key(),
-                          DegradationFormatter.chipLabel(name, turned.isForced()),
-                          findDivertedStream(name, view, now),
+                          "chip-" + DegradationFormatter.of(degradeSwitch).key().key(),
+                          DegradationFormatter.chipLabel(degradeSwitch, turned.isForced()),
+                          findDivertedStream(degradeSwitch, degradation, traffic),
                           turned.isForced() ? "by-hand" : "automatic")));
     }
     for (RequestPriority priority : RequestPriority.values()) {
       Stream refused = new Stream(priority, RequestOutcome.REFUSED);
-      findMainReason(priority, view, now)
+      findMainReason(priority, degradation, traffic)
           .filter(
               reason ->
                   chips.stream()
@@ -172,38 +172,38 @@ record TrafficModel(
 
   /** Why most of a priority's refused requests were refused, unless there are hardly any. */
   private static Optional<Text> findMainReason(
-      RequestPriority priority, DegradationState view, TrafficSummary now) {
+      RequestPriority priority, DegradationState degradation, TrafficSummary traffic) {
     Map<Text, Double> refused = new LinkedHashMap<>();
     for (RequestKind kind : RequestKind.values()) {
       RequestClass request = new RequestClass(kind, priority);
-      findReason(request, view, now)
+      findReason(request, degradation, traffic)
           .ifPresent(
-              reason -> refused.merge(reason, now.sum(request::equals).refused(), Double::sum));
+              reason -> refused.merge(reason, traffic.sum(request::equals).refused(), Double::sum));
     }
     return refused.entrySet().stream()
-        .filter(each -> each.getValue() > 0.05 * now.of(priority).ended())
+        .filter(each -> each.getValue() > 0.05 * traffic.of(priority).ended())
         .max(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey);
   }
 
   private static Optional<Text> findReason(
-      RequestClass request, DegradationState view, TrafficSummary now) {
-    Treatment treatment = treatment(view, request);
+      RequestClass request, DegradationState degradation, TrafficSummary traffic) {
+    Treatment treatment = treatment(degradation, request);
     if (treatment == Treatment.SHED || treatment == Treatment.READ_ONLY) {
       return Arrays.stream(DegradeSwitch.values())
-          .filter(name -> view.isOn(name) && SwitchForecast.explains(name, request, treatment))
+          .filter(degradeSwitch -> degradation.isOn(degradeSwitch) && SwitchForecast.explains(degradeSwitch, request, treatment))
           .map(DegradationFormatter::of)
           .findFirst()
           .or(
               () ->
-                  view.treatment(request.kind(), request.priority())
+                  degradation.treatment(request.kind(), request.priority())
                       .map(cell -> DegradationFormatter.of(cell.cause())))
           .map(Text::capitalised);
     }
-    if (view.gateway().isBreakerOpen()) {
+    if (degradation.gateway().isBreakerOpen()) {
       return Optional.of(Text.of(DegradationPanelMsg.CHIP_BREAKER));
     }
-    if (now.isCongested()) {
+    if (traffic.isCongested()) {
       return Optional.of(Text.of(DegradationPanelMsg.CHIP_QUEUE_FULL));
     }
     return treatment == Treatment.QUEUED
@@ -213,21 +213,21 @@ record TrafficModel(
 
   /** The stream with most of the requests that this switch has diverted. */
   private static @Nullable Stream findDivertedStream(
-      DegradeSwitch name, DegradationState view, TrafficSummary now) {
+      DegradeSwitch degradeSwitch, DegradationState degradation, TrafficSummary traffic) {
     RequestOutcome outcome =
-        switch (name) {
+        switch (degradeSwitch) {
           case STALE_READS -> RequestOutcome.STALE;
           case QUEUE_WRITES ->
-              view.isOn(DegradeSwitch.READ_ONLY) ? RequestOutcome.REFUSED : RequestOutcome.SERVED;
+              degradation.isOn(DegradeSwitch.READ_ONLY) ? RequestOutcome.REFUSED : RequestOutcome.SERVED;
           case SHED_BATCH, SHED_NORMAL, READ_ONLY, PAUSE_SCANS -> RequestOutcome.REFUSED;
         };
     ToDoubleFunction<Stream> diverted =
         stream ->
             stream.outcome.of(
-                now.sum(
+                traffic.sum(
                     each ->
                         each.priority() == stream.priority
-                            && SwitchForecast.explains(name, each, treatment(view, each))));
+                            && SwitchForecast.explains(degradeSwitch, each, treatment(degradation, each))));
     return Arrays.stream(RequestPriority.values())
         .map(priority -> new Stream(priority, outcome))
         .filter(stream -> diverted.applyAsDouble(stream) > 0)
@@ -235,14 +235,14 @@ record TrafficModel(
         .orElse(null);
   }
 
-  private static Treatment treatment(DegradationState view, RequestClass request) {
-    return view.treatment(request.kind(), request.priority())
+  private static Treatment treatment(DegradationState degradation, RequestClass request) {
+    return degradation.treatment(request.kind(), request.priority())
         .map(ClassTreatment::treatment)
         .orElse(Treatment.FULL);
   }
 
-  private static Text describeGateway(ConsoleState state, @Nullable TrafficSummary now) {
-    if (now == null) {
+  private static Text describeGateway(ConsoleState state, @Nullable TrafficSummary traffic) {
+    if (traffic == null) {
       boolean hasRequests =
           state.client().acknowledgedPerSecond() > 0 || state.client().inFlight() > 0;
       return Text.of(
@@ -250,10 +250,10 @@ record TrafficModel(
     }
     BreakerView breaker = state.degradation().gateway().breaker();
     Text means =
-        now.hasLimits()
+        traffic.hasLimits()
             ? Text.of(
                 DegradationPanelMsg.NOTE_LIMITS,
-                now.retriesPerSecond(),
+                traffic.retriesPerSecond(),
                 DegradationFormatter.breakerState(breaker))
             : Text.of(DegradationPanelMsg.NOTE_NO_LIMITS);
     if (state.service().marginKnown() && state.service().margin() < 0) {
@@ -262,6 +262,6 @@ record TrafficModel(
     if (!state.service().leaderReady()) {
       return Wording.joinSentences(Text.of(DegradationPanelMsg.NOTE_NO_LEADER), means);
     }
-    return now.hasRetries() ? Text.of(DegradationPanelMsg.NOTE_RETRIES) : means;
+    return traffic.hasRetries() ? Text.of(DegradationPanelMsg.NOTE_RETRIES) : means;
   }
 }

@@ -24,12 +24,12 @@ public final class TrafficPicture extends VBox {
   private final ClientsChart minute;
   private List<Object> drawn = List.of();
 
-  public TrafficPicture(I18n i18n, Appearance look) {
+  public TrafficPicture(I18n i18n, Appearance appearance) {
     this.i18n = i18n;
     getStyleClass().add("traffic-view");
-    flow = new FlowPicture(i18n, look);
+    flow = new FlowPicture(i18n, appearance);
     critical = new CriticalFigures(i18n);
-    minute = new ClientsChart("last-minute", MINUTE_MICROS, i18n, look);
+    minute = new ClientsChart("last-minute", MINUTE_MICROS, i18n, appearance);
     note.setId("flow-note");
     Card above = new Card(flow, note);
     setVgrow(flow, Priority.ALWAYS);
@@ -49,11 +49,11 @@ public final class TrafficPicture extends VBox {
 
   /** Draws only when the gateway has reported, or a second has passed. */
   public void show(ConsoleState state) {
-    DegradationState view = state.degradation();
+    DegradationState degradation = state.degradation();
     List<Object> wanted =
         List.of(
-            view.gateway().latest(),
-            view.switches(),
+            degradation.gateway().latest(),
+            degradation.switches(),
             state.nowMicros() / 1_000_000,
             i18n.language());
     if (!wanted.equals(drawn)) {

@@ -73,13 +73,13 @@ class LogViewModelTest {
 
   @Test
   void usesLeaderLogAsReference() {
-    LogViewModel picture = LogViewModel.of(three().state());
+    LogViewModel model = LogViewModel.of(three().state());
 
-    assertThat(picture.reference()).isEqualTo(N1);
-    assertThat(picture.leads()).isTrue();
-    assertThat(picture.term()).isEqualTo(1);
-    assertThat(picture.bounds()).isEqualTo(new LogBounds(1, 100));
-    assertThat(picture.differenceCount()).isZero();
+    assertThat(model.reference()).isEqualTo(N1);
+    assertThat(model.leads()).isTrue();
+    assertThat(model.term()).isEqualTo(1);
+    assertThat(model.bounds()).isEqualTo(new LogBounds(1, 100));
+    assertThat(model.differenceCount()).isZero();
   }
 
   @Test
@@ -89,11 +89,11 @@ class LogViewModelTest {
     shape(facts, 2, 1, 101, 0, new TermRun(1, 1), new TermRun(101, 2));
     shape(facts, 3, 1, 100, 0, new TermRun(1, 1));
 
-    LogViewModel picture = LogViewModel.of(facts.state());
+    LogViewModel model = LogViewModel.of(facts.state());
 
-    assertThat(picture.reference()).isEqualTo(N2);
-    assertThat(picture.leads()).isFalse();
-    assertThat(picture.term()).isEqualTo(2);
+    assertThat(model.reference()).isEqualTo(N2);
+    assertThat(model.leads()).isFalse();
+    assertThat(model.term()).isEqualTo(2);
   }
 
   @Test
@@ -112,15 +112,15 @@ class LogViewModelTest {
     shape(facts, 3, 1, 103, 0, new TermRun(1, 1), new TermRun(99, 2));
     levels(facts, 3, 2, 98, 97, 103);
 
-    LogViewModel picture = LogViewModel.of(facts.state());
+    LogViewModel model = LogViewModel.of(facts.state());
 
-    Row row = picture.row(N3).orElseThrow();
+    Row row = model.row(N3).orElseThrow();
     assertThat(row.differences()).containsExactly(new LogDifference(99, 100, false));
     assertThat(row.differsAt(98)).isFalse();
     assertThat(row.differsAt(99)).isTrue();
     assertThat(row.differsAt(101)).isFalse();
-    assertThat(picture.differenceAfter(0)).contains(new LogDifference(99, 100, false));
-    assertThat(picture.differenceAfter(99)).contains(new LogDifference(99, 100, false));
+    assertThat(model.differenceAfter(0)).contains(new LogDifference(99, 100, false));
+    assertThat(model.differenceAfter(99)).contains(new LogDifference(99, 100, false));
   }
 
   @Test

@@ -74,10 +74,10 @@ class LogViewportTest {
 
   @Test
   void doesNotScrollWhileIndexIsVisible() {
-    LogViewport window = start().centredOn(30_000_000, MILLIONS);
+    LogViewport viewport = start().centredOn(30_000_000, MILLIONS);
 
-    assertThat(window.scrolledTo(30_000_003, MILLIONS)).isEqualTo(window);
-    LogViewport moved = window.scrolledTo(31_000_000, MILLIONS);
+    assertThat(viewport.scrolledTo(30_000_003, MILLIONS)).isEqualTo(viewport);
+    LogViewport moved = viewport.scrolledTo(31_000_000, MILLIONS);
     assertThat(moved.x(31_000_000.5)).isEqualTo(WIDTH / 2, within(0.001));
   }
 
