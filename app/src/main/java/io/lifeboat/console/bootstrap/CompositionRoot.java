@@ -13,20 +13,20 @@ import io.lifeboat.console.application.settings.ThemeChoice;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
-import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.DeploymentMsg;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.fx.FxWatchdog;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
-import io.lifeboat.console.ui.kit.files.FilePicker;
-import io.lifeboat.console.ui.shell.replay.LiveReplay;
-import io.lifeboat.console.ui.shell.ConsoleWindow;
-import io.lifeboat.console.ui.shell.Dialogs;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.kit.theme.Fonts;
+import io.lifeboat.console.ui.shell.ConsoleWindow;
+import io.lifeboat.console.ui.shell.Dialogs;
+import io.lifeboat.console.ui.shell.replay.LiveReplay;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -93,7 +93,8 @@ public final class CompositionRoot {
     Fonts.load();
     this.store = store;
     i18n = new I18n(preferences.language());
-    appearance = new Appearance(WindowPreferences.theme(preferences.theme()), preferences.textScale());
+    appearance =
+        new Appearance(WindowPreferences.theme(preferences.theme()), preferences.textScale());
     display = new Display(store.latest());
     display.reduceMotionProperty().set(preferences.reduceMotion());
     commands =
@@ -101,7 +102,8 @@ public final class CompositionRoot {
             ? CommandService.ofTrainee(cluster, store::latest)
             : new CommandService(cluster, store::latest);
     ConsolePolicies deciding = new ConsolePolicies(store::latest, commands);
-    policyController = PolicyController.of(FxThread::later, policies, deciding, deciding::active, deciding);
+    policyController =
+        PolicyController.of(FxThread::later, policies, deciding, deciding::active, deciding);
     comparisons = ComparisonController.of(runner, FxThread::later);
     window =
         new ConsoleWindow(

@@ -30,11 +30,11 @@ import io.lifeboat.console.application.training.instructor.ClusterCheckpoint;
 import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.application.training.join.ExerciseSocket;
 import io.lifeboat.console.application.training.join.JoinedExercise;
-import io.lifeboat.console.ui.shell.frame.Page;
-import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.files.NativeFilePicker;
+import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.shell.StageDialogs;
 import io.lifeboat.console.ui.shell.WindowSelection;
+import io.lifeboat.console.ui.shell.frame.Page;
 import io.lifeboat.console.ui.stage.speaker.SpeakerWindow;
 import io.lifeboat.console.ui.stage.speaker.StageLink;
 import java.io.IOException;
@@ -422,7 +422,8 @@ public final class ConsoleApplication {
               runner,
               after -> trainees = after);
       next.listenAt(ExerciseSocket.pathIn(data));
-      InstructorController instructor = createInstructorController(next, led, console, trainee, stage);
+      InstructorController instructor =
+          createInstructorController(next, led, console, trainee, stage);
       console.window().setInstructor(instructor, drills);
     }
     DrillSession drill = next.drill();

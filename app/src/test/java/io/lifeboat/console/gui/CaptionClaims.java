@@ -53,9 +53,12 @@ final class CaptionClaims {
           .negate()
           .and(
               traffic(
-                  traffic -> traffic.total().refused() == 0 && traffic.of(RequestPriority.BATCH).served() > 0));
+                  traffic ->
+                      traffic.total().refused() == 0
+                          && traffic.of(RequestPriority.BATCH).served() > 0));
   private static final Predicate<ConsoleState> ALL_SERVED =
-      WHOLE.and(traffic(traffic -> traffic.total().served() > 0 && traffic.total().timedOut() == 0));
+      WHOLE.and(
+          traffic(traffic -> traffic.total().served() > 0 && traffic.total().timedOut() == 0));
   private static final Predicate<ConsoleState> STORM =
       WHOLE.and(traffic(traffic -> traffic.retryFactor() > 3 && traffic.total().served() == 0));
   private static final Predicate<ConsoleState> ONE_LEADER =
@@ -117,7 +120,9 @@ final class CaptionClaims {
               FULL_SERVICE,
               STOPPED,
               STOPPED.and(
-                  traffic(traffic -> traffic.sum(each -> each.kind() == RequestKind.WRITE).refused() > 0)),
+                  traffic(
+                      traffic ->
+                          traffic.sum(each -> each.kind() == RequestKind.WRITE).refused() > 0)),
               WHOLE.and(SERVED)),
           "retry-storm",
           List.of(

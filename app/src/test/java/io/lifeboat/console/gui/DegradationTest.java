@@ -56,7 +56,10 @@ class DegradationTest extends GuiTest {
   private void awaitAsked(DegradeSwitch degradeSwitch, SwitchPosition position, boolean local) {
     await(
         "asked",
-        () -> cluster.asked().contains(new ForceSwitch(degradeSwitch, position, ME, "", null, local)));
+        () ->
+            cluster
+                .asked()
+                .contains(new ForceSwitch(degradeSwitch, position, ME, "", null, local)));
   }
 
   @Test

@@ -15,9 +15,9 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.scenario.comparison.ComparedRuns;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.shell.frame.MessageLine;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.pages.cluster.RingView;
+import io.lifeboat.console.ui.shell.frame.MessageLine;
 import io.lifeboat.console.ui.shell.palette.ButtonEntries;
 import io.lifeboat.console.ui.shell.status.Healed;
 import java.time.Duration;
@@ -177,7 +177,8 @@ class RandomWalkTest extends WholeWindowTest {
 
   private void start(Cluster real) throws Exception {
     cluster = new WatchedCluster(real);
-    runner = (scenario, config, variant) -> ComparedRuns.run(scenario.name(), config.seed(), variant);
+    runner =
+        (scenario, config, variant) -> ComparedRuns.run(scenario.name(), config.seed(), variant);
     openWithAllPages(cluster, WIDTH, HEIGHT);
     Thread.setDefaultUncaughtExceptionHandler((thread, error) -> onException(error));
     run(() -> Thread.currentThread().setUncaughtExceptionHandler(null));

@@ -54,7 +54,8 @@ class TrafficWindowTest extends GuiTest {
     return TrafficSummary.of(state())
         .map(
             traffic ->
-                traffic.sum(new RequestClass(RequestKind.SCAN, RequestPriority.CRITICAL)::equals)
+                traffic
+                    .sum(new RequestClass(RequestKind.SCAN, RequestPriority.CRITICAL)::equals)
                     .refused())
         .orElse(0.0);
   }

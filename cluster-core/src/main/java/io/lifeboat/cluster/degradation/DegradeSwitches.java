@@ -29,7 +29,8 @@ public final class DegradeSwitches {
       if (positions.get(each) == SwitchPosition.FORCED_OFF) {
         next =
             next.withTreatments(
-                TreatmentCause.SWITCH, (request, treatment) -> treatmentWhenOff(each, request, treatment));
+                TreatmentCause.SWITCH,
+                (request, treatment) -> treatmentWhenOff(each, request, treatment));
       }
     }
     next = SafetyFloor.applyQuorum(next, hasQuorum);
@@ -39,13 +40,16 @@ public final class DegradeSwitches {
           next.withTreatments(
               TreatmentCause.SWITCH,
               (request, treatment) ->
-                  causes(DegradeSwitch.STALE_READS, request, treatment) ? Treatment.SHED : treatment);
+                  causes(DegradeSwitch.STALE_READS, request, treatment)
+                      ? Treatment.SHED
+                      : treatment);
     }
     for (DegradeSwitch each : switches) {
       if (positions.get(each) == SwitchPosition.FORCED_ON) {
         next =
             next.withTreatments(
-                TreatmentCause.SWITCH, (request, treatment) -> treatmentWhenOn(each, request, treatment));
+                TreatmentCause.SWITCH,
+                (request, treatment) -> treatmentWhenOn(each, request, treatment));
       }
     }
     return next;
@@ -58,7 +62,9 @@ public final class DegradeSwitches {
     }
     return switch (degradeSwitch) {
       case STALE_READS ->
-          treatment == Treatment.FULL || treatment == Treatment.QUEUED ? Treatment.STALE_READ : treatment;
+          treatment == Treatment.FULL || treatment == Treatment.QUEUED
+              ? Treatment.STALE_READ
+              : treatment;
       case SHED_BATCH, SHED_NORMAL, PAUSE_SCANS -> Treatment.SHED;
       case READ_ONLY -> treatment.atLeast(Treatment.READ_ONLY);
       case QUEUE_WRITES -> treatment == Treatment.READ_ONLY ? Treatment.QUEUED : treatment;
@@ -72,7 +78,8 @@ public final class DegradeSwitches {
     }
     return switch (degradeSwitch) {
       case STALE_READS -> treatment == Treatment.STALE_READ ? Treatment.FULL : treatment;
-      case SHED_BATCH, SHED_NORMAL, PAUSE_SCANS -> treatment == Treatment.SHED ? Treatment.FULL : treatment;
+      case SHED_BATCH, SHED_NORMAL, PAUSE_SCANS ->
+          treatment == Treatment.SHED ? Treatment.FULL : treatment;
       case READ_ONLY -> treatment == Treatment.READ_ONLY ? Treatment.FULL : treatment;
       case QUEUE_WRITES -> treatment == Treatment.QUEUED ? Treatment.READ_ONLY : treatment;
     };
@@ -121,7 +128,8 @@ public final class DegradeSwitches {
   }
 
   /** Whether this switch, when it is on, is a reason to handle this class in this way. */
-  public static boolean causes(DegradeSwitch degradeSwitch, RequestClass request, Treatment treatment) {
+  public static boolean causes(
+      DegradeSwitch degradeSwitch, RequestClass request, Treatment treatment) {
     return isApplicable(degradeSwitch, request)
         && isEffectOf(degradeSwitch, treatment)
         && !(degradeSwitch == DegradeSwitch.READ_ONLY && treatment == Treatment.SHED);

@@ -18,7 +18,8 @@ public final class SafetyFloor {
     DecisionTable next =
         table.withTreatments(
             TreatmentCause.ADMIN,
-            (request, treatment) -> request.kind() == RequestKind.ADMIN ? Treatment.FULL : treatment);
+            (request, treatment) ->
+                request.kind() == RequestKind.ADMIN ? Treatment.FULL : treatment);
     return applyQuorum(next, health.hasQuorum());
   }
 
@@ -27,7 +28,8 @@ public final class SafetyFloor {
     Decision stale = new Decision(Treatment.STALE_READ, TreatmentCause.NO_QUORUM);
     return table.withTreatments(
         TreatmentCause.NO_QUORUM,
-        (request, treatment) -> table.decision(request).equals(stale) ? Treatment.QUEUED : treatment);
+        (request, treatment) ->
+            table.decision(request).equals(stale) ? Treatment.QUEUED : treatment);
   }
 
   static DecisionTable applyQuorum(DecisionTable table, boolean hasQuorum) {
@@ -43,7 +45,8 @@ public final class SafetyFloor {
    * with the same result, because removing those would change nothing.
    */
   private static boolean isDueToQuorum(RequestClass request, Treatment treatment) {
-    return treatment != Treatment.FULL && treatment == treatmentWithoutQuorum(request, Treatment.FULL);
+    return treatment != Treatment.FULL
+        && treatment == treatmentWithoutQuorum(request, Treatment.FULL);
   }
 
   private static Treatment treatmentWithoutQuorum(RequestClass request, Treatment treatment) {

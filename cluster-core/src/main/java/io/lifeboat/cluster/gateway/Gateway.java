@@ -376,7 +376,9 @@ public final class Gateway {
 
   private CompletableFuture<OperationResult> degrade(Operation operation, Decision decision) {
     OperationResult.Fail refusal = refusal(decision, operation);
-    return refusal == null ? staleReads.read(operation) : CompletableFuture.completedFuture(refusal);
+    return refusal == null
+        ? staleReads.read(operation)
+        : CompletableFuture.completedFuture(refusal);
   }
 
   /**

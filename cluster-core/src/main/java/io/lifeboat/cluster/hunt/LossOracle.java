@@ -119,7 +119,10 @@ final class LossOracle {
       }
     }
     long knownUntil = reportedAt - REPORT_MICROS;
-    long known = loss.certain().stream().filter(operation -> ObservedLoss.end(operation) < knownUntil).count();
+    long known =
+        loss.certain().stream()
+            .filter(operation -> ObservedLoss.end(operation) < knownUntil)
+            .count();
     long announced = known == 0 ? 0 : preview.lostEntries(before, survivor);
     return announced >= known
         ? Optional.empty()
@@ -174,6 +177,9 @@ final class LossOracle {
             at ->
                 involved.stream().anyMatch(operation -> operation.calledMicros() < at)
                     && involved.stream()
-                        .anyMatch(operation -> operation.endedMicros() != null && ObservedLoss.end(operation) > at));
+                        .anyMatch(
+                            operation ->
+                                operation.endedMicros() != null
+                                    && ObservedLoss.end(operation) > at));
   }
 }

@@ -31,7 +31,8 @@ final class MajorityLoss {
       draft.advanceTime(0, 200);
     }
     draft.setAbsentNode(null);
-    draft.addStep("kill", TARGET, draft.dice.chance(25) || size == 1 ? "all" : draft.membersExcept(survivor));
+    draft.addStep(
+        "kill", TARGET, draft.dice.chance(25) || size == 1 ? "all" : draft.membersExcept(survivor));
     draft.advanceTime(20, 100);
     draft.awaitCommands();
     draft.addStep("recover-quorum", TARGET, draft.dice.chance(85) ? survivor : "survivor");
@@ -40,7 +41,11 @@ final class MajorityLoss {
         draft.await(draft.dice.oneOf(List.of(EventKind.NODE_STARTED, EventKind.LEADER_ELECTED)));
       }
       draft.addStep(
-          draft.dice.oneOf(List.of("kill", "freeze")), TARGET, survivor, DURATION, draft.randomMs(10, 200));
+          draft.dice.oneOf(List.of("kill", "freeze")),
+          TARGET,
+          survivor,
+          DURATION,
+          draft.randomMs(10, 200));
     }
     draft.retireAllExcept(survivor);
     // If the recovery was refused, this brings the old cluster back.
@@ -49,7 +54,10 @@ final class MajorityLoss {
     draft.addStep("await-recovery");
     for (int members = 1; members < size; members++) {
       draft.await(EventKind.STEPS_ENDED);
-      draft.addStep("add-node", "node", draft.canAdd() && draft.dice.chance(60) ? draft.addMember() : draft.readmit());
+      draft.addStep(
+          "add-node",
+          "node",
+          draft.canAdd() && draft.dice.chance(60) ? draft.addMember() : draft.readmit());
     }
     // A new member must be able to lead with what it got from the survivor.
     draft.await(EventKind.STEPS_ENDED);
@@ -59,7 +67,8 @@ final class MajorityLoss {
   private static void leaveBehind(PlanDraft draft, String survivor, Runnable meanwhile) {
     boolean led = survivor.equals(draft.leader());
     // Clients still reach it, so a leader appends entries that it cannot commit.
-    int partition = draft.addStep("partition", "groups", List.of(List.of(survivor), List.of("rest")));
+    int partition =
+        draft.addStep("partition", "groups", List.of(List.of(survivor), List.of("rest")));
     if (led) {
       draft.forgetLeader();
     }

@@ -90,7 +90,8 @@ final class Moves {
         new Move("remove-node", MEMBERS, 5, CHANGE, Moves::remove),
         new Move("replace-node", MEMBERS, 5, JOIN, Moves::replace),
         new Move("kill-new-member", MEMBERS, 2, JOIN, Moves::killNewMember),
-        new Move("recover-quorum", RECOVERIES, 1, NOTHING, draft -> MajorityLoss.draw(draft, () -> {})),
+        new Move(
+            "recover-quorum", RECOVERIES, 1, NOTHING, draft -> MajorityLoss.draw(draft, () -> {})),
         new Move("start-with-flags", CRASHES, 2, start, Moves::startWithFlags),
         move(CommandKind.KILL, CRASHES, 4, List.of(EventKind.NODE_STARTED, EventKind.VOTE_GRANTED)),
         move(CommandKind.FREEZE, CRASHES, 2, ELECTION),
@@ -100,7 +101,12 @@ final class Moves {
         electionMove("force-election", 3, PlanDraft::pickFollower),
         electionMove("transfer-leadership", 3, PlanDraft::pickFollower),
         move(CommandKind.SPLIT_VOTE, ELECTIONS, 1, ELECTION),
-        move(CommandKind.FLAP_LEADER, ELECTIONS, 1, ELECTION, draft -> 200 + draft.randomMs(0, 200)));
+        move(
+            CommandKind.FLAP_LEADER,
+            ELECTIONS,
+            1,
+            ELECTION,
+            draft -> 200 + draft.randomMs(0, 200)));
   }
 
   private static List<Move> environmentMoves() {
@@ -126,9 +132,14 @@ final class Moves {
         move(CommandKind.MAJORITIES_RING, PARTITIONS, 1, ELECTION),
         new Move("partition", PARTITIONS, 3, ELECTION, Moves::partition),
         new Move("heal-all", PARTITIONS, 1, NOTHING, Moves::healAndRearm),
-        new Move("cut-links", MESSAGES, 8, ELECTION, draft -> addMessageKindFault(draft, "cut-links")),
         new Move(
-            "hold-messages", MESSAGES, 3, ELECTION, draft -> addMessageKindFault(draft, "hold-messages")),
+            "cut-links", MESSAGES, 8, ELECTION, draft -> addMessageKindFault(draft, "cut-links")),
+        new Move(
+            "hold-messages",
+            MESSAGES,
+            3,
+            ELECTION,
+            draft -> addMessageKindFault(draft, "hold-messages")),
         new Move("disturb-links", MESSAGES, 2, NOTHING, Moves::disturb),
         new Move("catch-message", MESSAGES, 1, NOTHING, Moves::catchMessage));
   }
@@ -146,13 +157,16 @@ final class Moves {
             DAMAGE,
             1,
             List.of(EventKind.DAMAGE_FOUND, EventKind.NODE_STARTED),
-            draft -> wipe(draft, draft.dice.chance(30) ? draft.knownLeader() : draft.pickFollower())),
+            draft ->
+                wipe(draft, draft.dice.chance(30) ? draft.knownLeader() : draft.pickFollower())),
         new Move(
             "compact",
             COMPACTION,
             1,
             List.of(EventKind.LOG_COMPACTED, EventKind.SNAPSHOT_SENT),
-            draft -> draft.addStep("compact", TARGET, draft.dice.chance(50) ? "all" : draft.pickTarget())),
+            draft ->
+                draft.addStep(
+                    "compact", TARGET, draft.dice.chance(50) ? "all" : draft.pickTarget())),
         new Move("rebuild", REPAIRS, 4, REPAIR, Moves::rebuild),
         move(CommandKind.SCRUB, REPAIRS, 1, NOTHING),
         move(CommandKind.COMPARE, REPAIRS, 1, NOTHING),
@@ -174,7 +188,8 @@ final class Moves {
         loadMove("client-write", Moves::write),
         loadMove("client-read", draft -> draft.addStep("client-read", "key", key(draft))),
         loadMove(
-            "local-read", draft -> draft.addStep("local-read", "node", draft.pickFollower(), "key", key(draft))),
+            "local-read",
+            draft -> draft.addStep("local-read", "node", draft.pickFollower(), "key", key(draft))),
         settingMove("switch", Moves::setSwitch),
         settingMove("set-tolerance", Moves::setTolerance),
         settingMove("force-switch", Moves::forceSwitch),
@@ -186,7 +201,8 @@ final class Moves {
   /** The step as it is described: with a target and a duration if it takes them. */
   private static Move move(
       CommandKind kind, Move.Family family, int weight, List<EventKind> causes) {
-    return new Move(kind.word(), family, weight, causes, draft -> addStep(draft, kind, List.of(), _ -> 0));
+    return new Move(
+        kind.word(), family, weight, causes, draft -> addStep(draft, kind, List.of(), _ -> 0));
   }
 
   /** The same, and draws the value of its first parameter. */
@@ -213,7 +229,8 @@ final class Moves {
         description.requires(Precondition.INTACT_MAJORITY) ? DAMAGE : SURROUNDINGS,
         1,
         ELECTION,
-        draft -> addStep(draft, kind, description.parameters(), each -> drawUpToUsual(draft, each)));
+        draft ->
+            addStep(draft, kind, description.parameters(), each -> drawUpToUsual(draft, each)));
   }
 
   private static Number drawUpToUsual(PlanDraft draft, Parameter parameter) {
@@ -240,7 +257,8 @@ final class Moves {
   }
 
   private static Move electionMove(String word, int weight, Function<PlanDraft, String> node) {
-    return new Move(word, ELECTIONS, weight, ELECTION, draft -> draft.addStep(word, TARGET, node.apply(draft)));
+    return new Move(
+        word, ELECTIONS, weight, ELECTION, draft -> draft.addStep(word, TARGET, node.apply(draft)));
   }
 
   private static Move loadMove(String word, Consumer<PlanDraft> draw) {
@@ -286,13 +304,15 @@ final class Moves {
   private static void replace(PlanDraft draft) {
     if (draft.canAdd()) {
       draft.awaitCommands();
-      draft.addStep("replace-node", "node", draft.removeMemberToReplace(), "with", draft.addMember());
+      draft.addStep(
+          "replace-node", "node", draft.removeMemberToReplace(), "with", draft.addMember());
     }
   }
 
   private static void killNewMember(PlanDraft draft) {
     draft.addStep("kill-new-member", DURATION, draft.randomDuration());
-    draft.dice
+    draft
+        .dice
         .<Consumer<PlanDraft>>oneOf(List.of(Moves::add, Moves::replace, Moves::rebuild))
         .accept(draft);
   }
@@ -320,12 +340,14 @@ final class Moves {
 
   /** The fault has no effect until a node restarts. */
   private static void refuseConnections(PlanDraft draft) {
-    draft.addStep("refuse-connections", TARGET, draft.pickTarget(), DURATION, draft.randomMs(300, 600));
+    draft.addStep(
+        "refuse-connections", TARGET, draft.pickTarget(), DURATION, draft.randomMs(300, 600));
     draft.addStep("kill", TARGET, draft.pickTarget(), DURATION, draft.randomMs(30, 100));
   }
 
   private static void partition(PlanDraft draft) {
-    Object one = draft.dice.chance(50) ? List.of("minority") : List.of(draft.pickTarget(), "follower");
+    Object one =
+        draft.dice.chance(50) ? List.of("minority") : List.of(draft.pickTarget(), "follower");
     List<String> other = draft.dice.chance(50) ? List.of("rest") : List.of("rest", "client");
     draft.addStep("partition", "groups", List.of(one, other), DURATION, draft.randomDuration());
   }
@@ -334,9 +356,11 @@ final class Moves {
     List<MessageKind> kinds =
         draft.dice.chance(85)
             ? draft.dice.pickWeighted(PARTS, part -> part.contains(MessageKind.HEARTBEAT) ? 10 : 1)
-            : draft.dice.pickDistinct(List.of(MessageKind.values()), draft.dice.between(1, 5), _ -> 1);
+            : draft.dice.pickDistinct(
+                List.of(MessageKind.values()), draft.dice.between(1, 5), _ -> 1);
     if (kinds.equals(List.of(MessageKind.CLIENT))) {
-      draft.addStep(word, "from", draft.pickTarget(), "to", "client", DURATION, draft.randomDuration());
+      draft.addStep(
+          word, "from", draft.pickTarget(), "to", "client", DURATION, draft.randomDuration());
     } else if (draft.dice.chance(75)) {
       draft.addStep(word, "from", "all", "kinds", kinds, DURATION, draft.randomDuration());
     } else {
@@ -474,7 +498,8 @@ final class Moves {
   }
 
   private static void changeWorkload(PlanDraft draft) {
-    draft.addStep("workload", "enabled", draft.dice.chance(60), "writePercent", draft.dice.between(10, 100));
+    draft.addStep(
+        "workload", "enabled", draft.dice.chance(60), "writePercent", draft.dice.between(10, 100));
   }
 
   private static void setSwitch(PlanDraft draft) {
@@ -490,7 +515,14 @@ final class Moves {
   private static void forceSwitch(PlanDraft draft) {
     DegradeSwitch degradeSwitch = draft.dice.oneOf(List.of(DegradeSwitch.values()));
     String position = draft.dice.chance(75) ? "forced-on" : "forced-off";
-    draft.addStep("force-switch", "name", degradeSwitch, "position", position, DURATION, draft.randomDuration());
+    draft.addStep(
+        "force-switch",
+        "name",
+        degradeSwitch,
+        "position",
+        position,
+        DURATION,
+        draft.randomDuration());
   }
 
   private static void chooseLevel(PlanDraft draft) {

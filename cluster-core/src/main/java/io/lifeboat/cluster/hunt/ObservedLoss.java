@@ -37,9 +37,11 @@ record ObservedLoss(List<ClientOperation> certain, long most) {
    */
   static ObservedLoss of(
       List<ClientOperation> operations, Period period, Predicate<ClientOperation> maybeRetried) {
-    Predicate<ClientOperation> isAfter = operation -> isAnswered(operation, period.recovery, period.until);
+    Predicate<ClientOperation> isAfter =
+        operation -> isAnswered(operation, period.recovery, period.until);
     Predicate<ClientOperation> isWitness =
-        operation -> isAnswered(operation, period.from, period.recovery) && !maybeRetried.test(operation);
+        operation ->
+            isAnswered(operation, period.from, period.recovery) && !maybeRetried.test(operation);
     long keptBefore = -1;
     long lostAfter = Long.MAX_VALUE;
     Set<ClientOperation> kept = new HashSet<>();
@@ -80,9 +82,12 @@ record ObservedLoss(List<ClientOperation> certain, long most) {
     List<ClientOperation> certain = new ArrayList<>();
     long most = 0;
     for (ClientOperation operation : operations) {
-      if (isWrite(operation) && operation.ending() == OperationEnding.OK && operation.calledMicros() < period.recovery) {
+      if (isWrite(operation)
+          && operation.ending() == OperationEnding.OK
+          && operation.calledMicros() < period.recovery) {
         most += kept.contains(operation) || end(operation) < keptBefore ? 0 : 1;
-        if (lost.contains(operation) || (isWitness.test(operation) && operation.calledMicros() > lostAfter)) {
+        if (lost.contains(operation)
+            || (isWitness.test(operation) && operation.calledMicros() > lostAfter)) {
           certain.add(operation);
         }
       }

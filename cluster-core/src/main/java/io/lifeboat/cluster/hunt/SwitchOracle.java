@@ -115,7 +115,9 @@ final class SwitchOracle {
       found.putIfAbsent(
           degradeSwitch,
           Symptom.of(
-              Symptom.Kind.SWITCH_CONTRADICTED, Json.externalName(degradeSwitch), promise.contradiction));
+              Symptom.Kind.SWITCH_CONTRADICTED,
+              Json.externalName(degradeSwitch),
+              promise.contradiction));
     }
     Map<RequestClass, Long> excused = promise.excused;
     if (excused == null) {
@@ -138,7 +140,8 @@ final class SwitchOracle {
   }
 
   /** A refusal has many possible causes, so it contradicts no switch. */
-  private static long ruledOut(DegradeSwitch degradeSwitch, SwitchPosition position, ClassFigures figures) {
+  private static long ruledOut(
+      DegradeSwitch degradeSwitch, SwitchPosition position, ClassFigures figures) {
     RequestKind kind = figures.kind();
     if (position == SwitchPosition.AUTO || kind == RequestKind.ADMIN) {
       return 0;

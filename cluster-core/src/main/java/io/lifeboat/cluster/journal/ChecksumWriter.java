@@ -94,7 +94,8 @@ public final class ChecksumWriter {
     StoredChecksums checksums = read.get();
     // A kill while a snapshot replaces the log may leave none. The engine then starts one at 1.
     LogPrefix prefix = LogPrefix.read(directory);
-    boolean isReplaced = prefix.firstIndex() == 0 && prefix.snapshotIndex() >= checksums.committed();
+    boolean isReplaced =
+        prefix.firstIndex() == 0 && prefix.snapshotIndex() >= checksums.committed();
     long committed = isReplaced ? 0 : checksums.committed();
     List<StoredChecksums.Segment> segments =
         checksums.segments().stream().filter(s -> s.upTo() <= committed).toList();

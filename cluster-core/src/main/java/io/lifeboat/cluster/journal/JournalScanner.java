@@ -185,7 +185,11 @@ public final class JournalScanner {
               walk.damagedRegions().size()));
       sealable.add(
           new StoredChecksums.Segment(
-              segment.name(), first, walk.nextIndex() - 1, segment.checksum(), walk.chainedChecksum()));
+              segment.name(),
+              first,
+              walk.nextIndex() - 1,
+              segment.checksum(),
+              walk.chainedChecksum()));
       checked += walk.checkedBytes();
       intactRecords += walk.intactRecordCount();
       nextIndex = walk.nextIndex();
@@ -260,7 +264,8 @@ public final class JournalScanner {
   }
 
   /** Checks that the segment has all records up to the start of the next one. */
-  private void checkSegmentEnd(SegmentInfo segment, SegmentScanner walk, @Nullable SegmentInfo next) {
+  private void checkSegmentEnd(
+      SegmentInfo segment, SegmentScanner walk, @Nullable SegmentInfo next) {
     if (walk.nextIndex() > options.upTo()) {
       return;
     }

@@ -53,7 +53,9 @@ record SegmentInfo(
    * Committed entries are not affected.
    */
   private static StoredChecksums.@Nullable Segment seal(
-      NodeFiles.NumberedFile numberedFile, @Nullable SegmentHeader header, StoredChecksums checksums) {
+      NodeFiles.NumberedFile numberedFile,
+      @Nullable SegmentHeader header,
+      StoredChecksums checksums) {
     StoredChecksums.Segment seal = checksums.segment(numberedFile.name());
     if (seal == null || checksums.stopped()) {
       return seal;

@@ -136,7 +136,8 @@ public final class FaultLifecycle {
   }
 
   /** Marks the faults of these kinds on a node as completed. */
-  public void completeAll(NodeId node, Phrase reason, @Nullable CommandId cause, FaultKind... kinds) {
+  public void completeAll(
+      NodeId node, Phrase reason, @Nullable CommandId cause, FaultKind... kinds) {
     for (FaultKind kind : kinds) {
       faultsOn(node, kind).forEach(fault -> markCompleted(fault.id(), reason, cause));
     }

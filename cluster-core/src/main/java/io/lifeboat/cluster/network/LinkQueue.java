@@ -156,7 +156,8 @@ final class LinkQueue {
 
   /** How long the message takes at this bandwidth, after the messages before it. */
   private long throttleNanos(DelayedMessage delayed, String fault, int bytesPerSecond) {
-    long start = Math.max(delayed.sinceNanos, busyUntilNanos.getOrDefault(fault, delayed.sinceNanos));
+    long start =
+        Math.max(delayed.sinceNanos, busyUntilNanos.getOrDefault(fault, delayed.sinceNanos));
     long end = start + (long) (delayed.bytes * 1e9 / bytesPerSecond);
     busyUntilNanos.put(fault, end);
     return end - delayed.sinceNanos;

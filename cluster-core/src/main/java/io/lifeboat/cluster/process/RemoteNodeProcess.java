@@ -86,7 +86,8 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
 
   @Override
   public CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(String key, long seed) {
-    return channel.request(new NodeRequest.ChangeSilently(key, seed), StateCorruptor.Change.class)
+    return channel
+        .request(new NodeRequest.ChangeSilently(key, seed), StateCorruptor.Change.class)
         .thenApply(Optional::ofNullable);
   }
 
@@ -180,7 +181,8 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
     channel.ignoreFurtherFacts();
     unfreeze();
     channel.send(new ToNode.Stop());
-    return channel.exit
+    return channel
+        .exit
         .thenRun(() -> {})
         .orTimeout(STOP_SECONDS, TimeUnit.SECONDS)
         .exceptionallyCompose(late -> discard());
@@ -211,7 +213,8 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
 
     @Override
     public CompletableFuture<List<LogEntry>> readLog(long from, int count) {
-      return channel.request(new NodeRequest.ReadLog(from, count), LogEntry[].class)
+      return channel
+          .request(new NodeRequest.ReadLog(from, count), LogEntry[].class)
           .thenApply(List::of);
     }
 

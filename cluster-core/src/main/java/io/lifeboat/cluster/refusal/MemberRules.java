@@ -114,7 +114,11 @@ record MemberRules(ClusterState state, NodeRules nodes) {
   private Optional<Outcome.Fail> requireQuorum(FailReason reason, Explanation otherwise) {
     Topology topology = state.topology();
     return refuseIf(
-        !topology.hasQuorum(), reason, otherwise, topology.availableCount(null), topology.voters().size());
+        !topology.hasQuorum(),
+        reason,
+        otherwise,
+        topology.availableCount(null),
+        topology.voters().size());
   }
 
   private Optional<Outcome.Fail> requireViableWithout(NodeId node) {

@@ -78,7 +78,9 @@ public final class Refusals {
 
   static Optional<Outcome.Fail> refuseIf(
       boolean condition, FailReason reason, Explanation explanation, Object... arguments) {
-    return condition ? Optional.of(new Outcome.Fail(reason, explanation.of(arguments))) : Optional.empty();
+    return condition
+        ? Optional.of(new Outcome.Fail(reason, explanation.of(arguments)))
+        : Optional.empty();
   }
 
   static <T> Optional<Outcome.Fail> firstOf(

@@ -143,10 +143,7 @@ final class ClusterComponents {
             : program.cluster.client();
     StaleReader replicas =
         new StaleReader(
-            context::replicas,
-            client::localRead,
-            this::isKnownDamaged,
-            network::isLinkedToClient);
+            context::replicas, client::localRead, this::isKnownDamaged, network::isLinkedToClient);
     this.gateway =
         new Gateway(
             new WriteSizeLimit(client::submit, context.engine.maxWriteBytes(config)),

@@ -51,7 +51,8 @@ class DegradeSwitchesTest {
   }
 
   @Property(tries = 300)
-  void switchIsRecordedAsCauseOfExactlyItsChanges(@ForAll long seed, @ForAll DegradeSwitch degradeSwitch) {
+  void switchIsRecordedAsCauseOfExactlyItsChanges(
+      @ForAll long seed, @ForAll DegradeSwitch degradeSwitch) {
     DecisionTable before = Tables.random(seed);
     DecisionTable after = with(before, degradeSwitch, SwitchPosition.FORCED_ON);
     for (RequestClass request : RequestClass.values()) {
@@ -68,7 +69,9 @@ class DegradeSwitchesTest {
       if (degradeSwitch != DegradeSwitch.QUEUE_WRITES) { // nothing waits while nothing is refused
         DecisionTable table =
             with(Tables.level(ServiceLevel.NORMAL), degradeSwitch, SwitchPosition.FORCED_ON);
-        assertThat(DegradeSwitches.activeSwitches(table)).as("%s", degradeSwitch).contains(degradeSwitch);
+        assertThat(DegradeSwitches.activeSwitches(table))
+            .as("%s", degradeSwitch)
+            .contains(degradeSwitch);
       }
     }
   }

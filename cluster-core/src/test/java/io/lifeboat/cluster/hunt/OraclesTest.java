@@ -396,7 +396,9 @@ class OraclesTest {
   }
 
   private void turn(DegradeSwitch degradeSwitch, SwitchPosition position) {
-    add(new Fact.DegradeSwitchChanged(degradeSwitch, position, false, false, false, "ada", "", 1L, null));
+    add(
+        new Fact.DegradeSwitchChanged(
+            degradeSwitch, position, false, false, false, "ada", "", 1L, null));
   }
 
   private static ClassFigures writes(long arrived, long served) {

@@ -26,7 +26,9 @@ class AcknowledgedStateTest {
     assertThat(AcknowledgedState.read(N1, node))
         .contains(new AcknowledgedState.State(9, 3L, NodeId.of(2)));
     acknowledged.recordTruncation(5);
-    assertThat(acknowledged.state().acknowledged()).as("a new leader took the rest away").isEqualTo(5);
+    assertThat(acknowledged.state().acknowledged())
+        .as("a new leader took the rest away")
+        .isEqualTo(5);
     acknowledged.recordAcknowledged(8, 6);
     assertThat(acknowledged.state().acknowledged()).as("no further than the log").isEqualTo(6);
     acknowledged.close();
@@ -66,7 +68,8 @@ class AcknowledgedStateTest {
         .isEqualTo(new AcknowledgedState.PendingRange(Long.MAX_VALUE, 10));
     acknowledged.recordTruncation(4);
     acknowledged.recordAcknowledged(12, 12);
-    assertThat(acknowledged.takePendingRange()).isEqualTo(new AcknowledgedState.PendingRange(5, 12));
+    assertThat(acknowledged.takePendingRange())
+        .isEqualTo(new AcknowledgedState.PendingRange(5, 12));
     assertThat(acknowledged.takePendingRange())
         .isEqualTo(new AcknowledgedState.PendingRange(Long.MAX_VALUE, 12));
   }

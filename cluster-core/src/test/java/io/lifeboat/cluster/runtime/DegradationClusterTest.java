@@ -160,7 +160,8 @@ class DegradationClusterTest {
     }
   }
 
-  private static SwitchCommand force(DegradeSwitch degradeSwitch, SwitchPosition position, boolean local) {
+  private static SwitchCommand force(
+      DegradeSwitch degradeSwitch, SwitchPosition position, boolean local) {
     return new SwitchCommand.ForceSwitch(degradeSwitch, position, "ada", "trial", null, local);
   }
 

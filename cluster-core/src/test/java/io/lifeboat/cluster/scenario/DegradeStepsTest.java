@@ -61,7 +61,9 @@ class DegradeStepsTest {
                         .formatted(word(degradeSwitch), word(position)))
                 .getFirst();
         assertThat(((StepAction.Fixed) step.action()).command())
-            .isEqualTo(new SwitchCommand.ForceSwitch(degradeSwitch, position, "scenario", "", null, false));
+            .isEqualTo(
+                new SwitchCommand.ForceSwitch(
+                    degradeSwitch, position, "scenario", "", null, false));
       }
     }
     for (ServiceLevel level : ServiceLevel.values()) {

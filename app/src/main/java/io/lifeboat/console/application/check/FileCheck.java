@@ -149,7 +149,8 @@ public final class FileCheck {
     NotOffered.by(engine, new SwitchCommand.SetTolerance(level))
         .map(
             reason ->
-                new Diagnostic(positionOf(ClusterFields.TOLERANCE), true, Phrases.toText(reason.of())))
+                new Diagnostic(
+                    positionOf(ClusterFields.TOLERANCE), true, Phrases.toText(reason.of())))
         .ifPresent(diagnostics::add);
   }
 

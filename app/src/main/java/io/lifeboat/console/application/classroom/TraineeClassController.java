@@ -53,7 +53,8 @@ public final class TraineeClassController implements AutoCloseable {
    * @param background runs tasks that take time
    * @param uiThread runs tasks on the window's thread
    */
-  public TraineeClassController(Path seatsFile, WindowControl window, Executor background, Executor uiThread) {
+  public TraineeClassController(
+      Path seatsFile, WindowControl window, Executor background, Executor uiThread) {
     this.seatsFile = seatsFile;
     this.window = window;
     this.background = background;

@@ -142,7 +142,8 @@ public final class CommandService {
     log.info("{} is turned away: {} ({}: {})", id, command, refusal.reason(), reason);
     return new Submission(
         id,
-        CompletableFuture.completedStage(new Outcome.Fail(refusal.reason(), Phrase.verbatim(reason))));
+        CompletableFuture.completedStage(
+            new Outcome.Fail(refusal.reason(), Phrase.verbatim(reason))));
   }
 
   public AccessRole role() {

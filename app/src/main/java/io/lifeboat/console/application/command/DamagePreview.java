@@ -23,7 +23,8 @@ final class DamagePreview {
             ? Text.of(CommandMsg.PREVIEW_RANDOM_RECORD)
             : Text.of(CommandMsg.PREVIEW_RECORD, command.index());
     Text what = Text.of(CommandKey.PREVIEW.of(command.damage()), node, command.bits(), record);
-    boolean runs = state.node(node).filter(observed -> observed.status() == NodeStatus.RUNNING).isPresent();
+    boolean runs =
+        state.node(node).filter(observed -> observed.status() == NodeStatus.RUNNING).isPresent();
     return runs ? joinSentences(what, Text.of(CommandMsg.PREVIEW_ENGINE_BLIND)) : what;
   }
 

@@ -229,14 +229,16 @@ final class PreviewFormatter {
     Topology topology = state.topology();
     NodeId leader = state.service().leader();
     Set<NodeId> available = leader == null ? topology.running() : topology.reachableFrom(leader);
-    List<NodeId> dead = topology.voters().stream().filter(node -> !available.contains(node)).toList();
+    List<NodeId> dead =
+        topology.voters().stream().filter(node -> !available.contains(node)).toList();
     if (dead.isEmpty()) {
       return what;
     }
     int raised = Quorum.of(topology.voters().size() + 1);
     Text warning =
         raised > topology.quorum()
-            ? Text.of(CommandMsg.PREVIEW_ADD_RAISES_QUORUM, Wording.of(dead), topology.quorum(), raised)
+            ? Text.of(
+                CommandMsg.PREVIEW_ADD_RAISES_QUORUM, Wording.of(dead), topology.quorum(), raised)
             : Text.of(CommandMsg.PREVIEW_ADD_WITH_ABSENT, Wording.of(dead));
     return withConsequence(joinSentences(what, warning), EngineAdapter.of(state).refusalToAdd());
   }

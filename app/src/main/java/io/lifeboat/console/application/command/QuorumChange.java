@@ -47,7 +47,8 @@ record QuorumChange(Effect effect, Topology after) {
       case OperatorCommand.RenewCertificates _ -> afterRenewal(topology, state);
       case OperatorCommand.RollingRestart _ ->
           new QuorumChange(Effect.PAUSE, worstCaseTopology(topology, state.service().leader()));
-      case OperatorCommand.AddNode c -> new QuorumChange(Effect.MEMBERS, topology.withMember(c.node()));
+      case OperatorCommand.AddNode c ->
+          new QuorumChange(Effect.MEMBERS, topology.withMember(c.node()));
       case OperatorCommand.RemoveNode c ->
           new QuorumChange(Effect.MEMBERS, topology.withoutMember(c.node()));
       case OperatorCommand.ReplaceNode c ->
@@ -76,7 +77,8 @@ record QuorumChange(Effect effect, Topology after) {
       case ISOLATES_NODE -> new QuorumChange(Effect.LOSS, topology.withIsolated(arguments.node()));
       case CUTS_LINKS -> {
         Set<Link> cut = AffectedLinks.cutBy(command, state.members().all());
-        yield new QuorumChange(cut.isEmpty() ? Effect.NONE : Effect.SIDES, topology.withCutLinks(cut));
+        yield new QuorumChange(
+            cut.isEmpty() ? Effect.NONE : Effect.SIDES, topology.withCutLinks(cut));
       }
     };
   }
@@ -152,6 +154,7 @@ record QuorumChange(Effect effect, Topology after) {
     if (next.equals(topology)) {
       return new QuorumChange(Effect.NONE, topology);
     }
-    return new QuorumChange(topology.cut().containsAll(next.cut()) ? Effect.BACK : Effect.LOSS, next);
+    return new QuorumChange(
+        topology.cut().containsAll(next.cut()) ? Effect.BACK : Effect.LOSS, next);
   }
 }

@@ -16,13 +16,15 @@ final class QuorumFormatter {
 
   /** "4 of 5 left (5 before), 3 needed: quorum holds, may lose 1 more." */
   static Text describeLoss(QuorumForecast forecast) {
-    return verdict(forecast, describeCount(forecast, FactsMsg.COUNT_LEFT, FactsMsg.COUNT_LEFT_FROM), false);
+    return verdict(
+        forecast, describeCount(forecast, FactsMsg.COUNT_LEFT, FactsMsg.COUNT_LEFT_FROM), false);
   }
 
   /** "5 of 5 then (4 before), 3 needed: quorum holds, may lose 2 more." */
   static Text describeRecovery(QuorumForecast forecast) {
     boolean lost = forecast.before().margin(forecast.leader()) < 0;
-    return verdict(forecast, describeCount(forecast, FactsMsg.COUNT_AGAIN, FactsMsg.COUNT_AGAIN_FROM), lost);
+    return verdict(
+        forecast, describeCount(forecast, FactsMsg.COUNT_AGAIN, FactsMsg.COUNT_AGAIN_FROM), lost);
   }
 
   private static Text describeCount(QuorumForecast forecast, FactsMsg alone, FactsMsg withBefore) {
@@ -45,7 +47,8 @@ final class QuorumFormatter {
   /** "The quorum is not touched: 5 of 5, 3 needed, may lose 2." */
   static Text describeUnchanged(QuorumForecast forecast) {
     Text count = Text.of(FactsMsg.COUNT_NOW, forecast.available(), forecast.voters());
-    return Text.of(FactsMsg.QUORUM_SAME, count, forecast.quorum(), describeMargin(forecast.margin()));
+    return Text.of(
+        FactsMsg.QUORUM_SAME, count, forecast.quorum(), describeMargin(forecast.margin()));
   }
 
   /** Which side has the quorum, and on which side the leader and the client are. */
@@ -64,7 +67,8 @@ final class QuorumFormatter {
             forecast.quorum(),
             describeMargin(Quorum.margin(forecast.voters(), forecast.majority().size())));
     Text client =
-        Text.of(forecast.canClientReachMajority() ? FactsMsg.SIDE_CLIENT_IN : FactsMsg.SIDE_CLIENT_OUT);
+        Text.of(
+            forecast.canClientReachMajority() ? FactsMsg.SIDE_CLIENT_IN : FactsMsg.SIDE_CLIENT_OUT);
     return joinSentences(keep, describeLeaderSide(forecast), client);
   }
 
@@ -76,7 +80,8 @@ final class QuorumFormatter {
       return Text.of(FactsMsg.SIDE_LEADER_STRANDED, forecast.leader());
     }
     return Text.of(
-        forecast.isLeaderInMajority() ? FactsMsg.SIDE_LEADER_IN : FactsMsg.SIDE_LEADER_OUT, forecast.leader());
+        forecast.isLeaderInMajority() ? FactsMsg.SIDE_LEADER_IN : FactsMsg.SIDE_LEADER_OUT,
+        forecast.leader());
   }
 
   /** "4 voters, quorum 3: may lose 1. After: 5 voters, quorum 3: may lose 2." */
@@ -86,7 +91,8 @@ final class QuorumFormatter {
     Topology between = forecast.between();
     return between == null
         ? Text.of(FactsMsg.VOTERS_CHANGE, before, after)
-        : Text.of(FactsMsg.VOTERS_BETWEEN, before, describeVoters(between, forecast.leader()), after);
+        : Text.of(
+            FactsMsg.VOTERS_BETWEEN, before, describeVoters(between, forecast.leader()), after);
   }
 
   private static Text describeVoters(Topology topology, @Nullable NodeId leader) {

@@ -19,12 +19,14 @@ public final class SwitchForecast {
   private SwitchForecast() {}
 
   /** Whether this switch, when it is on, is a reason to handle this class in this way. */
-  public static boolean explains(DegradeSwitch degradeSwitch, RequestClass request, Treatment treatment) {
+  public static boolean explains(
+      DegradeSwitch degradeSwitch, RequestClass request, Treatment treatment) {
     return DegradeSwitches.causes(degradeSwitch, request, treatment);
   }
 
   /** The new handling of each class that would change; empty while the present one is not known. */
-  public static Map<RequestClass, Treatment> afterToggle(DegradeSwitch degradeSwitch, DegradationState degradation) {
+  public static Map<RequestClass, Treatment> afterToggle(
+      DegradeSwitch degradeSwitch, DegradationState degradation) {
     Map<RequestClass, Decision> now = new HashMap<>();
     for (ClassTreatment each : degradation.treatments()) {
       now.put(
@@ -36,7 +38,9 @@ public final class SwitchForecast {
     }
     Map<DegradeSwitch, SwitchPosition> positions = new EnumMap<>(DegradeSwitch.class);
     degradation.switches().forEach((each, state) -> positions.put(each, state.position()));
-    positions.put(degradeSwitch, degradation.isOn(degradeSwitch) ? SwitchPosition.FORCED_OFF : SwitchPosition.FORCED_ON);
+    positions.put(
+        degradeSwitch,
+        degradation.isOn(degradeSwitch) ? SwitchPosition.FORCED_OFF : SwitchPosition.FORCED_ON);
     boolean hasQuorum =
         now.values().stream().noneMatch(each -> each.cause() == TreatmentCause.NO_QUORUM);
     DecisionTable after = DegradeSwitches.force(new DecisionTable(now), positions, hasQuorum);

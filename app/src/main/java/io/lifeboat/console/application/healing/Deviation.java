@@ -72,7 +72,8 @@ record Deviation(Kind kind, String what, Command command) {
     String by = OperatorName.current();
     for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
       if (state.degradation().switchOf(degradeSwitch).filter(each -> each.isForced()).isPresent()) {
-        Command release = new ForceSwitch(degradeSwitch, SwitchPosition.AUTO, by, reason, null, false);
+        Command release =
+            new ForceSwitch(degradeSwitch, SwitchPosition.AUTO, by, reason, null, false);
         all.add(new Deviation(Kind.SWITCH, degradeSwitch.name(), release));
       }
     }

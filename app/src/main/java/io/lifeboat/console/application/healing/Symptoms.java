@@ -101,7 +101,8 @@ final class Symptoms {
       return null;
     }
     if (degradation.isDegraded() || degradation.policy().trouble() != null) {
-      if (degradation.policy().source() != null && !DEFAULT_POLICY.equals(degradation.policy().source())) {
+      if (degradation.policy().source() != null
+          && !DEFAULT_POLICY.equals(degradation.policy().source())) {
         return new SwitchCommand.ActivatePolicy(DEFAULT_POLICY, OperatorName.current());
       }
       WorkloadSettings load = state.workload();

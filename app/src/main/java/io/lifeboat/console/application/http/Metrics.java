@@ -14,8 +14,8 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
-import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.ServiceState;
+import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.application.state.alarm.AlarmSummary;
@@ -113,7 +113,8 @@ final class Metrics {
         "1 while the node runs and responds.",
         perNode(nodes, node -> node.isAvailable() && !node.silent() ? 1 : 0));
     gauge("node_term", "The node's term or ballot.", perNode(nodes, ObservedNode::term));
-    gauge("node_commit_index", "The node's commit index.", perNode(nodes, ObservedNode::commitIndex));
+    gauge(
+        "node_commit_index", "The node's commit index.", perNode(nodes, ObservedNode::commitIndex));
     gauge(
         "node_applied_index",
         "The last index that the node applied.",

@@ -45,7 +45,8 @@ public final class DryRunController {
     this.measurements = measurements;
     this.active = active;
     this.single =
-        new LatestOnlyExecutor<>(evaluator::compare, threads.background(), threads.uiThread(), this::onCompared);
+        new LatestOnlyExecutor<>(
+            evaluator::compare, threads.background(), threads.uiThread(), this::onCompared);
     this.many =
         new LatestOnlyExecutor<>(
             evaluator::compare, threads.background(), threads.uiThread(), this::onRecordedCompared);

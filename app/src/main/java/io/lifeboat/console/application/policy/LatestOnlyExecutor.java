@@ -26,7 +26,8 @@ final class LatestOnlyExecutor<Q, A> {
    * @param background computes the answers
    * @param uiThread runs tasks on the requesting thread
    */
-  LatestOnlyExecutor(Function<Q, A> answer, Executor background, Executor uiThread, BiConsumer<Q, A> then) {
+  LatestOnlyExecutor(
+      Function<Q, A> answer, Executor background, Executor uiThread, BiConsumer<Q, A> then) {
     this.answer = answer;
     this.background = background;
     this.uiThread = uiThread;

@@ -60,7 +60,8 @@ public final class PolicyController {
     PolicyEvaluator evaluator = new PolicyEvaluator(engine, threads.nanos());
     Supplier<Optional<Draft>> activeDraft = () -> active.get().map(PolicyVersion::draft);
     Draft first = Draft.builtIn(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA);
-    editor = new PolicyEditor(first, evaluator, threads, new PythonStarter(warmUp, threads.uiThread()));
+    editor =
+        new PolicyEditor(first, evaluator, threads, new PythonStarter(warmUp, threads.uiThread()));
     files = new PolicyFileController(editor, threads);
     dryRun = new DryRunController(editor, evaluator, threads, measurements, activeDraft);
     activation = new ActivationController(evaluator, threads, measurements, activeDraft, target);
@@ -102,7 +103,12 @@ public final class PolicyController {
       Measurements measurements,
       Supplier<Optional<PolicyVersion>> active) {
     return of(
-        uiThread, new PolicyHistoryStore(null), new DraftStore(unsaved), measurements, active, null);
+        uiThread,
+        new PolicyHistoryStore(null),
+        new DraftStore(unsaved),
+        measurements,
+        active,
+        null);
   }
 
   private static PolicyController of(

@@ -52,12 +52,14 @@ public final class PolicyEditor {
     }
   }
 
-  PolicyEditor(Draft first, PolicyEvaluator evaluator, PolicyThreads threads, PythonStarter python) {
+  PolicyEditor(
+      Draft first, PolicyEvaluator evaluator, PolicyThreads threads, PythonStarter python) {
     this.document = Document.opened(first, null);
     this.python = python;
     this.quiet = threads.debounce(this::check);
     this.checks =
-        new LatestOnlyExecutor<>(evaluator::review, threads.background(), threads.uiThread(), this::onChecked);
+        new LatestOnlyExecutor<>(
+            evaluator::review, threads.background(), threads.uiThread(), this::onChecked);
   }
 
   /** Sets a listener for all changes except those of the text itself. */

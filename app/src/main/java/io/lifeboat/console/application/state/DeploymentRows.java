@@ -44,8 +44,7 @@ public final class DeploymentRows {
         && !state.cluster().links().isUnresponsive(node)
         && state.node(node).filter(ObservedNode::canParticipate).isPresent()) {
       Long resident = f.residentBytes();
-      row.put(
-          DeploymentMsg.PROCESS, Text.of(DeploymentMsg.PROCESS_IS, f.pid(), f.cpuPercent()));
+      row.put(DeploymentMsg.PROCESS, Text.of(DeploymentMsg.PROCESS_IS, f.pid(), f.cpuPercent()));
       row.put(
           DeploymentMsg.MEMORY,
           Text.of(
@@ -110,7 +109,9 @@ public final class DeploymentRows {
     Topology topology = state.topology();
     List<String> needed =
         topology.running().stream()
-            .filter(node -> around.withoutHostOf(node, topology).availableCount(null) < topology.quorum())
+            .filter(
+                node ->
+                    around.withoutHostOf(node, topology).availableCount(null) < topology.quorum())
             .map(node -> around.hosts().getOrDefault(node, ""))
             .distinct()
             .sorted()

@@ -25,15 +25,18 @@ public record ExternalState(
     boolean isOutOfSpace,
     List<Fact.StoreAlarm> alarms,
     @Nullable HistoryOrigin origin) {
-  public static final ExternalState NONE = new ExternalState(null, Map.of(), false, List.of(), null);
+  public static final ExternalState NONE =
+      new ExternalState(null, Map.of(), false, List.of(), null);
 
   /** The view after a fact; the same one if the fact does not concern it. */
   public ExternalState next(Fact fact) {
     return switch (fact) {
       case Fact.MembersSetUp f -> new ExternalState(f, keys, isOutOfSpace, alarms, origin);
-      case Fact.KeysObserved f -> new ExternalState(setUp, f.values(), isOutOfSpace, alarms, origin);
+      case Fact.KeysObserved f ->
+          new ExternalState(setUp, f.values(), isOutOfSpace, alarms, origin);
       case Fact.SpaceAlarm f -> new ExternalState(setUp, keys, f.raised(), alarms, origin);
-      case Fact.StoreAlarm f -> new ExternalState(setUp, keys, isOutOfSpace, alarmsAfter(f), origin);
+      case Fact.StoreAlarm f ->
+          new ExternalState(setUp, keys, isOutOfSpace, alarmsAfter(f), origin);
       case Fact.HistoryRestarted f ->
           new ExternalState(setUp, keys, isOutOfSpace, alarms, f.origin());
       default -> this;

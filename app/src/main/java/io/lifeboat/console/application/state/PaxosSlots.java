@@ -24,6 +24,8 @@ public record PaxosSlots(Map<NodeId, SlotRow> rows, Fact.@Nullable SlotsTakenOve
   }
 
   public PaxosSlots with(Fact.SlotsTakenOver next) {
-    return takeover != null && takeover.ballot() > next.ballot() ? this : new PaxosSlots(rows, next);
+    return takeover != null && takeover.ballot() > next.ballot()
+        ? this
+        : new PaxosSlots(rows, next);
   }
 }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record DataOption(@Nullable Path directory, @Nullable StoredCluster stored) {
 
-  public static DataOption of(@Nullable String requested, Hosting hosting) throws UserErrorException {
+  public static DataOption of(@Nullable String requested, Hosting hosting)
+      throws UserErrorException {
     if (requested == null) {
       return new DataOption(null, null);
     }

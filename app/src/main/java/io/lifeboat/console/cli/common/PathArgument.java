@@ -59,7 +59,8 @@ public final class PathArgument {
   }
 
   /** Finds the named file, whose extension may be omitted. Empty if there is none. */
-  public static Optional<Path> find(String requested, List<String> endings) throws UserErrorException {
+  public static Optional<Path> find(String requested, List<String> endings)
+      throws UserErrorException {
     Path path = of(requested);
     if (Files.exists(path)) {
       return Optional.of(path);

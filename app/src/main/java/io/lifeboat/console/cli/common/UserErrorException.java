@@ -2,8 +2,8 @@ package io.lifeboat.console.cli.common;
 
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.files.FileErrorText;
-import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.DeploymentMsg;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.util.Arrays;

@@ -24,7 +24,8 @@ public final class WriteProbe {
     }
     if (!Files.isDirectory(existing)) {
       throw new UserErrorException(
-          CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, Files.exists(folder) ? requested : existing.toString());
+          CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY,
+          Files.exists(folder) ? requested : existing.toString());
     }
     try {
       Files.delete(Files.createTempFile(existing, "lifeboat-", ".part"));

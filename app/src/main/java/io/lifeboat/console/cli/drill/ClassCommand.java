@@ -89,7 +89,9 @@ public final class ClassCommand extends BaseCommand {
       throw new UserErrorException(ClassMsg.NO_DRILL);
     }
     Drill drill =
-        requested.isEmpty() ? null : DrillFinder.find(requested, seed, new FileChecker(terminal, messages));
+        requested.isEmpty()
+            ? null
+            : DrillFinder.find(requested, seed, new FileChecker(terminal, messages));
     Text refusal = drill == null ? null : ClassDrills.refusalReason(drill, seed);
     if (refusal != null) {
       throw new UserErrorException(DeploymentMsg.PLAIN, refusal);

@@ -121,7 +121,8 @@ public final class DrillFinder {
 
   static WrittenFile read(String requested) throws UserErrorException, BadScenarioException {
     try {
-      return WrittenFile.read(PathArgument.find(requested, ENDINGS).orElse(PathArgument.of(requested)));
+      return WrittenFile.read(
+          PathArgument.find(requested, ENDINGS).orElse(PathArgument.of(requested)));
     } catch (IOException e) {
       throw UserErrorException.cannotRead(requested, e);
     }

@@ -27,12 +27,14 @@ public final class IncidentsCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
-    String example = requested.isEmpty() ? BuiltInIncidents.NAMES.getFirst() : ShellQuoter.quote(requested);
+    String example =
+        requested.isEmpty() ? BuiltInIncidents.NAMES.getFirst() : ShellQuoter.quote(requested);
     if (requested.isEmpty()) {
       BuiltInIncidents.all().forEach(this::printHead);
     } else {
       printCard(
-          IncidentParser.parse(requested, DrillFinder.find(requested, new FileChecker(terminal, messages)))
+          IncidentParser.parse(
+                  requested, DrillFinder.find(requested, new FileChecker(terminal, messages)))
               .orElseThrow(() -> new UserErrorException(IncidentMsg.NOT_AN_INCIDENT, requested)));
     }
     terminal.out().println();

@@ -67,7 +67,8 @@ public final class PolicyCommands extends CommandGroup {
       PolicySource source =
           BuiltInPolicies.find(requested)
               .orElseThrow(
-                  () -> new UserErrorException(CliMsg.MISTAKE_NO_SUCH_POLICY, requested, allFiles()));
+                  () ->
+                      new UserErrorException(CliMsg.MISTAKE_NO_SUCH_POLICY, requested, allFiles()));
       terminal.out().print(source.text());
       terminal.out().flush();
       return ExitCode.HOLDS;

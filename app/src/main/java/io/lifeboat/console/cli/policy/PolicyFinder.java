@@ -50,10 +50,12 @@ final class PolicyFinder {
     try {
       return PolicyFiles.readText(file);
     } catch (TextTooLongException e) {
-      throw new UserErrorException(CliMsg.MISTAKE_POLICY_TOO_LARGE, requested, PolicySource.MAX_BYTES)
+      throw new UserErrorException(
+              CliMsg.MISTAKE_POLICY_TOO_LARGE, requested, PolicySource.MAX_BYTES)
           .causedBy(e);
     } catch (NotTextException e) {
-      throw new UserErrorException(CliMsg.MISTAKE_NO_UTF8, requested, e.line(), e.column()).causedBy(e);
+      throw new UserErrorException(CliMsg.MISTAKE_NO_UTF8, requested, e.line(), e.column())
+          .causedBy(e);
     } catch (IOException e) {
       throw UserErrorException.cannotRead(requested, e);
     }

@@ -46,7 +46,9 @@ public final class RecordingCommands extends BaseCommand {
   @Override
   protected int run() throws UserErrorException {
     Path folder =
-        requested == null ? UserDirectories.ofCurrentUser().recordings() : PathArgument.of(requested);
+        requested == null
+            ? UserDirectories.ofCurrentUser().recordings()
+            : PathArgument.of(requested);
     try {
       if (requested == null) {
         print(new Recordings(folder));

@@ -79,10 +79,7 @@ public final class RemoteCommands {
     @Parameters(paramLabel = "LINE|HOST", description = "${classroom.parameter-join}")
     private String requested = "";
 
-    @Option(
-        names = "--lifeboat",
-        paramLabel = "PATH",
-        description = "${deployment.option-program}")
+    @Option(names = "--lifeboat", paramLabel = "PATH", description = "${deployment.option-program}")
     private String program = "lifeboat";
 
     @Option(names = "--theme", paramLabel = "THEME", description = "${cli.option-theme}")

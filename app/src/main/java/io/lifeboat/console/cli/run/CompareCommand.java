@@ -101,7 +101,8 @@ public final class CompareCommand extends BaseCommand {
       PolicyCheck.printWarnings(source, source.fileName(), terminal.err(), messages);
     }
     ReportFile file =
-        ReportFile.of(reportName, OutputKind.JSON_REPORT, ScenarioFinder.files(requested), terminal);
+        ReportFile.of(
+            reportName, OutputKind.JSON_REPORT, ScenarioFinder.files(requested), terminal);
     PrintWriter console = file.console();
     console.println(
         messages.get(

@@ -11,8 +11,8 @@ import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
-import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.DeploymentMsg;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.Talk;
@@ -21,14 +21,25 @@ import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
 import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.application.training.tour.Tour;
+import io.lifeboat.console.ui.dock.alarms.AlarmBanner;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.action.Actions.Refusal;
-import io.lifeboat.console.ui.dock.alarms.AlarmBanner;
-import io.lifeboat.console.ui.pages.classroom.ClassBanner;
-import io.lifeboat.console.ui.pages.classroom.ClassPage;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.files.FilePicker;
+import io.lifeboat.console.ui.kit.fx.Carets;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import io.lifeboat.console.ui.kit.keys.ShellCommand;
+import io.lifeboat.console.ui.kit.search.PaletteEntry;
+import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.kit.theme.StyleSheetReloader;
+import io.lifeboat.console.ui.kit.theme.Themes;
+import io.lifeboat.console.ui.pages.classroom.ClassBanner;
+import io.lifeboat.console.ui.pages.classroom.ClassPage;
+import io.lifeboat.console.ui.pages.cluster.ClusterPage;
+import io.lifeboat.console.ui.pages.recordings.RecordingsView;
 import io.lifeboat.console.ui.shell.frame.FooterView;
 import io.lifeboat.console.ui.shell.frame.MessageLine;
 import io.lifeboat.console.ui.shell.frame.NavigationRail;
@@ -37,28 +48,17 @@ import io.lifeboat.console.ui.shell.frame.Panels;
 import io.lifeboat.console.ui.shell.frame.Screens;
 import io.lifeboat.console.ui.shell.frame.WindowLayout;
 import io.lifeboat.console.ui.shell.frame.WorkspaceLayout;
-import io.lifeboat.console.ui.kit.fx.Carets;
-import io.lifeboat.console.ui.kit.i18n.I18n;
-import io.lifeboat.console.ui.kit.i18n.UiMsg;
-import io.lifeboat.console.ui.kit.keys.ShellCommand;
-import io.lifeboat.console.ui.pages.cluster.ClusterPage;
 import io.lifeboat.console.ui.shell.palette.FaultEntries;
 import io.lifeboat.console.ui.shell.palette.PaletteEntries;
-import io.lifeboat.console.ui.kit.search.PaletteEntry;
-import io.lifeboat.console.ui.kit.files.FilePicker;
-import io.lifeboat.console.ui.stage.Presentation;
 import io.lifeboat.console.ui.shell.replay.LiveReplay;
 import io.lifeboat.console.ui.shell.replay.RecordingOrigin;
 import io.lifeboat.console.ui.shell.replay.RecordingReplay;
-import io.lifeboat.console.ui.pages.recordings.RecordingsView;
-import io.lifeboat.console.ui.stage.speaker.SpeakerWindow;
-import io.lifeboat.console.ui.stage.speaker.StageLink;
 import io.lifeboat.console.ui.shell.status.HealingController;
 import io.lifeboat.console.ui.shell.status.StatusBand;
-import io.lifeboat.console.ui.kit.theme.Appearance;
-import io.lifeboat.console.ui.kit.theme.StyleSheetReloader;
-import io.lifeboat.console.ui.kit.theme.Themes;
 import io.lifeboat.console.ui.shell.tour.TourHost;
+import io.lifeboat.console.ui.stage.Presentation;
+import io.lifeboat.console.ui.stage.speaker.SpeakerWindow;
+import io.lifeboat.console.ui.stage.speaker.StageLink;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -173,7 +173,8 @@ public final class ConsoleWindow {
             all,
             display,
             appearance);
-    presentation = new Presentation(scene, display, i18n, appearance, body, actions, this::showMessage);
+    presentation =
+        new Presentation(scene, display, i18n, appearance, body, actions, this::showMessage);
     roleController =
         new WindowRoleController(
             i18n, appearance, panels, side, status, display, body, this::showMessage);
@@ -257,10 +258,7 @@ public final class ConsoleWindow {
 
   private void addLayoutTools() {
     footer.addTool(
-        "toggle-dock",
-        MaterialDesignD.DOCK_BOTTOM,
-        UiMsg.CMD_TOGGLE_BOTTOM,
-        workspace::toggleDock);
+        "toggle-dock", MaterialDesignD.DOCK_BOTTOM, UiMsg.CMD_TOGGLE_BOTTOM, workspace::toggleDock);
     footer.addTool(
         "toggle-side", MaterialDesignD.DOCK_RIGHT, UiMsg.CMD_TOGGLE_SIDE, workspace::toggleSide);
     footer.addTool(
@@ -273,7 +271,8 @@ public final class ConsoleWindow {
   private void bindAppearance() {
     Themes.apply(scene, appearance.theme(), appearance.textScale());
     Carets.stopBlinkingWhenUnfocused(scene);
-    appearance.themeProperty()
+    appearance
+        .themeProperty()
         .addListener(
             (o, was, is) -> {
               panels.overview().setPalette(is.palette());
@@ -329,7 +328,8 @@ public final class ConsoleWindow {
    * @param trainee whether this is a trainee's window, where the tasks replace the Faults tab
    */
   public void setDrills(DrillController drills, boolean trainee) {
-    offerDrills(roleController.setDrills(drills, trainee ? WindowRole.TRAINEE : roleController.role()));
+    offerDrills(
+        roleController.setDrills(drills, trainee ? WindowRole.TRAINEE : roleController.role()));
   }
 
   /** Makes this the trainee's window in an instructor-led exercise. */

@@ -11,15 +11,15 @@ import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.ui.kit.control.Deck;
 import io.lifeboat.console.ui.kit.control.Lazy;
 import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.fx.FxThread;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.search.PaletteEntry;
+import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.pages.drills.DrillFrame;
 import io.lifeboat.console.ui.pages.drills.DrillPane;
 import io.lifeboat.console.ui.pages.drills.DrillPanel;
 import io.lifeboat.console.ui.pages.drills.TerminalOnlyPage;
 import io.lifeboat.console.ui.shell.frame.Panels;
-import io.lifeboat.console.ui.kit.fx.FxThread;
-import io.lifeboat.console.ui.kit.i18n.I18n;
-import io.lifeboat.console.ui.kit.search.PaletteEntry;
-import io.lifeboat.console.ui.kit.theme.Appearance;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
@@ -67,7 +67,8 @@ final class DrillUiCoordinator {
     panels.add(centre, PANEL, DrillMsg.PANEL, pane, (s, now) -> pane.get().show());
   }
 
-  private static DrillPane pane(DrillController drills, WindowRole role, I18n i18n, Appearance appearance) {
+  private static DrillPane pane(
+      DrillController drills, WindowRole role, I18n i18n, Appearance appearance) {
     DrillPane made = new DrillPane(drills, i18n, appearance);
     switch (role) {
       case LED -> made.setInstructorLed(InstructorMsg.WAITING);

@@ -2,10 +2,10 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.kit.display.Display;
-import io.lifeboat.console.ui.shell.frame.Panels;
 import io.lifeboat.console.ui.kit.fx.FrameClock;
-import io.lifeboat.console.ui.stage.Presentation;
+import io.lifeboat.console.ui.shell.frame.Panels;
 import io.lifeboat.console.ui.shell.status.HealingController;
+import io.lifeboat.console.ui.stage.Presentation;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javafx.scene.Scene;

@@ -4,10 +4,10 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.control.Lazy;
 import io.lifeboat.console.ui.kit.display.Display;
-import io.lifeboat.console.ui.pages.hosts.etcd.EtcdPanel;
-import io.lifeboat.console.ui.pages.hosts.ProcessesOffer;
-import io.lifeboat.console.ui.pages.hosts.DeploymentPanel;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.pages.hosts.DeploymentPanel;
+import io.lifeboat.console.ui.pages.hosts.ProcessesOffer;
+import io.lifeboat.console.ui.pages.hosts.etcd.EtcdPanel;
 import java.util.function.Supplier;
 import javafx.scene.layout.BorderPane;
 

@@ -3,12 +3,12 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
-import io.lifeboat.console.ui.pages.comparison.ComparisonPanel;
 import io.lifeboat.console.ui.kit.control.Lazy;
-import io.lifeboat.console.ui.shell.frame.Panels;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
+import io.lifeboat.console.ui.pages.comparison.ComparisonPanel;
 import io.lifeboat.console.ui.pages.degradation.policy.PolicyPanel;
+import io.lifeboat.console.ui.shell.frame.Panels;
 import java.util.ArrayList;
 import java.util.List;
 

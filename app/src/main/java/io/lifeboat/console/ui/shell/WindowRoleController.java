@@ -1,32 +1,32 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.ClassMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
-import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.instructor.InstructorController;
-import io.lifeboat.console.ui.pages.classroom.ClassBanner;
-import io.lifeboat.console.ui.pages.classroom.ClassPage;
 import io.lifeboat.console.ui.kit.control.Lazy;
 import io.lifeboat.console.ui.kit.display.Display;
-import io.lifeboat.console.ui.pages.drills.DrillPane;
-import io.lifeboat.console.ui.pages.drills.InstructorPanel;
-import io.lifeboat.console.ui.shell.frame.Page;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
-import io.lifeboat.console.ui.pages.incidents.IncidentsPage;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
+import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.pages.classroom.ClassBanner;
+import io.lifeboat.console.ui.pages.classroom.ClassPage;
+import io.lifeboat.console.ui.pages.drills.DrillPane;
+import io.lifeboat.console.ui.pages.drills.InstructorPanel;
+import io.lifeboat.console.ui.pages.incidents.IncidentsPage;
+import io.lifeboat.console.ui.pages.recordings.RecordingsView;
+import io.lifeboat.console.ui.shell.frame.Page;
 import io.lifeboat.console.ui.shell.replay.NotLiveBanner;
 import io.lifeboat.console.ui.shell.replay.RecordingOrigin;
-import io.lifeboat.console.ui.pages.recordings.RecordingsView;
 import io.lifeboat.console.ui.shell.status.StatusBand;
-import io.lifeboat.console.ui.kit.theme.Appearance;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -156,7 +156,8 @@ final class WindowRoleController {
   DrillUiCoordinator setDrills(DrillController drillController, WindowRole who) {
     role = who;
     DrillUiCoordinator coordinator =
-        new DrillUiCoordinator(drillController, panels.registry(), panels.centre(), i18n, appearance, who);
+        new DrillUiCoordinator(
+            drillController, panels.registry(), panels.centre(), i18n, appearance, who);
     drills = coordinator;
     if (who != WindowRole.OPERATOR) {
       panels.setProcessesOffer(DeploymentMsg.HOSTS_IN_DRILL, null);
@@ -186,7 +187,11 @@ final class WindowRoleController {
     status.showRoleBadge("instructor-mark", InstructorMsg.MARK, MaterialDesignE.EYE_OUTLINE);
     InstructorPanel panel =
         new InstructorPanel(
-            instructor, drills, i18n, () -> coordinator.open(DrillPane.Page.CATALOGUE), coordinator::edit);
+            instructor,
+            drills,
+            i18n,
+            () -> coordinator.open(DrillPane.Page.CATALOGUE),
+            coordinator::edit);
     panels
         .registry()
         .add(side.tabs(), INSTRUCTOR, InstructorMsg.TAB, panel, (s, now) -> panel.show());

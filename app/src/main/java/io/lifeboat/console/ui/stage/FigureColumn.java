@@ -4,9 +4,9 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.demo.DemoMetrics;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.PresentMsg;
-import io.lifeboat.console.ui.pages.data.log.LogTailsView;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.kit.theme.Themes;
+import io.lifeboat.console.ui.pages.data.log.LogTailsView;
 import javafx.css.PseudoClass;
 import javafx.scene.layout.VBox;
 

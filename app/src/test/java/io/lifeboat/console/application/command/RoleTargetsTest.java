@@ -100,7 +100,9 @@ class RoleTargetsTest {
   @Test
   void ignoresFrozenLeader() {
     ConsoleState state = Facts.healthy(3).add(new Fact.NodeFrozen(N1)).state();
-    assertThat(RoleTargets.resolve(TargetRole.LEADER, state, ObservedNode::canParticipate, 1).isEmpty())
+    assertThat(
+            RoleTargets.resolve(TargetRole.LEADER, state, ObservedNode::canParticipate, 1)
+                .isEmpty())
         .isTrue();
   }
 

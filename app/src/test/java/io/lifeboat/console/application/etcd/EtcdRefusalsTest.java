@@ -128,7 +128,8 @@ class EtcdRefusalsTest {
         .doesNotContain(AlarmKind.BREAKER_OPEN, AlarmKind.SERVICE_UNAVAILABLE);
     assertThat(run(WRITE))
         .isInstanceOfSatisfying(
-            Outcome.Fail.class, fail -> assertThat(fail.explanation().template()).isEqualTo(reason));
+            Outcome.Fail.class,
+            fail -> assertThat(fail.explanation().template()).isEqualTo(reason));
     return ENGLISH.format(
         holding(state).filter(line -> line.key().kind() == kind).findFirst().orElseThrow().title());
   }

@@ -180,7 +180,11 @@ class EtcdRestoreTest {
         state -> state.safety().verdict(Property.STATE_MACHINE_SAFETY) == Verdict.BROKEN);
     etcd.awaitState(
         state ->
-            state.nodes().stream().map(ObservedNode::digest).filter(Objects::nonNull).distinct().count()
+            state.nodes().stream()
+                    .map(ObservedNode::digest)
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .count()
                 == 3);
   }
 }

@@ -101,7 +101,8 @@ class HttpGatewayTest {
   @CsvSource({"UNAVAILABLE, 503", "TOO_LARGE, 413", "FORBIDDEN, 403", ", 504"})
   void failureHasStatusAndReason(Cause cause, int status) throws Exception {
     Phrase reason = Explanation.CLUSTER_NOT_RUNNING.of();
-    answer = cause == null ? new ClientAnswer.NotKnown(reason) : new ClientAnswer.Refused(cause, reason);
+    answer =
+        cause == null ? new ClientAnswer.NotKnown(reason) : new ClientAnswer.Refused(cause, reason);
     Reply reply = curl("/kv/a -X PUT -d 1");
     assertThat(reply.status()).isEqualTo(status);
     assertThat(reply.body()).contains(reason.toString());

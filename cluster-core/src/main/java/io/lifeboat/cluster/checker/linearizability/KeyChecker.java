@@ -59,7 +59,8 @@ final class KeyChecker {
     if (UniqueWriteChecker.isApplicable(history, first, none)) {
       return UniqueWriteChecker.check(history, first, none, budget).contradiction();
     }
-    ClientOperation unexplained = ConfigurationSearch.firstUnexplained(history, startingValue, budget);
+    ClientOperation unexplained =
+        ConfigurationSearch.firstUnexplained(history, startingValue, budget);
     return unexplained == null ? null : historyUpTo(unexplained, history);
   }
 

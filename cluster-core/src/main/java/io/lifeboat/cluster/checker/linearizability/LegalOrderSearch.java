@@ -26,7 +26,8 @@ final class LegalOrderSearch {
     this.operations = operations;
   }
 
-  static List<ClientOperation> findLongest(List<ClientOperation> operations, StartingValue startingValue) {
+  static List<ClientOperation> findLongest(
+      List<ClientOperation> operations, StartingValue startingValue) {
     LegalOrderSearch search = new LegalOrderSearch(operations);
     search.extend(new State(Slots.NONE, startingValue == StartingValue.ABSENT, null));
     return search.longest;

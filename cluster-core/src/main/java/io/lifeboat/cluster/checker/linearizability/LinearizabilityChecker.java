@@ -36,7 +36,8 @@ public final class LinearizabilityChecker {
       try {
         List<ClientOperation> broken = KeyChecker.checkHistory(operations, startingValue, budget);
         if (broken != null) {
-          HistoryConflict conflict = new ConflictFinder(key.getKey(), startingValue).explain(broken);
+          HistoryConflict conflict =
+              new ConflictFinder(key.getKey(), startingValue).explain(broken);
           return result(Verdict.BROKEN, history, keys.size(), conflict, null);
         }
       } catch (ExceededException e) {

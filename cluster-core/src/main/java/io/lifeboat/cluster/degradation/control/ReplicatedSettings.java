@@ -69,7 +69,8 @@ public final class ReplicatedSettings {
     this.nowMicros = nowMicros;
     this.thread = thread;
     for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
-      entries.add(new Entry<>(key(degradeSwitch), SwitchOverride.class, switches.setting(degradeSwitch)));
+      entries.add(
+          new Entry<>(key(degradeSwitch), SwitchOverride.class, switches.setting(degradeSwitch)));
     }
     entries.add(new Entry<>(PREFIX + "level", ChosenLevel.class, level));
     entries.add(new Entry<>(PREFIX + "policy", ActivePolicy.class, policy));

@@ -41,7 +41,11 @@ final class PaxosNode {
    * @param random randomises the election timeout
    */
   PaxosNode(
-      NodeId self, List<NodeId> members, Timing timing, PaxosDurableState durableState, Random random) {
+      NodeId self,
+      List<NodeId> members,
+      Timing timing,
+      PaxosDurableState durableState,
+      Random random) {
     this(self, members, timing, durableState, random, Acceptor::new, Takeover::new);
   }
 

@@ -18,7 +18,8 @@ record StateCopy(NodeId donor, CompletableFuture<Void> done) {
   /**
    * Loads the state and applies the decrees after it. Returns false if those are no longer kept.
    */
-  static boolean load(PaxosMessage.State state, PaxosDurableState durableState, SessionStore store) {
+  static boolean load(
+      PaxosMessage.State state, PaxosDurableState durableState, SessionStore store) {
     List<Effects.Slot> later = new ArrayList<>();
     for (long slot = state.slot() + 1; slot <= durableState.decidedSlot(); slot++) {
       Decree decree = durableState.decree(slot);

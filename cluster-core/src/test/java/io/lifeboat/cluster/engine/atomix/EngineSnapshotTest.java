@@ -65,7 +65,8 @@ class EngineSnapshotTest {
       Awaitility.await().until(() -> engine.getLastApplied() == 200);
 
       // An idle leader sends its new snapshot to all followers, although they have every entry.
-      LoneFollower.parts(snapshot, 1).forEach(request -> handlers.send(request, InstallResponse.class));
+      LoneFollower.parts(snapshot, 1)
+          .forEach(request -> handlers.send(request, InstallResponse.class));
       assertThat(LogPrefix.read(directory)).isEqualTo(new LogPrefix(1, 200));
       engine.compact().join();
 

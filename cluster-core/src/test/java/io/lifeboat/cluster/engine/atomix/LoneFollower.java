@@ -126,7 +126,8 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
   boolean installs(List<InstallRequest> parts) {
     return parts.stream()
         .allMatch(
-            request -> handlers.send(request, InstallResponse.class).status() == RaftResponse.Status.OK);
+            request ->
+                handlers.send(request, InstallResponse.class).status() == RaftResponse.Status.OK);
   }
 
   /** Whether it grants n3 the pre-vote; it must decide on the vote in the same way. */

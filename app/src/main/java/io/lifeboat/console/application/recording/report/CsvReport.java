@@ -53,7 +53,12 @@ final class CsvReport {
     }
     for (Failover one : report.failovers()) {
       String lost = one.lost().toString();
-      add(one.startedAtMicros(), "failover", lost, one.firstClientSuccessMs(), formatter.leaders(one));
+      add(
+          one.startedAtMicros(),
+          "failover",
+          lost,
+          one.firstClientSuccessMs(),
+          formatter.leaders(one));
     }
     for (RaisedAlarm one : report.alarms()) {
       String text = formatter.format(one.title());
@@ -98,10 +103,12 @@ final class CsvReport {
       Text name = DrillFormatter.lineTitle(line);
       add(to, "drill-score-line", formatter.get(DrillMsg.LESSON_LINE, name, rated));
     }
-    String total = formatter.get(DrillMsg.DEBRIEF_TOTAL, score.points(), score.of(), score.percent());
+    String total =
+        formatter.get(DrillMsg.DEBRIEF_TOTAL, score.points(), score.of(), score.percent());
     add(to, score.attendance().isTeam() ? "drill-team-score" : "drill-score", total);
     for (Lesson lesson : Lesson.of(drill.debrief())) {
-      String text = formatter.get(DrillMsg.LESSON_LINE, lesson.heading(), formatter.describe(lesson));
+      String text =
+          formatter.get(DrillMsg.LESSON_LINE, lesson.heading(), formatter.describe(lesson));
       add(to, "drill-lesson", text);
     }
   }

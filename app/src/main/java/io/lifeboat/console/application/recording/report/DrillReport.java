@@ -163,7 +163,8 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
     }
 
     private Duration duration(long fromMicros, long toMicros) {
-      return Duration.ofMillis(Math.round(progress.holds().awakeMicros(fromMicros, toMicros) / 1e3));
+      return Duration.ofMillis(
+          Math.round(progress.holds().awakeMicros(fromMicros, toMicros) / 1e3));
     }
   }
 }

@@ -94,7 +94,8 @@ public final class ComparisonSummary {
 
   /** Empty unless at least two of the runs took place. */
   public static Optional<Text> of(ComparisonResults results) {
-    List<Column> run = results.columns().stream().filter(column -> column.obstacle() == null).toList();
+    List<Column> run =
+        results.columns().stream().filter(column -> column.obstacle() == null).toList();
     if (run.size() < 2) {
       return Optional.empty();
     }

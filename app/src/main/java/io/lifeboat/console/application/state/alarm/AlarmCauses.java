@@ -111,7 +111,8 @@ final class AlarmCauses {
       return true;
     }
     return !cause.key().equals(effect.key())
-        && (cause.raisedMicros() <= effect.raisedMicros() + EARLIER_MICROS || canFollowLate(cause, effect))
+        && (cause.raisedMicros() <= effect.raisedMicros() + EARLIER_MICROS
+            || canFollowLate(cause, effect))
         && cause.clearedMicros() >= effect.raisedMicros() - EARLIER_MICROS
         && canCause(cause, effect);
   }
@@ -164,7 +165,8 @@ final class AlarmCauses {
               || isRecentDisruption(cause, effect)
               || (REFUSING_STORE.contains(kind) && OVERLOAD.contains(effect.key().kind()))
               || (DAMAGE.contains(kind)
-                  && (effect.key().kind() == DEGRADED || effect.key().kind() == AlarmKind.SHED_RATE));
+                  && (effect.key().kind() == DEGRADED
+                      || effect.key().kind() == AlarmKind.SHED_RATE));
       case QUORUM_MARGIN_ZERO -> !severalMissing && canExplainMissingMembers(cause.key());
       case NODE_DOWN -> kind == QUORUM_LOST || (severalMissing && kind == QUORUM_MARGIN_ZERO);
       case STALE_LEADER -> isPartition(cause.key()) && hasCommonSubject(cause, effect);

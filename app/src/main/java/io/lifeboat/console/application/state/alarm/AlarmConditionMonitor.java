@@ -134,10 +134,12 @@ record AlarmConditionMonitor(
       AlarmKey down = new AlarmKey(AlarmKind.NODE_DOWN, new AlarmSubject.Node(node));
       collector.setTitle(down, Text.of(AlarmMsg.NODE_SILENT, node));
     }
-    collector.addUntil(AlarmKey.cluster(AlarmKind.LEADER_FLAPPING), nextChanges.tooManyUntilMicros());
+    collector.addUntil(
+        AlarmKey.cluster(AlarmKind.LEADER_FLAPPING), nextChanges.tooManyUntilMicros());
     for (Replica replica : after.replicas()) {
       if (running.containsKey(replica.node())) {
-        collector.addNodeCondition(AlarmKind.STALE_LEADER, replica.node(), up && replica.staleLeader());
+        collector.addNodeCondition(
+            AlarmKind.STALE_LEADER, replica.node(), up && replica.staleLeader());
       }
     }
     nextProgress.addSignalsTo(collector);
@@ -295,7 +297,9 @@ record AlarmConditionMonitor(
     boolean hasFailed =
         !context.down().isEmpty()
             && Quorum.margin(context.members(), context.members() - context.down().size()) < 0;
-    return (context.phase() == Phase.RUNNING || hasFailed) && !settled ? Math.min(limit, at) : limit;
+    return (context.phase() == Phase.RUNNING || hasFailed) && !settled
+        ? Math.min(limit, at)
+        : limit;
   }
 
   private NodeMap<Long> updateRunningSince(List<Replica> replicas, long at) {

@@ -33,7 +33,8 @@ public record AlarmSummary(
   /** How many alarms are listed separately during a flood. */
   public static final int LISTED_IN_FLOOD = 10;
 
-  public static final AlarmSummary NONE = new AlarmSummary(List.of(), List.of(), false, 0, List.of());
+  public static final AlarmSummary NONE =
+      new AlarmSummary(List.of(), List.of(), false, 0, List.of());
 
   public AlarmSummary {
     active = List.copyOf(active);

@@ -169,7 +169,8 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
     for (NodeId a : nodes) {
       for (NodeId b : nodes) {
         if (a.compareTo(b) < 0) {
-          long until = Math.max(badUntil(new Link(a, b), context), badUntil(new Link(b, a), context));
+          long until =
+              Math.max(badUntil(new Link(a, b), context), badUntil(new Link(b, a), context));
           if (until > Long.MIN_VALUE) {
             links.put(AlarmSubject.Link.between(a, b), until);
           }

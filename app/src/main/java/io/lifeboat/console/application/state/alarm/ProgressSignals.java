@@ -54,7 +54,8 @@ record ProgressSignals(
   }
 
   void addSignalsTo(SignalCollector signals) {
-    lagging.forEach((node, from) -> signals.addNodeCondition(AlarmKind.REPLICA_LAGGING, node, from));
+    lagging.forEach(
+        (node, from) -> signals.addNodeCondition(AlarmKind.REPLICA_LAGGING, node, from));
     stalled.forEach(
         (node, from) -> signals.addNodeCondition(AlarmKind.REPLICA_NOT_APPLYING, node, from));
   }

@@ -18,7 +18,10 @@ public enum ShelvingPeriod {
 
   /** The shortest shelving period that is at least this long, or else the longest. */
   public static ShelvingPeriod ofMinutes(int minutes) {
-    return Stream.of(values()).filter(period -> period.minutes >= minutes).findFirst().orElse(AN_HOUR);
+    return Stream.of(values())
+        .filter(period -> period.minutes >= minutes)
+        .findFirst()
+        .orElse(AN_HOUR);
   }
 
   public int minutes() {

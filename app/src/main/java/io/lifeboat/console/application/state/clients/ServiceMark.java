@@ -7,8 +7,8 @@ import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.SwitchPosition;
-import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
@@ -114,7 +114,9 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
         .flatMap(
             flip ->
                 Optional.ofNullable(flip.turnedOn()).stream()
-                    .map(degradeSwitch -> Text.of(ClientsMsg.MARK_POLICY, DegradationFormatter.of(degradeSwitch)))
+                    .map(
+                        degradeSwitch ->
+                            Text.of(ClientsMsg.MARK_POLICY, DegradationFormatter.of(degradeSwitch)))
                     .map(label -> new ServiceMark(flip.atMicros(), Kind.POLICY, label)));
   }
 }

@@ -29,7 +29,8 @@ final class ProblemHeadline {
         state.nodes().stream()
             .filter(node -> node.canParticipate() && state.members().isMember(node.node()))
             .toList();
-    List<NodeId> damaged = running.stream().filter(state::isDamaged).map(ObservedNode::node).toList();
+    List<NodeId> damaged =
+        running.stream().filter(state::isDamaged).map(ObservedNode::node).toList();
     int intact = running.size() - damaged.size();
     if (damaged.isEmpty() || intact >= state.service().quorum()) {
       return Optional.empty();

@@ -53,7 +53,9 @@ final class TrafficHeadline {
   private static Text describeLoad(double factor, ConsoleState state) {
     return TrafficSummary.of(state)
         .filter(TrafficSummary::hasRetries)
-        .map(traffic -> Text.of(HeadlineMsg.OVERLOAD_RETRIES, factor, factor * traffic.retryFactor()))
+        .map(
+            traffic ->
+                Text.of(HeadlineMsg.OVERLOAD_RETRIES, factor, factor * traffic.retryFactor()))
         .orElse(Text.of(HeadlineMsg.OVERLOAD, factor));
   }
 
@@ -66,7 +68,10 @@ final class TrafficHeadline {
     DegradationState.LevelState level = degradation.level();
     Long since = level == null || level.level() == ServiceLevel.NORMAL ? null : level.sinceMicros();
     List<Text> switchesOn =
-        Stream.of(DegradeSwitch.values()).filter(degradation::isOn).map(DegradationFormatter::of).toList();
+        Stream.of(DegradeSwitch.values())
+            .filter(degradation::isOn)
+            .map(DegradationFormatter::of)
+            .toList();
     Text how =
         level != null && (switchesOn.isEmpty() || switchesOn.size() > MAX_NAMED_SWITCHES)
             ? Text.of(HeadlineMsg.SERVICE_LEVEL, DegradationFormatter.of(level.level()))

@@ -72,12 +72,14 @@ public enum WriteRefusal {
   private static Optional<WriteRefusal> ofGateway(DegradationState degradation) {
     List<ClassTreatment> writes =
         degradation.treatments().stream().filter(each -> each.kind() == RequestKind.WRITE).toList();
-    boolean isReadOnly = degradation.isOn(DegradeSwitch.READ_ONLY); // its writes may be queued first
+    boolean isReadOnly =
+        degradation.isOn(DegradeSwitch.READ_ONLY); // its writes may be queued first
     if (writes.isEmpty() || !(isReadOnly || writes.stream().allMatch(WriteRefusal::isRefused))) {
       return Optional.empty();
     }
     boolean isForced =
-        degradation.switchOf(DegradeSwitch.READ_ONLY)
+        degradation
+            .switchOf(DegradeSwitch.READ_ONLY)
             .filter(it -> it.position() == SwitchPosition.FORCED_ON)
             .isPresent();
     if (isForced

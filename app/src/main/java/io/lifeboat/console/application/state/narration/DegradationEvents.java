@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class DegradationEvents {
   private DegradationEvents() {}
 
-  private static EventText event(NarrationContext context, Severity severity, Text title, Text reason) {
+  private static EventText event(
+      NarrationContext context, Severity severity, Text title, Text reason) {
     return EventText.of(Category.DEGRADATION, severity, title, reason, Set.of())
         .withCauses(context.commandAsCause());
   }
@@ -179,7 +180,8 @@ final class DegradationEvents {
               case OPEN -> DegradationMsg.BREAKER_OPENS;
               case HALF_OPEN -> DegradationMsg.BREAKER_PROBES;
             });
-    Severity severity = breaker.state() == BreakerState.CLOSED ? Severity.NOTICE : Severity.ABNORMAL;
+    Severity severity =
+        breaker.state() == BreakerState.CLOSED ? Severity.NOTICE : Severity.ABNORMAL;
     return event(context, severity, title, DegradationFormatter.describeBreakerRules(breaker));
   }
 

@@ -46,7 +46,8 @@ final class DerivedEvents {
       if (!node.staleLeader() || leader == null) {
         continue;
       }
-      boolean known = context.before().node(node.node()).map(ObservedNode::staleLeader).orElse(false);
+      boolean known =
+          context.before().node(node.node()).map(ObservedNode::staleLeader).orElse(false);
       if (!known) {
         events.add(staleLeader(context, node, leader, context.after().service().term()));
       }

@@ -199,11 +199,13 @@ final class ElectionEvents {
         known && round != null
             ? Text.of(FactsMsg.LEADER_ELECTED_WITH, f.node(), f.term(), Wording.of(round.granted()))
             : Text.of(FactsMsg.LEADER_ELECTED, f.node(), f.term());
-    Text reason = Text.of(FactsMsg.LEADER_ELECTED_WHY, f.node(), f.term(), Quorum.of(voters), voters);
+    Text reason =
+        Text.of(FactsMsg.LEADER_ELECTED_WHY, f.node(), f.term(), Quorum.of(voters), voters);
     Failover failover = failover(context, f.node(), f.term());
     Double ms = failover == null ? null : failover.electedMs();
     if (failover != null && ms != null) {
-      reason = joinSentences(Text.of(FactsMsg.ELECTED_AFTER, toDuration(ms), failover.lost()), reason);
+      reason =
+          joinSentences(Text.of(FactsMsg.ELECTED_AFTER, toDuration(ms), failover.lost()), reason);
     }
     CauseFinder causeFinder =
         context
@@ -236,7 +238,8 @@ final class ElectionEvents {
     Failover failover = failover(context, f.node(), f.term());
     Double ms = failover == null ? null : failover.firstCommitMs();
     if (failover != null && ms != null) {
-      reason = joinSentences(Text.of(FactsMsg.ELECTED_AFTER, toDuration(ms), failover.lost()), reason);
+      reason =
+          joinSentences(Text.of(FactsMsg.ELECTED_AFTER, toDuration(ms), failover.lost()), reason);
     }
     Text title = Text.of(FactsMsg.LEADER_READY, f.node(), f.term(), f.index());
     return EventText.election(Severity.NOTICE, title, reason, f.node())

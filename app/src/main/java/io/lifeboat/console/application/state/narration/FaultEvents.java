@@ -13,9 +13,9 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
-import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.RequestOutcomes;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -154,7 +154,8 @@ final class FaultEvents {
             ? Text.of(FactsMsg.FAULT_LEFT_DAMAGE, f.id(), name)
             : TITLES.text(f.phase(), f.id(), name);
     Text reason = leftDamage ? Text.of(FactsMsg.FAULT_LEFT_DAMAGE_WHY) : explain(f);
-    return EventText.of(Category.FAULT, severity, title, reason, f.targets()).withCauses(causeFinder);
+    return EventText.of(Category.FAULT, severity, title, reason, f.targets())
+        .withCauses(causeFinder);
   }
 
   private static Text explain(Fact.FaultChanged f) {

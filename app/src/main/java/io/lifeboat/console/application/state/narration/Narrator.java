@@ -32,7 +32,8 @@ public final class Narrator {
     }
     DerivedEvents.of(context)
         .forEach(
-            event -> events.add(new NarratedEvent(toStandaloneEvent(narration, record, event), true)));
+            event ->
+                events.add(new NarratedEvent(toStandaloneEvent(narration, record, event), true)));
     return events;
   }
 

@@ -98,7 +98,8 @@ final class VoteEvents {
         .withCauses(causeFinder);
   }
 
-  private static EventText createRequestEvent(NodeId from, FactGroup group, Text title, Text reason) {
+  private static EventText createRequestEvent(
+      NodeId from, FactGroup group, Text title, Text reason) {
     Set<NodeId> nodes = NodeSet.copyOf(group.nodes()).plus(from);
     return EventText.of(Category.ELECTION, Severity.NORMAL, title, reason, nodes).withGroup(group);
   }
@@ -313,7 +314,11 @@ final class VoteEvents {
   }
 
   private static EventText createResponseEvent(
-      NarrationContext context, Fact.MessageAnswered f, Text title, Text reason, CauseFinder causeFinder) {
+      NarrationContext context,
+      Fact.MessageAnswered f,
+      Text title,
+      Text reason,
+      CauseFinder causeFinder) {
     // A merged event has the time of its first fact, so only equal tallies may be merged.
     FactGroup group = context.group(FactGroup.Key.of(FactGroup.Kind.REPEATED, title, f.term()));
     EventText event =

@@ -53,13 +53,16 @@ final class DegradationAlarms {
     return gateway
         .latest()
         .flatMap(last -> TrafficSummary.of(gateway, last.atMicros()))
-        .filter(traffic -> traffic.sum(each -> each.priority() != RequestPriority.CRITICAL).served() > 0)
+        .filter(
+            traffic ->
+                traffic.sum(each -> each.priority() != RequestPriority.CRITICAL).served() > 0)
         .isPresent();
   }
 
   private static List<OverrideExpiry> expirations(DegradationState degradation) {
     List<OverrideExpiry> ends = new ArrayList<>();
-    degradation.switches()
+    degradation
+        .switches()
         .forEach(
             (degradeSwitch, turned) -> {
               Long until = turned.untilMicros();

@@ -14,10 +14,10 @@ import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.state.DegradationState.Change;
 import io.lifeboat.console.application.state.DegradationState.GatewaySample;
 import io.lifeboat.console.application.state.DegradationState.GatewayState;
-import io.lifeboat.console.application.state.DegradationState.HealthSnapshot;
 import io.lifeboat.console.application.state.DegradationState.HealthHistory;
-import io.lifeboat.console.application.state.DegradationState.LevelState;
+import io.lifeboat.console.application.state.DegradationState.HealthSnapshot;
 import io.lifeboat.console.application.state.DegradationState.LastPolicyFault;
+import io.lifeboat.console.application.state.DegradationState.LevelState;
 import io.lifeboat.console.application.state.DegradationState.PolicyState;
 import io.lifeboat.console.application.state.DegradationState.SwitchState;
 import io.lifeboat.console.application.state.DegradationState.TraceEntry;
@@ -140,7 +140,8 @@ final class DegradationReducer {
     return with(before, draft -> draft.setBreaker(breaker));
   }
 
-  static DegradationState onGatewayFigures(DegradationState before, Fact.GatewayFigures f, long at) {
+  static DegradationState onGatewayFigures(
+      DegradationState before, Fact.GatewayFigures f, long at) {
     return with(
         before,
         draft ->

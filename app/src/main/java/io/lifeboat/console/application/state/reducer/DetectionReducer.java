@@ -179,14 +179,16 @@ final class DetectionReducer {
         f.backups().stream()
             .map(
                 each ->
-                    detection.backupNamed(each.name())
+                    detection
+                        .backupNamed(each.name())
                         .orElse(BackupState.of(each, f.beforeRestore().contains(each.name())))
                         .sharedUpTo(f.sharedIndices().getOrDefault(each.name(), each.index())))
             .toList());
   }
 
   static DetectionState onLogAbandoned(DetectionState detection, long keptIndex) {
-    return withBackups(detection, detection.backups().stream().map(view -> view.sharedUpTo(keptIndex)).toList());
+    return withBackups(
+        detection, detection.backups().stream().map(view -> view.sharedUpTo(keptIndex)).toList());
   }
 
   private static DetectionState withBackups(DetectionState detection, List<BackupState> backups) {

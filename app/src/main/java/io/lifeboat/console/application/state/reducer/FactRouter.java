@@ -11,8 +11,8 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.FaultsState;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.RequestOutcomes;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
@@ -211,8 +211,7 @@ record FactRouter(StateBuilder draft) {
   }
 
   private void onExternalFact(Fact fact) {
-    draft.setDeployment(
-        draft.run.deployment().with(draft.run.deployment().external().next(fact)));
+    draft.setDeployment(draft.run.deployment().with(draft.run.deployment().external().next(fact)));
   }
 
   /** The reason is settled now, because a later state says nothing about this request. */

@@ -7,12 +7,12 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
+import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.ElectionsState;
 import io.lifeboat.console.application.state.LogsState;
 import io.lifeboat.console.application.state.NodeLog;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.RunInfo;
-import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import java.util.Set;
 

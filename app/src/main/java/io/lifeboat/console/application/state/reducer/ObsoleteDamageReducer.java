@@ -18,10 +18,12 @@ final class ObsoleteDamageReducer {
 
   static DetectionState next(DetectionState detection, FactRecord record, ClusterState cluster) {
     return switch (record.fact()) {
-      case Fact.NodeRemoved f when !isPartOfRepair(detection.repairs().get(f.node()), record.cause()) ->
+      case Fact.NodeRemoved f
+          when !isPartOfRepair(detection.repairs().get(f.node()), record.cause()) ->
           withoutReplica(DetectionReducer.withObsoleteRepair(detection, f.node()), f.node());
       case Fact.QuorumRecovered f ->
-          DetectionReducer.withoutDifference(DetectionReducer.withObsoleteRepair(detection, f.node()));
+          DetectionReducer.withoutDifference(
+              DetectionReducer.withObsoleteRepair(detection, f.node()));
       case Fact.HistoryRestarted _ -> DetectionReducer.withoutDifference(detection);
       case Fact.ReplicasAgree f -> onChecked(detection, f.nodes(), cluster);
       // Intact files say nothing about a disputed state.

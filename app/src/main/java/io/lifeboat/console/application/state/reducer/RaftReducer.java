@@ -17,7 +17,8 @@ final class RaftReducer {
     boolean wasPoll = round != null && round.kind() == MessageKind.POLL;
     boolean stillAsks = f.role() == Role.CANDIDATE && round != null && !wasPoll;
     if (!stillAsks) {
-      VotesReducer.endRound(builder, f.node(), f.role() == (wasPoll ? Role.CANDIDATE : Role.LEADER));
+      VotesReducer.endRound(
+          builder, f.node(), f.role() == (wasPoll ? Role.CANDIDATE : Role.LEADER));
     }
     if (f.role() != Role.LEADER) {
       onSteppedDown(builder, f.node());
@@ -36,7 +37,8 @@ final class RaftReducer {
     if (builder.run.phase() == Phase.STARTING || builder.run.phase() == Phase.BLANK) {
       builder.run = builder.run.withPhase(Phase.RUNNING);
     }
-    builder.nodes.update(f.node(), card -> card.commitIndex = Math.max(card.commitIndex, f.index()));
+    builder.nodes.update(
+        f.node(), card -> card.commitIndex = Math.max(card.commitIndex, f.index()));
   }
 
   static void onSteppedDown(StateBuilder builder, NodeId node) {

@@ -46,8 +46,7 @@ final class SafetyReducer {
     List<ClusterEvent> occurrences = new ArrayList<>();
     for (PropertyResult result : after.judgements()) {
       boolean news =
-          result.verdict() == Verdict.BROKEN
-              && before.verdict(result.property()) != Verdict.BROKEN;
+          result.verdict() == Verdict.BROKEN && before.verdict(result.property()) != Verdict.BROKEN;
       if (news) {
         occurrences.add(
             new ClusterEvent(

@@ -11,19 +11,19 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.ClientRates;
 import io.lifeboat.console.application.state.ClusterEvent;
-import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.DetectionState;
 import io.lifeboat.console.application.state.ElectionsState;
 import io.lifeboat.console.application.state.FaultsState;
 import io.lifeboat.console.application.state.LinksState;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.LogsState;
 import io.lifeboat.console.application.state.RunHistory;
 import io.lifeboat.console.application.state.RunInfo;
 import io.lifeboat.console.application.state.SafetyState;
 import io.lifeboat.console.application.state.ServiceState;
-import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
@@ -140,6 +140,7 @@ final class StateBuilder {
             new RunHistory(occurrences, failovers, commands));
     return new ConsoleReducer(
         state,
-        new ReducerMemory(tracker, downSinceMicros, digests, alarms, checker, reachability, narration));
+        new ReducerMemory(
+            tracker, downSinceMicros, digests, alarms, checker, reachability, narration));
   }
 }

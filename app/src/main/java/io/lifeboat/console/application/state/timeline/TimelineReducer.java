@@ -77,7 +77,8 @@ public final class TimelineReducer {
   }
 
   /** Marks the service as unavailable from a time before this fact. */
-  public static TimelineState markUnavailable(TimelineState before, long sinceMicros, long sequence) {
+  public static TimelineState markUnavailable(
+      TimelineState before, long sinceMicros, long sequence) {
     return withClients(
         before,
         before.clients().withValueSince(ClientAvailability.UNAVAILABLE, sinceMicros, sequence));

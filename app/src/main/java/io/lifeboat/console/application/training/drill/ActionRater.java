@@ -9,8 +9,8 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.quorum.Topology;
-import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.TraineeAction.Rating;
 import java.util.List;
@@ -71,7 +71,8 @@ final class ActionRater {
   private static boolean isDisruptive(Command command, DrillProgress progress, ConsoleState state) {
     Drill drill = progress.drill();
     boolean hitsHealthyNode =
-        CommandNames.targets(command).stream().anyMatch(node -> !needsRepair(node, progress, state));
+        CommandNames.targets(command).stream()
+            .anyMatch(node -> !needsRepair(node, progress, state));
     return !drill.asksFor(command)
         && switch (command) {
           case OperatorCommand.RemoveNode c ->
@@ -111,7 +112,8 @@ final class ActionRater {
   }
 
   /** What a drill without a checklist need not list. */
-  private static boolean isUsualRepair(Command command, DrillProgress progress, ConsoleState state) {
+  private static boolean isUsualRepair(
+      Command command, DrillProgress progress, ConsoleState state) {
     return command instanceof OperatorCommand.AddNode
         ? state.members().all().size() < progress.drill().beginning().nodes()
         : NODE_REPAIRS.contains(CommandNames.of(command))

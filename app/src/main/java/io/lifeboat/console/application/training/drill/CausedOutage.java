@@ -92,7 +92,9 @@ record CausedOutage(
   private static boolean isCausedFromOutside(DrillProgress progress, Transition transition) {
     return WriteRefusal.of(transition.after()).equals(Optional.of(WriteRefusal.NO_CREDENTIALS))
         || endsHealthyLeader(progress, transition)
-        || (transition.changesMembersFromOutside() && transition.losesQuorum() && progress.protectsQuorum());
+        || (transition.changesMembersFromOutside()
+            && transition.losesQuorum()
+            && progress.protectsQuorum());
   }
 
   /** A leader that is removed in the terminal may exit before its removal is reported. */
@@ -106,7 +108,8 @@ record CausedOutage(
             && transition.record().fact() instanceof Fact.NodeKilled f
             && f.node().equals(leader);
     return (exits
-            || (transition.changesMembersFromOutside() && !transition.after().members().isMember(leader)))
+            || (transition.changesMembersFromOutside()
+                && !transition.after().members().isMember(leader)))
         && isServing(progress, transition.before())
         && progress.malfunctions().stream().noneMatch(each -> each.nodes().contains(leader));
   }
@@ -130,13 +133,15 @@ record CausedOutage(
           action.outcome() == null && isMissed(c.node(), action, topology, progress);
       case OperatorCommand.RemoveNode c -> isOneTooFew(c.node(), action, topology);
       case OperatorCommand.RebuildNode c ->
-          action.outcome() == null && isOneTooFew(c.node(), action, topology.withoutMember(c.node()));
+          action.outcome() == null
+              && isOneTooFew(c.node(), action, topology.withoutMember(c.node()));
       default -> false;
     };
   }
 
   private static boolean isOneTooMany(NodeId added, Topology topology, Drill drill) {
-    return topology.voters().size() > drill.beginning().nodes() && topology.withoutMember(added).hasQuorum();
+    return topology.voters().size() > drill.beginning().nodes()
+        && topology.withoutMember(added).hasQuorum();
   }
 
   private static boolean isOneTooFew(NodeId removed, TraineeAction removal, Topology topology) {

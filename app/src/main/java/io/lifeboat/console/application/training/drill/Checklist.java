@@ -107,7 +107,8 @@ public record Checklist(List<Item> items) {
         Stream.of(
                 service.as(Kind.SERVICE, Text.of(ChecklistMsg.SERVICE)),
                 data.as(Kind.DATA, Text.of(ChecklistMsg.DATA)),
-                margin.as(Kind.MARGIN, Text.of(ChecklistMsg.MARGIN, progress.left().wantedMargin())),
+                margin.as(
+                    Kind.MARGIN, Text.of(ChecklistMsg.MARGIN, progress.left().wantedMargin())),
                 cause.as(Kind.CAUSE, Text.of(ChecklistMsg.CAUSE)))
             .filter(item -> item.kind != Kind.CAUSE || progress.drill().asksForCause())
             .toList());

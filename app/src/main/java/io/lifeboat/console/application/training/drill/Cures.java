@@ -25,7 +25,9 @@ final class Cures {
     return progress.actions().stream()
         .map(
             each ->
-                each.worth() == Rating.UNNECESSARY && isCure(each, progress) ? each.asNeeded() : each)
+                each.worth() == Rating.UNNECESSARY && isCure(each, progress)
+                    ? each.asNeeded()
+                    : each)
         .toList();
   }
 

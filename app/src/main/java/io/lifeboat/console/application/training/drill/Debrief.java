@@ -157,7 +157,8 @@ public record Debrief(
   private static Requests requestsOnTheClock(
       ServiceAccount account, DrillProgress progress, long to) {
     return account.slotsBetween(progress.begunMicros(), to).stream()
-        .filter(slot -> progress.holds().pausedMicros(slot.fromMicros(), slot.fromMicros() + 1) == 0)
+        .filter(
+            slot -> progress.holds().pausedMicros(slot.fromMicros(), slot.fromMicros() + 1) == 0)
         .map(ServiceAccount.Slot::requests)
         .reduce(Requests.NONE, Requests::plus);
   }
@@ -195,7 +196,8 @@ public record Debrief(
                 given,
                 Seen.CUE,
                 Text.of(
-                    DrillMsg.MARK_CUE, DrillFormatter.taskNumber(progress.drill(), task.task().id())),
+                    DrillMsg.MARK_CUE,
+                    DrillFormatter.taskNumber(progress.drill(), task.task().id())),
                 task.stage() == Stage.MET));
       }
     }

@@ -187,7 +187,9 @@ final class DiagnosisJudge {
     List<NodeId> doubted = said.isOnLink() || unaffected.isEmpty() ? nodes : unaffected;
     for (NodeId node : doubted) {
       DrillMsg check =
-          seen.node(node).map(observed -> contradiction(NodeHealth.of(seen, observed))).orElse(null);
+          seen.node(node)
+              .map(observed -> contradiction(NodeHealth.of(seen, observed)))
+              .orElse(null);
       if (check != null) {
         return Text.of(check, node);
       }

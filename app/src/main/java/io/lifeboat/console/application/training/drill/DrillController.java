@@ -70,7 +70,11 @@ public final class DrillController {
    * @param uiThread runs tasks on the window's thread
    */
   public DrillController(
-      Opener opener, DrillFiles files, DrillHistory history, Executor background, Executor uiThread) {
+      Opener opener,
+      DrillFiles files,
+      DrillHistory history,
+      Executor background,
+      Executor uiThread) {
     this(opener, files, history, background, uiThread, InstantSource.system());
   }
 
@@ -492,7 +496,8 @@ public final class DrillController {
                   onChange.run();
                 });
           } catch (BadScenarioException e) {
-            uiThread.execute(() -> showStatus(Text.of(DrillMsg.NOTE_MISTAKE, e.line(), e.column())));
+            uiThread.execute(
+                () -> showStatus(Text.of(DrillMsg.NOTE_MISTAKE, e.line(), e.column())));
           } catch (IOException e) {
             log.warn("LB-008: the drill could not be saved", e);
             uiThread.execute(() -> showStatus(Text.of(DrillMsg.NOTE_NOT_SAVED)));

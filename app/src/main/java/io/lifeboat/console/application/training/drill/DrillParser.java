@@ -194,7 +194,8 @@ public final class DrillParser {
     List<Step> preparation =
         StepKinds.readAll(
             file.list(PREPARATION),
-            new StepKinds.Context(initialCluster.nodes(), PREPARATION_MS, initialCluster.workload()),
+            new StepKinds.Context(
+                initialCluster.nodes(), PREPARATION_MS, initialCluster.workload()),
             file.mistakes());
     List<MalfunctionPool> malfunctions = new MalfunctionReader(initialCluster, limits).read(file);
     List<DrillTask> tasks = new TaskReader(malfunctions, limits).read(file);

@@ -100,7 +100,9 @@ final class DrillProgressReducer {
     if (progress == null) {
       return startDrill(transition);
     }
-    return progress.end() != null ? progress : new DrillProgressReducer(progress, transition).next();
+    return progress.end() != null
+        ? progress
+        : new DrillProgressReducer(progress, transition).next();
   }
 
   private static @Nullable DrillProgress startDrill(Transition transition) {
@@ -158,7 +160,8 @@ final class DrillProgressReducer {
               copies.withoutCleared(
                   transition.before().detection(), transition.after().detection(), transition.at());
       case Fact.ReplicaDigest f ->
-          copies = copies.withoutEqualStores(store.runningWith(f, transition.after()), transition.at());
+          copies =
+              copies.withoutEqualStores(store.runningWith(f, transition.after()), transition.at());
       case Fact.BackupWritten f -> values = values.withBackup(f.backup().name());
       case Fact.BackupRestored f ->
           values =
@@ -196,7 +199,8 @@ final class DrillProgressReducer {
     evaluate(so);
     LogbookCommand.DrillEnd reason = end;
     if (reason != null) {
-      tasks = tasks.stream().map(task -> TaskEvaluator.finish(task, reason, transition.at())).toList();
+      tasks =
+          tasks.stream().map(task -> TaskEvaluator.finish(task, reason, transition.at())).toList();
     }
     return course();
   }
@@ -276,7 +280,8 @@ final class DrillProgressReducer {
       case LogbookCommand.BeginMalfunction c ->
           MalfunctionKind.ofWord(c.malfunction())
               .ifPresent(kind -> onMalfunctionStarted(kind, c.nodes()));
-      case LogbookCommand.GiveCue c -> updateTask(c.task(), task -> task.markAssigned(transition.at()));
+      case LogbookCommand.GiveCue c ->
+          updateTask(c.task(), task -> task.markAssigned(transition.at()));
       case LogbookCommand.TakeHint c -> updateTask(c.task(), task -> task.withHintsRead(c.hint()));
       case LogbookCommand.Diagnose c -> onDiagnosis(c.malfunction(), c.nodes(), name);
       case LogbookCommand.EndDrill c -> end = c.reason();
@@ -324,7 +329,8 @@ final class DrillProgressReducer {
     diagnoses =
         plus(
             diagnoses,
-            new Diagnosis(word, nodes, transition.at(), judged.verdict(), judged.objection(), name));
+            new Diagnosis(
+                word, nodes, transition.at(), judged.verdict(), judged.objection(), name));
   }
 
   // Actions
@@ -335,7 +341,8 @@ final class DrillProgressReducer {
     actions =
         plus(
             actions,
-            new TraineeAction(request.id(), command, request.name(), transition.at(), null, rating, false));
+            new TraineeAction(
+                request.id(), command, request.name(), transition.at(), null, rating, false));
     NodeId leader = transition.before().service().leader();
     boolean hitsLeader = leader != null && CommandNames.targets(command).contains(leader);
     if (rating == Rating.UNNECESSARY || (rating == Rating.NEEDED && hitsLeader)) {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * the same score. Pure and immutable. Without a drill it only keeps the state of the cluster.
  *
  * <p>It keeps two states: one from all facts, which decides the score, and one from the facts that
- * the trainee sees ({@link TraineeFilter}), with the alarms that the trainee can know. Without facts,
- * time only changes alarms, and both states handle that.
+ * the trainee sees ({@link TraineeFilter}), with the alarms that the trainee can know. Without
+ * facts, time only changes alarms, and both states handle that.
  */
 public final class DrillReducer {
   private static final DrillReducer BLANK =

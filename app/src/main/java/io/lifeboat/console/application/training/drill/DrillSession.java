@@ -474,7 +474,9 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         progress != null && isStopped ? progress.nowMicros() : now,
         progress == null ? null : (Long) progress.begunMicros(),
         progress == null ? null : (Long) progress.deadlineMicros(),
-        progress == null ? List.of() : progress.tasks().stream().filter(DrillSession::isKnown).toList(),
+        progress == null
+            ? List.of()
+            : progress.tasks().stream().filter(DrillSession::isKnown).toList(),
         progress == null ? Checklist.EMPTY : visibleChecklist(due, progress, shown),
         progress == null ? List.of() : progress.diagnoses(),
         progress == null || workplace(progress, shown) == Workplace.TERMINAL_ONLY

@@ -49,7 +49,8 @@ final class InvisibleFaults {
 
   /** The node that must lead for any fault to show. The trainee's own remedy is never undone. */
   static Optional<NodeId> leaderNeeded(DrillProgress progress) {
-    if (!areAllInvisible(progress) || progress.actions().stream().anyMatch(TraineeAction::isChange)) {
+    if (!areAllInvisible(progress)
+        || progress.actions().stream().anyMatch(TraineeAction::isChange)) {
       return Optional.empty();
     }
     return progress.malfunctions().stream()

@@ -72,7 +72,8 @@ record ObservedStore(
         // The other facts matter only as changes.
       }
     }
-    Stream<Change> added = describe(transition).stream().map(text -> new Change(transition.at(), text));
+    Stream<Change> added =
+        describe(transition).stream().map(text -> new Change(transition.at(), text));
     return new ObservedStore(
         firstIds,
         nextHashes,
@@ -128,7 +129,8 @@ record ObservedStore(
   private List<Text> describe(Transition transition) {
     ExternalState before = external(transition.before());
     return switch (transition.record().fact()) {
-      case Fact.MembersSetUp _ -> describeMembers(idsOf(transition.before()), idsOf(transition.after()));
+      case Fact.MembersSetUp _ ->
+          describeMembers(idsOf(transition.before()), idsOf(transition.after()));
       case Fact.HistoryRestarted f -> List.of(ORIGINS.text(f.origin(), f.node()));
       case Fact.SpaceAlarm f ->
           List.of(Text.of(f.raised() ? DrillMsg.OBSERVED_RAISED : DrillMsg.OBSERVED_DISARMED));

@@ -45,7 +45,9 @@ public record Outstanding(Map<String, Text> byTask, boolean awaitsChecklist) {
           case Standard.ValuesRight _ -> Text.of(DrillMsg.MISSING_VALUES);
           case Standard.ReadValue read -> Text.of(DrillMsg.MISSING_READ, read.key());
           default ->
-              standard.heldMs() == 0 ? null : Text.of(DrillMsg.MISSING_TIME, standard.heldMs() / 1e3);
+              standard.heldMs() == 0
+                  ? null
+                  : Text.of(DrillMsg.MISSING_TIME, standard.heldMs() / 1e3);
         });
   }
 }

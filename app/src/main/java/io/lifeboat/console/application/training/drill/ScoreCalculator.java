@@ -119,10 +119,12 @@ public final class ScoreCalculator {
     }
     return switch (task.task().cue().when()) {
       case Cue.Raised _ ->
-          progress.end() == DrillEnd.GIVEN_UP || task.task().standard() instanceof Standard.Standing;
+          progress.end() == DrillEnd.GIVEN_UP
+              || task.task().standard() instanceof Standard.Standing;
       case Cue.After after ->
           progress.tasks().stream()
-              .noneMatch(each -> each.task().id().equals(after.task()) && !isScored(each, progress));
+              .noneMatch(
+                  each -> each.task().id().equals(after.task()) && !isScored(each, progress));
       case Cue.At _, Cue.Broken _ -> true;
     };
   }

@@ -53,7 +53,9 @@ final class TaskEvaluator {
       long met = Math.max(done, assignedMicros(task));
       return now.markMet(met, progress.holds().heldMicros(met, transition.at()));
     }
-    return transition.at() > task.expiryMicros() && since == null ? now.markMissed(transition.at()) : now;
+    return transition.at() > task.expiryMicros() && since == null
+        ? now.markMissed(transition.at())
+        : now;
   }
 
   /** The task at the end of the drill. Ending early leaves a standing task undecided. */
@@ -92,8 +94,10 @@ final class TaskEvaluator {
               .findFirst()
               .orElse(null);
       case Standard.Diagnose diagnose -> diagnosedMicros(diagnose.kind(), progress);
-      case Standard.Act act -> actedMicros(progress, transition, each -> act.isMetBy(each.command()));
-      case Standard.ReadValue read -> actedMicros(progress, transition, each -> hasRead(each, read));
+      case Standard.Act act ->
+          actedMicros(progress, transition, each -> act.isMetBy(each.command()));
+      case Standard.ReadValue read ->
+          actedMicros(progress, transition, each -> hasRead(each, read));
       case Standard.ReplicasAgree() ->
           areReplicasConsistent(transition, assignedMicros(task)) ? (Long) transition.at() : null;
       default -> null;
@@ -213,7 +217,8 @@ final class TaskEvaluator {
     return now.run().deployment().external();
   }
 
-  private static boolean namesNode(Standard.KeyNames asks, ConsoleState now, DrillProgress progress) {
+  private static boolean namesNode(
+      Standard.KeyNames asks, ConsoleState now, DrillProgress progress) {
     String given = external(now).keys().getOrDefault(asks.key(), "").strip();
     Stream<NodeId> right =
         switch (asks.node()) {

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster as its trainee sees it: the same commands, but only the facts that {@link TraineeFilter}
- * allows. The trainee's console uses it, so it shows nothing else.
+ * A cluster as its trainee sees it: the same commands, but only the facts that {@link
+ * TraineeFilter} allows. The trainee's console uses it, so it shows nothing else.
  */
 public final class TraineeCluster implements Cluster {
   private final Cluster cluster;

@@ -102,7 +102,8 @@ public final class InstructorController {
     this.uiThread = uiThread;
     cluster = exercise.instructorCluster();
     taker =
-        new CheckpointSaver(exercise.underlyingCluster(), data, checkpoints, InstantSource.system());
+        new CheckpointSaver(
+            exercise.underlyingCluster(), data, checkpoints, InstantSource.system());
   }
 
   // The trainee

@@ -2,8 +2,8 @@ package io.lifeboat.console.application.training.join;
 
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.drill.Cue;
-import io.lifeboat.console.application.training.drill.DrillTask;
 import io.lifeboat.console.application.training.drill.DrillStatus;
+import io.lifeboat.console.application.training.drill.DrillTask;
 import io.lifeboat.console.application.training.drill.Standard;
 import io.lifeboat.console.application.training.drill.TaskState;
 import java.util.ArrayList;

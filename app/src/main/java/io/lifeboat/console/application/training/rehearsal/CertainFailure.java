@@ -79,7 +79,8 @@ final class CertainFailure {
               progress.tasks().stream()
                   .anyMatch(
                       each ->
-                          each.task().id().equals(after.task()) && isCertainToCount(each, progress));
+                          each.task().id().equals(after.task())
+                              && isCertainToCount(each, progress));
         };
   }
 }

@@ -83,14 +83,18 @@ public final class Rehearsal {
         progress.accept(PlayTime.nowMs(drillProgress));
         Optional<Text> failure;
         if (isIdle) {
-          failure = drillProgress.end() == null ? CertainFailure.ofDoingNothing(drillProgress) : Optional.empty();
+          failure =
+              drillProgress.end() == null
+                  ? CertainFailure.ofDoingNothing(drillProgress)
+                  : Optional.empty();
         } else {
           runner.act(drillProgress);
           responder.act(drillProgress, reducer.traineeState(), runner.isBusy());
           failure = CertainFailure.ofCure(drillProgress, runner.results());
         }
         if (failure.isPresent() || drillProgress.end() != null) {
-          return new Play.Scored(reducer, drillProgress, runner.results(), failure.orElse(null), lagMs);
+          return new Play.Scored(
+              reducer, drillProgress, runner.results(), failure.orElse(null), lagMs);
         }
       }
     }

@@ -2,8 +2,8 @@ package io.lifeboat.console.ui.dock.alarms;
 
 import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
-import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.alarm.AlarmSummary;
+import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;

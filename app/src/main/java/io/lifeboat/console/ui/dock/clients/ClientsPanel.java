@@ -43,7 +43,9 @@ public final class ClientsPanel extends HBox {
     getChildren().addAll(figures, chart);
     setMinSize(0, 0);
     Runnable fit =
-        () -> pseudoClassStateChanged(LOW, getHeight() < LOW_EMS * Themes.textPx(appearance.textScale()));
+        () ->
+            pseudoClassStateChanged(
+                LOW, getHeight() < LOW_EMS * Themes.textPx(appearance.textScale()));
     heightProperty().subscribe(fit);
     appearance.textScaleProperty().addListener((o, was, is) -> fit.run());
     i18n.languageProperty().addListener((o, was, is) -> showFigures());

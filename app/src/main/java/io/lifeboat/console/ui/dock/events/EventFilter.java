@@ -31,8 +31,7 @@ record EventFilter(String words, Set<Category> categories, @Nullable NodeId node
 
   private boolean matches(
       ClusterEvent event, String[] wanted, Function<ClusterEvent, String> title) {
-    if (!categories.contains(event.category())
-        || (node != null && !event.nodes().contains(node))) {
+    if (!categories.contains(event.category()) || (node != null && !event.nodes().contains(node))) {
       return false;
     }
     if (words.isBlank()) {

@@ -35,7 +35,11 @@ public final class LinkDescriptions {
     for (Link link : List.of(new Link(a, b), new Link(b, a))) {
       LinkState linkState = state.links().link(link.from(), link.to());
       lines.add(
-          Text.of(NemesisMsg.LINK_SUMMARY, name(link), traffic(linkState, state), roundTrip(linkState)));
+          Text.of(
+              NemesisMsg.LINK_SUMMARY,
+              name(link),
+              traffic(linkState, state),
+              roundTrip(linkState)));
       lines.addAll(describeFaults(linkState));
     }
     return List.copyOf(lines);

@@ -15,11 +15,11 @@ import io.lifeboat.console.application.state.timeline.RoleBand;
 import io.lifeboat.console.application.state.timeline.TimelineState;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.dock.timeline.LaneRows.Row;
 import io.lifeboat.console.ui.kit.control.DurationFormatter;
 import io.lifeboat.console.ui.kit.control.FaultFormatter;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.TimelineMsg;
-import io.lifeboat.console.ui.dock.timeline.LaneRows.Row;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -7,9 +7,9 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.state.timeline.TimelineState;
+import io.lifeboat.console.ui.dock.timeline.LaneRows.Row;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.TimelineMsg;
-import io.lifeboat.console.ui.dock.timeline.LaneRows.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -84,8 +84,7 @@ final class MomentFinder {
     NodeId node = row.node();
     return switch (row.kind()) {
       case NODE -> node != null && event.nodes().contains(node);
-      case FAULTS ->
-          event.category() == Category.FAULT || event.category() == Category.COMMAND;
+      case FAULTS -> event.category() == Category.FAULT || event.category() == Category.COMMAND;
       case LEADERSHIP -> event.category() == Category.ELECTION;
       case CLIENTS -> event.category() == Category.CLIENT;
     };

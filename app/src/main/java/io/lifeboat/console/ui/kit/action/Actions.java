@@ -105,7 +105,11 @@ public final class Actions {
   /** All actions on one node, always in the same order. A removed node starts by being added. */
   public List<ActionItem> forNode(NodeId node, long durationMs) {
     boolean isRemoved =
-        latest.get().node(node).filter(observed -> observed.status() == NodeStatus.REMOVED).isPresent();
+        latest
+            .get()
+            .node(node)
+            .filter(observed -> observed.status() == NodeStatus.REMOVED)
+            .isPresent();
     return List.of(
         item("kill", new KillNode(node, durationMs)),
         item("stop", new StopNode(node)),

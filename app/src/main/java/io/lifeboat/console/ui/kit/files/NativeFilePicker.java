@@ -1,6 +1,5 @@
 package io.lifeboat.console.ui.kit.files;
 
-
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;

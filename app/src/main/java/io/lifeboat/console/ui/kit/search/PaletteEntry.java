@@ -1,6 +1,5 @@
 package io.lifeboat.console.ui.kit.search;
 
-
 import io.lifeboat.console.ui.kit.search.FuzzyMatcher.Match;
 import java.util.Comparator;
 import java.util.List;

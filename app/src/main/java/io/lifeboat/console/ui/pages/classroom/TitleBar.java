@@ -8,8 +8,8 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.control.Labels;
-import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.files.FilePicker;
+import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.List;
 import javafx.scene.control.Label;
 
@@ -23,7 +23,10 @@ final class TitleBar extends ClassToolbar {
   private final ActionButton back;
 
   TitleBar(
-      InstructorClassController instructor, FilePicker files, Confirmation confirmation, I18n i18n) {
+      InstructorClassController instructor,
+      FilePicker files,
+      Confirmation confirmation,
+      I18n i18n) {
     super(instructor, i18n);
     this.files = files;
     this.confirmation = confirmation;

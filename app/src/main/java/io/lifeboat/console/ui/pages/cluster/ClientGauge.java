@@ -78,13 +78,15 @@ final class ClientGauge {
     drawnChips = wanted;
     chips.getChildren().clear();
     for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
-      degradation.switchOf(degradeSwitch)
+      degradation
+          .switchOf(degradeSwitch)
           .filter(DegradationState.SwitchState::isTurnedOn)
           .ifPresent(
               on -> {
                 Label chip = Labels.plain("switch-chip", on.isForced() ? "by-hand" : "automatic");
                 chip.setId("ring-" + DegradationFormatter.of(degradeSwitch).key().key());
-                chip.setText(i18n.text(DegradationFormatter.chipLabel(degradeSwitch, on.isForced())));
+                chip.setText(
+                    i18n.text(DegradationFormatter.chipLabel(degradeSwitch, on.isForced())));
                 chips.getChildren().add(chip);
               });
     }

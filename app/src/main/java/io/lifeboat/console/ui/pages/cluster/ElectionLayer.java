@@ -170,8 +170,7 @@ final class ElectionLayer extends Group {
   }
 
   /** Adds a label for each round that has room for one, and returns these labels. */
-  private List<Label> addFittingLabels(
-      List<VoteRound> rounds, Function<VoteRound, Text> text) {
+  private List<Label> addFittingLabels(List<VoteRound> rounds, Function<VoteRound, Text> text) {
     LabelPlacer space = new LabelPlacer(layout, area, taken);
     List<Label> placed = new ArrayList<>();
     for (VoteRound round : rounds) {

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.pages.cluster;
 
 import io.lifeboat.cluster.model.MessageKind;
-import io.lifeboat.console.ui.pages.cluster.ParticleField.Particle;
 import io.lifeboat.console.ui.kit.theme.Palette;
+import io.lifeboat.console.ui.pages.cluster.ParticleField.Particle;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
 

@@ -95,7 +95,8 @@ final class PreviewLayer extends Group {
     return switch (command) {
       case PartitionNodes c ->
           PartitionSides.of(topology.withCut(c.groupA(), c.groupB()), state.service().leader());
-      case IsolateNode c -> PartitionSides.of(topology.withIsolated(c.node()), state.service().leader());
+      case IsolateNode c ->
+          PartitionSides.of(topology.withIsolated(c.node()), state.service().leader());
       case null, default -> PartitionSides.NONE;
     };
   }

@@ -8,8 +8,8 @@ import io.lifeboat.console.application.state.LinkState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.dock.links.LinkMark;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -144,7 +144,8 @@ record RingViewModel(
   }
 
   private static boolean isResponsive(NodeId endpoint, ConsoleState state) {
-    return endpoint.isClient() || state.node(endpoint).filter(ObservedNode::isAvailable).isPresent();
+    return endpoint.isClient()
+        || state.node(endpoint).filter(ObservedNode::isAvailable).isPresent();
   }
 
   private static boolean isFollowing(NodeId node, NodeId leader, ConsoleState state) {

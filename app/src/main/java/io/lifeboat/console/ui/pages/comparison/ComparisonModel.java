@@ -77,7 +77,8 @@ final class ComparisonModel {
 
   /** The scenario's description, once loaded. */
   Optional<Text> scenarioDescription(String language) {
-    return comparisons.scenarioSummary(scenario)
+    return comparisons
+        .scenarioSummary(scenario)
         .map(
             it ->
                 Text.of(ComparisonMsg.OFFER, it.description(language), it.durationMs() / 1_000.0));

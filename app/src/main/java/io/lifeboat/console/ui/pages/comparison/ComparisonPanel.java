@@ -8,8 +8,8 @@ import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
-import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.files.FilePicker;
+import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import java.util.List;
 import javafx.css.PseudoClass;
@@ -49,7 +49,8 @@ public final class ComparisonPanel extends BorderPane {
    *
    * @param picker asks for files
    */
-  public ComparisonPanel(ComparisonController comparisons, I18n i18n, Appearance appearance, FilePicker picker) {
+  public ComparisonPanel(
+      ComparisonController comparisons, I18n i18n, Appearance appearance, FilePicker picker) {
     this.comparisons = comparisons;
     this.i18n = i18n;
     this.picker = picker;

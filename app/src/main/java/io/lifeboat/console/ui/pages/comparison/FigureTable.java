@@ -58,8 +58,7 @@ final class FigureTable extends GridPane {
     for (ComparisonMetric metric : figures) {
       Number value = column.figures().get(metric);
       String text = value == null ? NONE : i18n.text(ComparisonMsg.NUMBER, value);
-      Label cell =
-          addCell(column, metric.name(), i18n.text(metric.message()), text, index, line++);
+      Label cell = addCell(column, metric.name(), i18n.text(metric.message()), text, index, line++);
       cell.pseudoClassStateChanged(
           BREACH, metric.isViolationCount() && value != null && value.doubleValue() > 0);
     }

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.pages.comparison;
 
-import io.lifeboat.console.application.scenario.comparison.ComparisonSummary;
 import io.lifeboat.console.application.scenario.comparison.ComparisonResults;
 import io.lifeboat.console.application.scenario.comparison.ComparisonResults.Column;
+import io.lifeboat.console.application.scenario.comparison.ComparisonSummary;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;

@@ -6,8 +6,8 @@ import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.control.TabbedPage;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
-import io.lifeboat.console.ui.pages.degradation.policy.PolicyPanel;
 import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.pages.degradation.policy.PolicyPanel;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
@@ -31,7 +31,8 @@ public final class DegradationPage {
     for (DegradationTab tab : DegradationTab.values()) {
       switch (tab) {
         case TRAFFIC ->
-            page.add(tab, () -> new TrafficTab(display, actions, i18n, appearance), TrafficTab::show);
+            page.add(
+                tab, () -> new TrafficTab(display, actions, i18n, appearance), TrafficTab::show);
         case POLICIES -> page.add(tab, () -> new PolicyTab(editor.get(), i18n), PolicyTab::show);
         case DECISIONS -> page.add(tab, () -> new DecisionsTab(i18n, onOpen), DecisionsTab::show);
         case DETAILS -> page.add(tab, () -> new DetailsTab(actions, i18n), DetailsTab::show);

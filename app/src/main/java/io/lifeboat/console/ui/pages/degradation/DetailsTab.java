@@ -81,7 +81,8 @@ final class DetailsTab extends BorderPane {
     policy.setText(i18n.text(DegradationTexts.policy(degradation)));
     Labels.showOrHide(fault, DegradationTexts.policyFault(state).map(i18n::text).orElse(""));
     matrix.show(
-        degradation.treatments(), TrafficSummary.of(state).map(TrafficSummary::classes).orElse(Map.of()));
+        degradation.treatments(),
+        TrafficSummary.of(state).map(TrafficSummary::classes).orElse(Map.of()));
     gateway.show(state);
   }
 }

@@ -41,7 +41,8 @@ record GatewayModel(@Nullable BreakerView breaker, @Nullable Statistics figures)
   static GatewayModel of(GatewayState gateway) {
     return new GatewayModel(
         gateway.breaker(),
-        gateway.latest()
+        gateway
+            .latest()
             .map(GatewaySample::figures)
             .filter(Fact.GatewayFigures::hasLimits)
             .map(GatewayModel::figures)

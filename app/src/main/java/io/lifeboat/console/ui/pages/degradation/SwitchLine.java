@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class SwitchLine {
   private SwitchLine() {}
 
-  static List<Text> of(DegradeSwitch degradeSwitch, ConsoleState state, @Nullable TrafficSummary traffic) {
+  static List<Text> of(
+      DegradeSwitch degradeSwitch, ConsoleState state, @Nullable TrafficSummary traffic) {
     SwitchState now = state.degradation().switches().get(degradeSwitch);
     if (now == null) {
       return List.of(Text.of(DegradationPanelMsg.LINE_UNKNOWN));
@@ -77,7 +78,9 @@ final class SwitchLine {
             .filter(
                 each ->
                     SwitchForecast.explains(
-                        degradeSwitch, new RequestClass(each.kind(), each.priority()), each.treatment()))
+                        degradeSwitch,
+                        new RequestClass(each.kind(), each.priority()),
+                        each.treatment()))
             .map(ClassTreatment::cause)
             .max(Comparator.naturalOrder())
             .orElse(null);
@@ -98,7 +101,8 @@ final class SwitchLine {
   }
 
   /** The inputs of the last decision that turned this switch on, if the policy's answer changed. */
-  private static Optional<DecisionBasis> findBasis(DegradeSwitch degradeSwitch, DegradationState degradation) {
+  private static Optional<DecisionBasis> findBasis(
+      DegradeSwitch degradeSwitch, DegradationState degradation) {
     List<DegradationState.TraceEntry> trace = degradation.trace();
     return trace.reversed().stream()
         .filter(
@@ -106,20 +110,24 @@ final class SwitchLine {
                 entry.changes().stream()
                     .filter(
                         each ->
-                            degradation.treatment(each.kind(), each.priority())
+                            degradation
+                                .treatment(each.kind(), each.priority())
                                 .filter(now -> now.treatment() == each.to())
                                 .isPresent())
                     .anyMatch(
                         each ->
                             SwitchForecast.explains(
-                                degradeSwitch, new RequestClass(each.kind(), each.priority()), each.to())))
+                                degradeSwitch,
+                                new RequestClass(each.kind(), each.priority()),
+                                each.to())))
         .findFirst()
         .map(TraceEntry::basis);
   }
 
   private static Text forecast(
       DegradeSwitch degradeSwitch, DegradationState degradation, @Nullable TrafficSummary traffic) {
-    long perSecond = traffic == null ? 0 : Math.round(affectedRate(degradeSwitch, degradation, traffic));
+    long perSecond =
+        traffic == null ? 0 : Math.round(affectedRate(degradeSwitch, degradation, traffic));
     return perSecond == 0
         ? Text.of(
             degradeSwitch == DegradeSwitch.QUEUE_WRITES
@@ -140,9 +148,12 @@ final class SwitchLine {
   private static double affectedRate(
       DegradeSwitch degradeSwitch, DegradationState degradation, TrafficSummary traffic) {
     if (degradeSwitch == DegradeSwitch.STALE_READS || degradeSwitch == DegradeSwitch.QUEUE_WRITES) {
-      return traffic.sum(SwitchForecast.afterToggle(degradeSwitch, degradation)::containsKey).offered();
+      return traffic
+          .sum(SwitchForecast.afterToggle(degradeSwitch, degradation)::containsKey)
+          .offered();
     }
-    Treatment refusal = degradeSwitch == DegradeSwitch.READ_ONLY ? Treatment.READ_ONLY : Treatment.SHED;
+    Treatment refusal =
+        degradeSwitch == DegradeSwitch.READ_ONLY ? Treatment.READ_ONLY : Treatment.SHED;
     RequestRates rates = traffic.sum(each -> SwitchForecast.explains(degradeSwitch, each, refusal));
     return rates.refused() == 0
         ? rates.offered()

@@ -50,7 +50,8 @@ final class SwitchRow extends HBox {
     String id = "degrade-" + kebabCase(degradeSwitch);
     getStyleClass().add("degrade-row");
     Label title =
-        Labels.bound(i18n.bind(DegradationFormatter.of(degradeSwitch).capitalised().key()), "degrade-name");
+        Labels.bound(
+            i18n.bind(DegradationFormatter.of(degradeSwitch).capitalised().key()), "degrade-name");
     title.setLabelFor(toggle);
     title.setOnMouseClicked(e -> toggle.fire());
     toggle.setId(id);

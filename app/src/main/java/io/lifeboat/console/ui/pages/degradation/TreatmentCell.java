@@ -68,7 +68,10 @@ final class TreatmentCell extends VBox {
     cause.setText(plain ? "" : i18n.text(reason));
     String said =
         i18n.text(
-            DegradationPanelMsg.CELL, DegradationFormatter.of(of.kind(), of.priority()), what, reason);
+            DegradationPanelMsg.CELL,
+            DegradationFormatter.of(of.kind(), of.priority()),
+            what,
+            reason);
     word.setAccessibleText(said);
     whole.setText(
         rates == null

@@ -254,7 +254,8 @@ public final class DebriefView extends BorderPane {
     boolean more = drills.next().isPresent();
     next.show(
         i18n.text(DrillMsg.NEXT),
-        drills.next()
+        drills
+            .next()
             .map(drill -> drill.title().in(i18n.language()))
             .orElse(i18n.text(DrillMsg.NEXT_NONE)),
         more);

@@ -67,7 +67,8 @@ public final class DrillFrame extends HBox {
     tasks = new ActionButton("frame-tasks", openTasks);
     leave = new ActionButton("drill-leave", this::askToLeave);
     confirmation = new Confirmation("drill-leave", i18n);
-    confirmation.addAnswer(Buttons.of("drill-leave-end", i18n.bind(DrillMsg.FINISH), drills::giveUp));
+    confirmation.addAnswer(
+        Buttons.of("drill-leave-end", i18n.bind(DrillMsg.FINISH), drills::giveUp));
     Stream.of(clock, points, tasks, leave).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
     Labels.setShown(leave, mayLeave);
     confirmation.visibleProperty().subscribe(isAsking -> pseudoClassStateChanged(ASKING, isAsking));
@@ -90,8 +91,11 @@ public final class DrillFrame extends HBox {
     }
     DrillStatus status = drills.status();
     Long left =
-        status == null || status.phase() != DrillStatus.Phase.RUNNING ? null : status.remainingMicros();
-    title.setText(status == null ? i18n.text(DrillMsg.NO_DRILL) : status.title().in(i18n.language()));
+        status == null || status.phase() != DrillStatus.Phase.RUNNING
+            ? null
+            : status.remainingMicros();
+    title.setText(
+        status == null ? i18n.text(DrillMsg.NO_DRILL) : status.title().in(i18n.language()));
     clock.setText(left == null ? "" : DrillPanel.formatTime(left));
     task.setText(status == null ? "" : currentTask(status));
     wholeTask.setText(task.getText());
@@ -122,7 +126,8 @@ public final class DrillFrame extends HBox {
                     DrillMsg.FRAME_TASK,
                     each.task().cue().words(),
                     DrillPanel.formatTime(
-                        Math.max(0, Objects.requireNonNull(each.dueMicros()) - status.nowMicros()))))
+                        Math.max(
+                            0, Objects.requireNonNull(each.dueMicros()) - status.nowMicros()))))
         .orElseGet(() -> i18n.text(DrillMsg.FRAME_NO_TASK));
   }
 }

@@ -158,7 +158,11 @@ public final class DrillPanel extends BorderPane {
     boolean running = status != null && status.phase() == Phase.RUNNING;
     Labels.setShown(
         diagnosis,
-        running && !watching && !confirmation.isVisible() && status != null && !status.choices().isEmpty());
+        running
+            && !watching
+            && !confirmation.isVisible()
+            && status != null
+            && !status.choices().isEmpty());
     Labels.setShown(terminal, status != null && status.workplace() != Workplace.CONSOLE);
     Labels.setShown(state, !running || watching); // A trainee has the clock above the page.
     name.show(!watching && (status == null ? waiting != null : status.phase() != Phase.OVER));

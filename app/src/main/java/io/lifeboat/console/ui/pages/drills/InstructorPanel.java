@@ -86,7 +86,9 @@ public final class InstructorPanel extends BorderPane {
             "instructor-leave",
             () ->
                 leaveQuestion.ask(
-                    Text.of(InstructorMsg.LEAVE_ASK), InstructorMsg.LEAVE_REALLY, instructor::leave));
+                    Text.of(InstructorMsg.LEAVE_ASK),
+                    InstructorMsg.LEAVE_REALLY,
+                    instructor::leave));
     list.setId("instructor-conditions");
     list.setCellFactory(view -> createCell());
     list.accessibleTextProperty().bind(i18n.bind(InstructorMsg.CONDITIONS));
@@ -99,7 +101,9 @@ public final class InstructorPanel extends BorderPane {
     Inputs.setPrompt(name, i18n.bind(InstructorMsg.NAME));
     name.textProperty().addListener((o, was, is) -> refresh());
     take = new ActionButton("instructor-take", this::saveCheckpoint);
-    back = new ActionButton("instructor-backtrack", () -> withSelectedCheckpoint(instructor::backtrack));
+    back =
+        new ActionButton(
+            "instructor-backtrack", () -> withSelectedCheckpoint(instructor::backtrack));
     delete = new ActionButton("instructor-delete", () -> withSelectedCheckpoint(this::askToDelete));
     confirmation = new Confirmation("instructor-delete", i18n);
     note.setId("instructor-note");

@@ -47,7 +47,8 @@ final class TaskCard extends VBox {
   }
 
   private void askForHint(Runnable take) {
-    confirmation.ask(Text.of(DrillMsg.HINT_MEANS, hintCost), Text.of(DrillMsg.HINT_PAY, hintCost), take);
+    confirmation.ask(
+        Text.of(DrillMsg.HINT_MEANS, hintCost), Text.of(DrillMsg.HINT_PAY, hintCost), take);
     Labels.setShown(hint, false);
   }
 

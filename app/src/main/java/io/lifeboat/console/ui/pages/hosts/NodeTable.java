@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.pages.hosts;
 
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.DeploymentMsg;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;

@@ -1,6 +1,5 @@
 package io.lifeboat.console.ui.pages.recordings;
 
-
 import io.lifeboat.cluster.text.Gzip;
 import io.lifeboat.console.application.recording.RecordingExport;
 import io.lifeboat.console.application.recording.RecordingSummary;
@@ -17,8 +16,8 @@ import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.control.Inputs;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tables;
-import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.files.FilePicker;
+import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.nio.file.Path;
 import java.time.format.FormatStyle;
 import java.util.ArrayList;
@@ -99,16 +98,21 @@ public final class RecordingsView extends BorderPane {
     addColumn(RecordingMsg.COLUMN_ABOUT, 330, this::describe);
     addColumn(RecordingMsg.COLUMN_STARTED, 200, this::formatStartTime);
     addColumn(
-        RecordingMsg.COLUMN_LENGTH, 70, summary -> ElapsedTimeFormatter.hours(summary.lengthMicros()));
+        RecordingMsg.COLUMN_LENGTH,
+        70,
+        summary -> ElapsedTimeFormatter.hours(summary.lengthMicros()));
     addDetail(RecordingMsg.COLUMN_NODES, 60, summary -> String.valueOf(summary.nodes()));
     addDetail(
         RecordingMsg.COLUMN_LEADER_CHANGES,
         130,
         summary -> i18n.number((double) summary.leaderChanges(), 0));
     addDetail(RecordingMsg.COLUMN_FAULTS, 60, summary -> i18n.number((double) summary.faults(), 0));
-    addColumn(RecordingMsg.COLUMN_BOOKMARKS, 85, summary -> i18n.number((double) summary.bookmarks(), 0));
     addColumn(
-        RecordingMsg.COLUMN_SIZE, 80, summary -> i18n.text(RecordingSummary.formatSize(summary.bytes())));
+        RecordingMsg.COLUMN_BOOKMARKS, 85, summary -> i18n.number((double) summary.bookmarks(), 0));
+    addColumn(
+        RecordingMsg.COLUMN_SIZE,
+        80,
+        summary -> i18n.text(RecordingSummary.formatSize(summary.bytes())));
     addColumn(RecordingMsg.COLUMN_STATE, 100, summary -> i18n.text(summary.state()));
     addColumn(RecordingMsg.COLUMN_NAME, 200, RecordingSummary::name);
     Label empty = Labels.plain("empty-words");
@@ -159,7 +163,8 @@ public final class RecordingsView extends BorderPane {
               return summary == null || summary.facts() == 0;
             },
             table.getSelectionModel().selectedItemProperty());
-    Button openIt = button("recording-open", RecordingMsg.OPEN, summary -> open.accept(summary.file()));
+    Button openIt =
+        button("recording-open", RecordingMsg.OPEN, summary -> open.accept(summary.file()));
     openIt.disableProperty().bind(cannotOpen);
     ReportMenu report = new ReportMenu(i18n, this::exportReport);
     report.disableProperty().bind(cannotOpen);
@@ -170,7 +175,8 @@ public final class RecordingsView extends BorderPane {
     title.setId("recording-title");
     Inputs.setPrompt(title, i18n.bind(RecordingMsg.TITLE_PROMPT));
     title.disableProperty().bind(nothing);
-    Consumer<RecordingSummary> setTitle = summary -> recordings.setTitle(summary.file(), title.getText());
+    Consumer<RecordingSummary> setTitle =
+        summary -> recordings.setTitle(summary.file(), title.getText());
     title.setOnAction(e -> withSelected(setTitle));
     Button give = button("recording-entitle", RecordingMsg.GIVE_TITLE, setTitle);
     give.disableProperty().bind(nothing);
@@ -227,7 +233,8 @@ public final class RecordingsView extends BorderPane {
                     i18n.text(RecordingMsg.REPORT),
                     format.suffix(),
                     Recordings.stem(summary.file()) + format.suffix())
-                .ifPresent(to -> recordings.writeReport(summary.file(), format, i18n.language(), to)));
+                .ifPresent(
+                    to -> recordings.writeReport(summary.file(), format, i18n.language(), to)));
   }
 
   private void show() {
@@ -246,7 +253,10 @@ public final class RecordingsView extends BorderPane {
             ? said
             : said
                 + "  "
-                + i18n.text(RecordingMsg.DELETED, recordings.deleted().size(), recordings.deleted().getLast()));
+                + i18n.text(
+                    RecordingMsg.DELETED,
+                    recordings.deleted().size(),
+                    recordings.deleted().getLast()));
   }
 
   private void replaceRows() {
@@ -266,6 +276,8 @@ public final class RecordingsView extends BorderPane {
   }
 
   private String formatStartTime(RecordingSummary summary) {
-    return summary.startedAt() == null ? "–" : i18n.dateTime(summary.startedAt(), FormatStyle.MEDIUM);
+    return summary.startedAt() == null
+        ? "–"
+        : i18n.dateTime(summary.startedAt(), FormatStyle.MEDIUM);
   }
 }

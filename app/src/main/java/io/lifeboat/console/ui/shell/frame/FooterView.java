@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.shell.frame;
 
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.narration.OutcomeRemark;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.MessageKey;

@@ -1,10 +1,9 @@
 package io.lifeboat.console.ui.shell.palette;
 
-import io.lifeboat.console.ui.kit.search.PaletteEntry;
-
 import io.lifeboat.console.ui.kit.control.Foldable;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import io.lifeboat.console.ui.kit.search.PaletteEntry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

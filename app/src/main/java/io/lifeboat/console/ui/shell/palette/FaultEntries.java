@@ -1,7 +1,5 @@
 package io.lifeboat.console.ui.shell.palette;
 
-import io.lifeboat.console.ui.kit.search.PaletteEntry;
-
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
@@ -9,11 +7,12 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.search.PaletteEntry;
 import io.lifeboat.console.ui.side.faults.FaultForm;
 import io.lifeboat.console.ui.side.faults.FaultNames;
 import io.lifeboat.console.ui.side.faults.FaultType;
 import io.lifeboat.console.ui.side.faults.Preset;
-import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,5 @@
 package io.lifeboat.console.ui.shell.palette;
 
-import io.lifeboat.console.ui.kit.search.PaletteEntry;
-
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description;
@@ -21,6 +19,7 @@ import io.lifeboat.console.ui.kit.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.kit.keys.ShellCommand;
+import io.lifeboat.console.ui.kit.search.PaletteEntry;
 import io.lifeboat.console.ui.shell.status.HealingController;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.lifeboat.console.ui.shell.palette;
 
-import io.lifeboat.console.ui.kit.search.PaletteEntry;
-
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Foldable;
 import io.lifeboat.console.ui.kit.control.Inputs;
@@ -10,6 +8,7 @@ import io.lifeboat.console.ui.kit.control.SearchOverlay;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.kit.keys.InputMethodKeyFilter;
+import io.lifeboat.console.ui.kit.search.PaletteEntry;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

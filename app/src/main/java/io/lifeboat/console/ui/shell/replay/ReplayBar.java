@@ -1,7 +1,5 @@
 package io.lifeboat.console.ui.shell.replay;
 
-import io.lifeboat.console.ui.pages.recordings.ReportMenu;
-
 import io.lifeboat.console.application.recording.replay.Landmark;
 import io.lifeboat.console.application.recording.replay.RecordingIndex.Progress;
 import io.lifeboat.console.application.recording.replay.ReplayPlayer;
@@ -17,6 +15,7 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.pages.recordings.ReportMenu;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +73,8 @@ public final class ReplayBar extends VBox {
    * @param controller controls the replay
    * @param showMessage shows a line to the user
    */
-  public ReplayBar(I18n i18n, Appearance appearance, ReplayController controller, Consumer<String> showMessage) {
+  public ReplayBar(
+      I18n i18n, Appearance appearance, ReplayController controller, Consumer<String> showMessage) {
     this.i18n = i18n;
     this.controller = controller;
     this.showMessage = showMessage;

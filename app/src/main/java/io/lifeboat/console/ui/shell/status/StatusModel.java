@@ -10,8 +10,8 @@ import io.lifeboat.console.application.state.DegradationState.LevelState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.RunInfo;
-import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.ServiceState;
+import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
@@ -169,7 +169,10 @@ record StatusModel(
     }
     // A damaged node may still vote, but it is no reserve.
     long damaged =
-        state.nodes().stream().filter(ObservedNode::canParticipate).filter(state::isDamaged).count();
+        state.nodes().stream()
+            .filter(ObservedNode::canParticipate)
+            .filter(state::isDamaged)
+            .count();
     if (margin > 0 && damaged > 0) {
       return Text.of(UiMsg.QUORUM_DAMAGED, damaged);
     }

@@ -9,9 +9,9 @@ import io.lifeboat.console.application.training.speaker.ScreenChoice.Area;
 import io.lifeboat.console.application.training.speaker.SpeakerSheet;
 import io.lifeboat.console.ui.kit.fx.FrameClock;
 import io.lifeboat.console.ui.kit.fx.FxThread;
-import io.lifeboat.console.ui.stage.Presentation;
 import io.lifeboat.console.ui.kit.theme.Theme;
 import io.lifeboat.console.ui.kit.theme.Themes;
+import io.lifeboat.console.ui.stage.Presentation;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -231,7 +231,8 @@ public final class SpeakerWindow {
   /** The text grows with the window, because a speaker stands away from the screen. */
   private void restyle() {
     double fit = Math.min(window.getWidth() / WIDTH, window.getHeight() / HEIGHT);
-    Style next = new Style(link.appearance().theme(), Math.clamp(Math.floor(fit * 10) / 10, 0.9, 3));
+    Style next =
+        new Style(link.appearance().theme(), Math.clamp(Math.floor(fit * 10) / 10, 0.9, 3));
     if (!next.equals(style)) {
       style = next;
       Themes.apply(scene, next.theme, next.scale);

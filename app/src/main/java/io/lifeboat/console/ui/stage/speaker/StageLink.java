@@ -2,9 +2,9 @@ package io.lifeboat.console.ui.stage.speaker;
 
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.stage.Presentation;
 import io.lifeboat.console.ui.stage.StageKeys;
-import io.lifeboat.console.ui.kit.theme.Appearance;
 import javafx.scene.Scene;
 
 /**

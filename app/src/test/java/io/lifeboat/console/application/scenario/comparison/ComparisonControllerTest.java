@@ -183,7 +183,8 @@ class ComparisonControllerTest {
     until(() -> !comparisons.isBusy());
     assertThat(note(comparisons).error()).isTrue();
     assertThat(said(comparisons)).isEqualTo(ComparisonMsg.NOTE_FAILED);
-    assertThat(String.valueOf(note(comparisons).words().arguments().getLast())).contains("no space left");
+    assertThat(String.valueOf(note(comparisons).words().arguments().getLast()))
+        .contains("no space left");
     assertThat(comparisons.view()).isNull();
   }
 

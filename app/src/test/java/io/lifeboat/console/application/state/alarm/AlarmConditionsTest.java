@@ -555,7 +555,8 @@ class AlarmConditionsTest {
     AlarmKey alarm = reducer.state().alarms().active().getFirst().key();
     long now = last(facts);
     reducer =
-        reducer.next(new AlarmAction.Acknowledge(alarm), now)
+        reducer
+            .next(new AlarmAction.Acknowledge(alarm), now)
             .next(new AlarmAction.Shelve(alarm, ShelvingPeriod.FIVE_MINUTES), now + 1)
             .next(new AlarmAction.Unshelve(alarm), now + 2)
             .next(new AlarmAction.Shelve(alarm, ShelvingPeriod.FIVE_MINUTES), now + 3)

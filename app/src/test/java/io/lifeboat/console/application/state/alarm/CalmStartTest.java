@@ -115,7 +115,8 @@ class CalmStartTest {
     for (FactRecord record : facts.records()) {
       reducer = reducer.next(record);
       boolean served =
-          reducer.state().run().phase().name().equals("RUNNING") && !reducer.state().run().isStarting();
+          reducer.state().run().phase().name().equals("RUNNING")
+              && !reducer.state().run().isStarting();
       if (!served) {
         assertThat(reducer.state().service().status()).isEqualTo(ServiceStatus.UNKNOWN);
       }

@@ -325,7 +325,9 @@ class CausesAndAlarmsTest {
     ConsoleReducer reducer = after(facts, 5_000);
 
     assertThat(shown(reducer)).singleElement().asString().startsWith("All links of n3 are cut");
-    assertThat(reducer.state().alarms().groupedByCause(true).active()).as("for a trainee").hasSize(1);
+    assertThat(reducer.state().alarms().groupedByCause(true).active())
+        .as("for a trainee")
+        .hasSize(1);
   }
 
   @Test

@@ -7,9 +7,9 @@ import io.lifeboat.cluster.command.LogbookCommand.Housekeeping;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.SafetyState;
-import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.alarm.AlarmContext;
 import io.lifeboat.console.application.state.alarm.AlarmContext.ViolatedProperty;
 import io.lifeboat.console.application.state.alarm.AlarmEngine;
@@ -33,7 +33,8 @@ class AlarmDataExtractorTest {
 
   private static SafetyState judged(SafetyState.Property property, SafetyState.Verdict verdict) {
     return new SafetyState(
-        List.of(new SafetyState.PropertyResult(property, verdict, EVIDENCE, List.of(), null)), null);
+        List.of(new SafetyState.PropertyResult(property, verdict, EVIDENCE, List.of(), null)),
+        null);
   }
 
   @Test

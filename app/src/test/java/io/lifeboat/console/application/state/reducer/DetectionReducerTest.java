@@ -174,7 +174,8 @@ class DetectionReducerTest {
   @Test
   void memoryCorruptionPersistsUntilRestartDespiteMatchingDigests() {
     Fact.DamageFound changed = changedValue();
-    DetectionState detection = after(changed, new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)));
+    DetectionState detection =
+        after(changed, new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)));
 
     assertThat(detection.stateOf(N3).integrity()).isEqualTo(Integrity.DAMAGED);
     assertThat(detection.stateOf(N3).changedKey()).isEqualTo("k7");
@@ -253,7 +254,9 @@ class DetectionReducerTest {
             new Fact.BackupChecked("last", "cut off"),
             new Fact.BackupsListed(List.of(earlier, last), List.of(), Map.of()));
 
-    assertThat(detection.backups()).map(DetectionState.BackupState::backup).containsExactly(earlier, last);
+    assertThat(detection.backups())
+        .map(DetectionState.BackupState::backup)
+        .containsExactly(earlier, last);
     assertThat(detection.backups().getLast().damage()).isEqualTo("cut off");
   }
 

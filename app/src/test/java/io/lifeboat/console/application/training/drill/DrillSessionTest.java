@@ -154,7 +154,8 @@ class DrillSessionTest {
           cluster.submit(new LogbookCommand.TakeHint("restore", 1));
         });
     until(
-        "the last fact", () -> session.status().tasks().stream().anyMatch(task -> task.hints() > 0));
+        "the last fact",
+        () -> session.status().tasks().stream().anyMatch(task -> task.hints() > 0));
     assertThat(asked(new LogbookCommand.EndDrill(DrillEnd.DONE))).isFalse();
 
     cluster.submit(new StartNode(N1));

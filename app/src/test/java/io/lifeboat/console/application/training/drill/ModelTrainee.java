@@ -274,10 +274,7 @@ final class ModelTrainee implements FactListener {
         say(MalfunctionKind.NODE_FROZEN, List.of(id));
       }
     }
-    seen.run()
-        .deployment()
-        .slowDisks()
-        .forEach(id -> say(MalfunctionKind.DISK_SLOW, List.of(id)));
+    seen.run().deployment().slowDisks().forEach(id -> say(MalfunctionKind.DISK_SLOW, List.of(id)));
     if (seen.detection().difference() == null && !Objects.equals(price, firstPrice)) {
       say(MalfunctionKind.BAD_WRITE, List.of());
     }
@@ -392,7 +389,8 @@ final class ModelTrainee implements FactListener {
   }
 
   private void look(DrillStatus status, ConsoleState seen) {
-    boolean wanted = isOpen(status, Standard.Act.class) || isOpen(status, Standard.ReplicasAgree.class);
+    boolean wanted =
+        isOpen(status, Standard.Act.class) || isOpen(status, Standard.ReplicasAgree.class);
     boolean mended =
         seen.detection().repairs().values().stream()
             .noneMatch(repair -> repair.last().phase() == RepairPhase.STARTED);

@@ -64,7 +64,11 @@ record PlayedDrill(
         DrillReducer reducer = session.reducer();
         writer.close();
         return new PlayedDrill(
-            session.status().score(), RecordedScore.of(recording), reducer, status, trainee.notes());
+            session.status().score(),
+            RecordedScore.of(recording),
+            reducer,
+            status,
+            trainee.notes());
       }
     } finally {
       writer.close();

@@ -29,7 +29,8 @@ class CertainFailureTest {
 
   @Test
   void idlePlayStopsOnlyAfterTheSymptomsWereWatched() {
-    assertThat(CertainFailure.ofDoingNothing(DrillRun.begun().calm(40).fold().progress())).isEmpty();
+    assertThat(CertainFailure.ofDoingNothing(DrillRun.begun().calm(40).fold().progress()))
+        .isEmpty();
     assertThat(CertainFailure.ofDoingNothing(struck().calm(15).fold().progress())).isEmpty();
     assertThat(CertainFailure.ofDoingNothing(struck().calm(21).fold().progress()))
         .contains(Text.of(ChecklistMsg.NOT_NAMED));

@@ -10,9 +10,9 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.dock.timeline.LaneRows.Kind;
 import io.lifeboat.console.ui.dock.timeline.LaneRows.Row;
+import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

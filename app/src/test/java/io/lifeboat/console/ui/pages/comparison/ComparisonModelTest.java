@@ -92,7 +92,8 @@ class ComparisonModelTest {
     Column column =
         new Column("low", Map.of(), ComparisonMsg.VERDICT_HOLDS, null, 4, moments, List.of());
     assertThat(
-            ServiceChartScale.of(new ComparisonResults("steady", 7, null, List.of(column), List.of()))
+            ServiceChartScale.of(
+                    new ComparisonResults("steady", 7, null, List.of(column), List.of()))
                 .top())
         .isEqualTo(500);
   }

@@ -21,8 +21,8 @@ import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.pages.data.FilesModel.Condition;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.pages.data.FilesModel.Condition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

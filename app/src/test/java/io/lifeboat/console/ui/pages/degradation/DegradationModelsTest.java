@@ -37,7 +37,8 @@ class DegradationModelsTest {
   }
 
   private static List<String> line(DegradeSwitch degradeSwitch, Facts facts) {
-    return said(SwitchLine.of(degradeSwitch, facts.state(), TrafficSummary.of(facts.state()).orElse(null)));
+    return said(
+        SwitchLine.of(degradeSwitch, facts.state(), TrafficSummary.of(facts.state()).orElse(null)));
   }
 
   @Test

@@ -1,9 +1,8 @@
 package io.lifeboat.console.ui.shell.palette;
 
-import io.lifeboat.console.ui.kit.search.PaletteEntry;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.console.ui.kit.search.PaletteEntry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -6,10 +6,10 @@ import io.lifeboat.console.ui.kit.control.Canvases;
 import io.lifeboat.console.ui.kit.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.LogMsg;
-import io.lifeboat.console.ui.pages.data.log.LogViewModel.Row;
 import io.lifeboat.console.ui.kit.theme.Fonts;
 import io.lifeboat.console.ui.kit.theme.Palette;
 import io.lifeboat.console.ui.kit.theme.Theme;
+import io.lifeboat.console.ui.pages.data.log.LogViewModel.Row;
 import javafx.geometry.VPos;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.paint.Color;
@@ -136,7 +136,10 @@ final class LogPainter {
     double y = layout.cellTop(at);
     for (LogPiece piece :
         LogPiece.of(
-            row.log(), viewport.firstIndex(), viewport.lastIndex(), 2 * viewport.indicesPerPixel())) {
+            row.log(),
+            viewport.firstIndex(),
+            viewport.lastIndex(),
+            2 * viewport.indicesPerPixel())) {
       boolean celled =
           viewport.hasVisibleCells()
               && (piece.kind() == LogPiece.Kind.ENTRIES || piece.kind() == LogPiece.Kind.NOT_KNOWN);

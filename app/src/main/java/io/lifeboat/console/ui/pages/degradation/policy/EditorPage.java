@@ -1,7 +1,5 @@
 package io.lifeboat.console.ui.pages.degradation.policy;
 
-import io.lifeboat.console.ui.kit.files.FilePicker;
-
 import static io.lifeboat.console.application.text.EnumNames.kebabCase;
 
 import io.lifeboat.cluster.model.PolicyLanguage;
@@ -22,6 +20,7 @@ import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.control.Gutter;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -75,7 +74,8 @@ final class EditorPage extends BorderPane {
     problems = new PolicyProblemList(i18n, code::goTo);
     confirmation = new Confirmation("policy-ask", i18n);
     confirmation.setId("policy-ask");
-    confirmation.addAnswer(Buttons.of("policy-ask-save", i18n.bind(PolicyMsg.ASK_SAVE), this::save));
+    confirmation.addAnswer(
+        Buttons.of("policy-ask-save", i18n.bind(PolicyMsg.ASK_SAVE), this::save));
     confirmation.setOnCancel(editor::keepCurrent);
     Button close =
         Buttons.of(

@@ -1,7 +1,5 @@
 package io.lifeboat.console.ui.pages.degradation.policy;
 
-import io.lifeboat.console.ui.kit.files.FilePicker;
-
 import static io.lifeboat.console.application.text.EnumNames.kebabCase;
 
 import io.lifeboat.console.application.policy.PolicyController;
@@ -12,6 +10,7 @@ import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Foldable;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
+import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.EnumMap;
 import java.util.List;

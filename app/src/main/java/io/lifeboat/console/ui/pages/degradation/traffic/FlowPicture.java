@@ -200,7 +200,11 @@ final class FlowPicture extends Region {
           layout.right().get(shown.outcomes().indexOf(RequestOutcome.TIMED_OUT))
               + shown.total().timedOut() * layout.scale() / 2;
       retries.draw(
-          canvas.getGraphicsContext2D(), appearance.theme().palette(), lane, layout.scale(), timedOut);
+          canvas.getGraphicsContext2D(),
+          appearance.theme().palette(),
+          lane,
+          layout.scale(),
+          timedOut);
     }
   }
 

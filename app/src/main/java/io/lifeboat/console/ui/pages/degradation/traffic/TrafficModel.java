@@ -75,7 +75,8 @@ record TrafficModel(
    */
   private static List<RequestOutcome> findOutcomes(
       ConsoleState state, @Nullable TrafficSummary traffic) {
-    boolean showsStale = traffic == null || traffic.impatient() == null || traffic.total().stale() > 0;
+    boolean showsStale =
+        traffic == null || traffic.impatient() == null || traffic.total().stale() > 0;
     boolean hasUnsent = state.client().hasUnsentSince(state.nowMicros() - UNSENT_MICROS);
     return Arrays.stream(RequestOutcome.values())
         .filter(each -> showsStale || each != RequestOutcome.STALE)
@@ -144,7 +145,8 @@ record TrafficModel(
   private static List<Chip> findChips(DegradationState degradation, TrafficSummary traffic) {
     List<Chip> chips = new ArrayList<>();
     for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
-      degradation.switchOf(degradeSwitch)
+      degradation
+          .switchOf(degradeSwitch)
           .filter(DegradationState.SwitchState::isTurnedOn)
           .ifPresent(
               turned ->
@@ -191,12 +193,16 @@ record TrafficModel(
     Treatment treatment = treatment(degradation, request);
     if (treatment == Treatment.SHED || treatment == Treatment.READ_ONLY) {
       return Arrays.stream(DegradeSwitch.values())
-          .filter(degradeSwitch -> degradation.isOn(degradeSwitch) && SwitchForecast.explains(degradeSwitch, request, treatment))
+          .filter(
+              degradeSwitch ->
+                  degradation.isOn(degradeSwitch)
+                      && SwitchForecast.explains(degradeSwitch, request, treatment))
           .map(DegradationFormatter::of)
           .findFirst()
           .or(
               () ->
-                  degradation.treatment(request.kind(), request.priority())
+                  degradation
+                      .treatment(request.kind(), request.priority())
                       .map(cell -> DegradationFormatter.of(cell.cause())))
           .map(Text::capitalised);
     }
@@ -218,7 +224,9 @@ record TrafficModel(
         switch (degradeSwitch) {
           case STALE_READS -> RequestOutcome.STALE;
           case QUEUE_WRITES ->
-              degradation.isOn(DegradeSwitch.READ_ONLY) ? RequestOutcome.REFUSED : RequestOutcome.SERVED;
+              degradation.isOn(DegradeSwitch.READ_ONLY)
+                  ? RequestOutcome.REFUSED
+                  : RequestOutcome.SERVED;
           case SHED_BATCH, SHED_NORMAL, READ_ONLY, PAUSE_SCANS -> RequestOutcome.REFUSED;
         };
     ToDoubleFunction<Stream> diverted =
@@ -227,7 +235,8 @@ record TrafficModel(
                 traffic.sum(
                     each ->
                         each.priority() == stream.priority
-                            && SwitchForecast.explains(degradeSwitch, each, treatment(degradation, each))));
+                            && SwitchForecast.explains(
+                                degradeSwitch, each, treatment(degradation, each))));
     return Arrays.stream(RequestPriority.values())
         .map(priority -> new Stream(priority, outcome))
         .filter(stream -> diverted.applyAsDouble(stream) > 0)
@@ -236,7 +245,8 @@ record TrafficModel(
   }
 
   private static Treatment treatment(DegradationState degradation, RequestClass request) {
-    return degradation.treatment(request.kind(), request.priority())
+    return degradation
+        .treatment(request.kind(), request.priority())
         .map(ClassTreatment::treatment)
         .orElse(Treatment.FULL);
   }
