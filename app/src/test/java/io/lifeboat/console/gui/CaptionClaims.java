@@ -81,7 +81,7 @@ final class CaptionClaims {
               TAKEN_OVER,
               WHOLE,
               FULL_SERVICE,
-              OVERLOADED.and(traffic(now -> now.isCongested() && !now.hasLimits())),
+              OVERLOADED.and(traffic(now -> now.starvesCriticalRequests() && !now.hasLimits())),
               SHED,
               FULL_SERVICE),
           "a-leader-dies",

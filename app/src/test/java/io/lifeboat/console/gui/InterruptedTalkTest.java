@@ -190,7 +190,7 @@ class InterruptedTalkTest extends GuiTest {
 
     // A cluster acknowledges some more writes while it is closed.
     assertThat(Long.parseLong(line.replaceAll(" .*|,", ""))).isBetween(all / 2, all);
-    assertThat(line).matches(".*( 0 lost|lost: not known)");
+    assertThat(line).matches(".*( 0 lost|lost: not known\n.*)");
     assertThat(onFx(() -> textOf("closing-line"))).contains("the " + stores.size() + " clusters");
   }
 }

@@ -149,7 +149,7 @@ class SpeakerViewTest extends GuiTest {
 
     click("speaker-kill-leader");
     await("the way back", () -> textOf("speaker-next").equals("Back to the talk"));
-    assertThat(textOf("speaker-next-detail")).contains("kill n1", "part 1");
+    await("its price", () -> textOf("speaker-next-detail").contains("part 1 on a new cluster"));
     assertThat(cluster.asked()).contains(new NemesisCommand.KillNode(NodeId.of(1), 0));
     await("the focus", () -> view().isFocused());
     press(KeyCode.PAGE_DOWN);
@@ -164,9 +164,29 @@ class SpeakerViewTest extends GuiTest {
     click("speaker-black");
     await("a black picture", () -> isThere("black-stage") && isPreviewBlack());
     await("the next click", () -> textOf("speaker-next").equals("Show the stage again"));
-    press(KeyCode.B);
+    type(".");
 
     await("the picture again", () -> !isThere("black-stage") && !isPreviewBlack());
+  }
+
+  @Test
+  void nextClickClosesChooser() throws Exception {
+    presentFirstPart();
+
+    press(KeyCode.ESCAPE);
+
+    await("the next click", () -> textOf("speaker-next").startsWith("Close the chooser"));
+  }
+
+  @Test
+  void hintStaysOffProjector() throws Exception {
+    present(DemoParser.parse("talk.json", TALK));
+    await("the title", () -> textOf("speaker-next").equals("All is well."));
+
+    press(KeyCode.X);
+
+    await("the hint", () -> textOf("speaker-message").contains("while a part is shown"));
+    assertThat(isThere("message")).isFalse();
   }
 
   private boolean isPreviewBlack() {

@@ -1,10 +1,13 @@
 package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.SwitchName;
@@ -72,9 +75,15 @@ class TourTest extends GuiTest {
   }
 
   private void openRealCluster() throws Exception {
+    openRealCluster(EngineKind.ATOMIX);
+  }
+
+  private void openRealCluster(EngineKind engine) throws Exception {
+    assumeTrue(CommandSupport.of(engine).unavailableReason().isEmpty(), "not installed");
     firstStart = true;
     ClusterConfig config =
         ClusterConfig.defaults(7)
+            .withEngine(engine)
             .withTolerance(ToleranceLevel.MEDIUM)
             .withPolicy(
                 BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA));
@@ -94,6 +103,29 @@ class TourTest extends GuiTest {
     assertThat(state().degradation().tolerance()).isEqualTo(ToleranceLevel.MEDIUM);
   }
 
+  @Test
+  @Tag("slow")
+  @Timeout(400)
+  void leadsThroughPaxos() throws Exception {
+    openRealCluster(EngineKind.PAXOS);
+    takeTour();
+
+    assertThat(onFx(() -> console().window().hasSeenTour())).isTrue();
+  }
+
+  @Test
+  @Tag("slow")
+  @Timeout(400)
+  void saysThatEtcdCannotBeDamagedAndGoesOn() throws Exception {
+    openRealCluster(EngineKind.ETCD);
+    click("tour-next");
+    reach(2, "does not let Lifeboat damage", RING);
+    click("tour-skip-part");
+    takeFailoverAndDegradation();
+
+    assertThat(onFx(() -> console().window().hasSeenTour())).isTrue();
+  }
+
   private void takeTour() throws Exception {
     reach(1, "three ways", RING);
     double nextX = onFx(this::rightEdgeOfNext);
@@ -107,6 +139,10 @@ class TourTest extends GuiTest {
     clickRepair();
     reach(4, "the right data again", REPLICAS);
     click("tour-next");
+    takeFailoverAndDegradation();
+  }
+
+  private void takeFailoverAndDegradation() throws Exception {
     reach(5, "Kill leader", RING);
     click("quick-kill-leader");
     reach(6, "3 of 5", RING);
@@ -117,7 +153,7 @@ class TourTest extends GuiTest {
     press(KeyCode.ESCAPE);
     await("the present", () -> !textOf("status-state").startsWith("Down"));
     click("replay-slowly");
-    reach(8, "asks for votes", RING);
+    reach(8, "timer runs out", RING);
     click("tour-next");
     reach(9, "Heal all", RING);
     click("heal-all");

@@ -190,4 +190,9 @@ public record TrafficSummary(
   public boolean isCongested() {
     return queueShare() > 0.8;
   }
+
+  /** Whether the queue is so long that even critical requests time out. */
+  public boolean starvesCriticalRequests() {
+    return isCongested() && of(RequestPriority.CRITICAL).timedOut() > 0;
+  }
 }

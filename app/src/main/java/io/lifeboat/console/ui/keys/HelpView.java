@@ -52,7 +52,7 @@ public final class HelpView extends StackPane {
     addRow("Page ↑ ↓", PresentMsg.HELP_CLICKER);
     addRow("Tab", PresentMsg.HELP_PICTURE);
     addRow("X S W D O H", PresentMsg.HELP_FAULTS);
-    addRow("B", SpeakerMsg.HELP_BLACK);
+    addRow("B  .", SpeakerMsg.HELP_BLACK);
     addRow("N  P", SpeakerMsg.HELP_CHAPTER);
     addRow("Home  End", SpeakerMsg.HELP_NOTES);
     addRow("← →", ReplayMsg.HELP_STEP);

@@ -27,6 +27,7 @@ final class DemoCaptions {
             run.number(),
             demo.parts().size());
     return place
+        + (talk.hasJustChangedCluster() ? i18n.text(PresentMsg.DEMO_NEW_CLUSTER) : "")
         + describePlayback(run, pictures, i18n)
         + (run.isPaused() && demo.isAuto() ? i18n.text(PresentMsg.DEMO_PAUSED) : "")
         + (run.number() == 1

@@ -11,6 +11,7 @@ import io.lifeboat.console.ui.i18n.PresentMsg;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javafx.scene.input.KeyEvent;
@@ -32,7 +33,10 @@ public final class StageKeys implements Predicate<KeyEvent> {
           "o",
           QuickFault.OVERLOAD);
   private static final String HEAL = "h";
-  private static final String BLACK = "b";
+
+  /** Many clickers send the full stop. */
+  private static final Set<String> BLACK = Set.of("b", ".");
+
   private static final Map<String, Integer> CHAPTERS = Map.of("n", 1, "p", -1);
 
   private final Presentation presentation;
@@ -83,7 +87,7 @@ public final class StageKeys implements Predicate<KeyEvent> {
   }
 
   private boolean onTyped(String character) {
-    if (character.equals(BLACK)) {
+    if (BLACK.contains(character)) {
       presentation.toggleBlack();
       return true;
     }

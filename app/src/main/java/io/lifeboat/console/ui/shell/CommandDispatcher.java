@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.text.SpeakerMsg;
 import io.lifeboat.console.application.training.demo.Talk;
+import io.lifeboat.console.application.training.speaker.NextClick;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.alarm.AlarmBanner;
 import io.lifeboat.console.ui.control.Confirmation;
@@ -68,7 +69,7 @@ final class CommandDispatcher {
             parts.presentation,
             parts.display,
             parts.actions::submit,
-            text -> showMessage(parts.i18n.text(text)),
+            text -> showToSpeaker(parts.i18n.text(text)),
             () -> run(ShellCommand.HEAL_ALL));
     WindowKeyHandler keys =
         new WindowKeyHandler(
@@ -91,8 +92,16 @@ final class CommandDispatcher {
         parts.presentation,
         stageKeys,
         this::savePicture,
+        this::stageCover,
         parts.i18n,
         parts.look);
+  }
+
+  private NextClick.Cover stageCover() {
+    if (parts.stageMenu.isAskingDuringTalk()) {
+      return NextClick.Cover.CHOOSER;
+    }
+    return parts.presentation.isBlack() ? NextClick.Cover.BLACK : NextClick.Cover.NONE;
   }
 
   void setSpeaker(SpeakerWindow window) {
@@ -190,7 +199,7 @@ final class CommandDispatcher {
   }
 
   /** Keeps a message off the projector, if there is another place for it. */
-  private void showToSpeaker(String text) {
+  void showToSpeaker(String text) {
     if (speaker != null && speaker.shown().isPresent()) {
       speaker.showMessage(text);
     } else {

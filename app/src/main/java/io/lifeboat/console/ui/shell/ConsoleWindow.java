@@ -173,7 +173,7 @@ public final class ConsoleWindow {
             all,
             display,
             look);
-    presentation = new Presentation(scene, display, i18n, look, body, actions, this::showMessage);
+    presentation = new Presentation(scene, display, i18n, look, body, actions, this::showToSpeaker);
     user =
         new WindowRoleController(
             i18n, look, panels, side, status, display, body, this::showMessage);
@@ -657,6 +657,10 @@ public final class ConsoleWindow {
 
   private void run(ShellCommand command) {
     commands.run(command);
+  }
+
+  private void showToSpeaker(String text) {
+    commands.showToSpeaker(text);
   }
 
   private boolean isFocusElsewhere() {

@@ -212,7 +212,7 @@ public final class SpeakerWindow {
     Presentation presentation = link.presentation();
     presentation
         .talk()
-        .map(talk -> SpeakerSheet.of(talk, presentation.isBlack(), link.i18n().messages()))
+        .map(talk -> SpeakerSheet.of(talk, link.cover().get(), link.i18n().messages()))
         .ifPresent(sheet -> show(sheet, now));
   }
 

@@ -1,10 +1,12 @@
 package io.lifeboat.console.ui.speaker;
 
+import io.lifeboat.console.application.training.speaker.NextClick;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.present.Presentation;
 import io.lifeboat.console.ui.present.StageKeys;
 import io.lifeboat.console.ui.theme.Appearance;
+import java.util.function.Supplier;
 import javafx.scene.Scene;
 
 /**
@@ -19,5 +21,6 @@ public record StageLink(
     Presentation presentation,
     StageKeys keys,
     Runnable savePicture,
+    Supplier<NextClick.Cover> cover,
     I18n i18n,
     Appearance look) {}

@@ -1,6 +1,9 @@
 package io.lifeboat.console.ui.tour;
 
+import io.lifeboat.cluster.command.NemesisCommand.ChangeState;
+import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -44,7 +47,10 @@ record TourCard(Text words, @Nullable String target, List<String> subjects) {
     int quorum = Quorum.of(members);
     return switch (now.step()) {
       case WELCOME -> new TourCard(Text.of(TourMsg.WELCOME, members), "status-band", RING);
-      case DAMAGE -> new TourCard(Text.of(TourMsg.DAMAGE), "quick-damage-data", RING);
+      case DAMAGE ->
+          canBeDamaged(state)
+              ? new TourCard(Text.of(TourMsg.DAMAGE), "quick-damage-data", RING)
+              : new TourCard(Text.of(TourMsg.DAMAGE_NOT_OFFERED), null, RING);
       case REPAIR -> {
         boolean isFound = damage.map(DamageProgress::foundMicros).isPresent();
         yield new TourCard(
@@ -72,6 +78,10 @@ record TourCard(Text words, @Nullable String target, List<String> subjects) {
     };
   }
 
+  private static boolean canBeDamaged(ConsoleState state) {
+    return NotOffered.by(state.run().engine(), ChangeState.ofPrice(NodeId.of(1), false)).isEmpty();
+  }
+
   private static Optional<Text> explanation(Failover failover, int members) {
     return Optional.ofNullable(failover.firstClientSuccessMs())
         .map(
@@ -87,9 +97,7 @@ record TourCard(Text words, @Nullable String target, List<String> subjects) {
   /** Asks for the policy only when the user has seen why it is needed. */
   private static TourCard withoutPolicy(Tour now, ConsoleState state) {
     boolean suffers =
-        TrafficSummary.of(state)
-            .filter(each -> each.isCongested() && each.of(RequestPriority.CRITICAL).timedOut() > 0)
-            .isPresent();
+        TrafficSummary.of(state).filter(TrafficSummary::starvesCriticalRequests).isPresent();
     return suffers
         ? new TourCard(
             Text.of(TourMsg.TIMED_OUT, DegradationFormatter.of(now.levelWithPolicy())),

@@ -369,6 +369,10 @@ public record Headline(
             recovery.get().weight() == Severity.ABNORMAL,
             null);
       }
+      if (event.nodes().stream().anyMatch(state::isUnderRepair)) {
+        Text repairing = Text.of(HeadlineMsg.REPAIRING, what.arguments().getFirst());
+        return new Headline(repairing, event.atMicros(), true, null);
+      }
       boolean isNew =
           !hasRunBefore(event, state)
               || state.commands().stream()

@@ -126,6 +126,18 @@ public final class Talk {
     return demo.start().figures().plus(presenter.figures());
   }
 
+  /** Whether this part is the first on its cluster, after the audience has seen another one. */
+  public boolean hasJustChangedCluster() {
+    return demo.start().figures().clusters() > 0 && number() == demo.start().part();
+  }
+
+  /** Whether the way back from the question leads to a new cluster. */
+  public boolean returnNeedsNewCluster() {
+    return question != null
+        && (!question.commands.isEmpty() || run.isTimed())
+        && !canBeUndone(question);
+  }
+
   /** Whether a speaker is in the middle of it. */
   public boolean isUnfinished() {
     return !demo.isAuto() && phase != Phase.CLOSING && number() > 0;
@@ -230,18 +242,16 @@ public final class Talk {
 
   private List<Command> returnToScript() {
     Question asked = Objects.requireNonNull(question);
-    if (asked.commands.isEmpty() && !run.isTimed()) {
-      question = null;
-      run.resumeAt(nowNanos);
-      enter(Phase.SCRIPT);
-      return List.of();
-    }
-    if (!canBeUndone(asked)) {
+    if (returnNeedsNewCluster()) {
       jumpTo(asked.part);
       return List.of();
     }
     question = null;
     run.resumeAt(nowNanos);
+    if (asked.commands.isEmpty() && !run.isTimed()) {
+      enter(Phase.SCRIPT);
+      return List.of();
+    }
     run.awaitRecovery();
     enter(Phase.PREPARING);
     return state.nodes().stream()

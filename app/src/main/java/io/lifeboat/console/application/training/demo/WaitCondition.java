@@ -56,7 +56,8 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
       case DIFFERENT -> state.detection().difference() != null;
       case REPAIRED -> areAllNodesRunning(state) && isIntact(state);
       case AGREE -> isIntact(state) && areReplicasConsistent(state);
-      case CONGESTED -> TrafficSummary.of(state).filter(TrafficSummary::isCongested).isPresent();
+      case CONGESTED ->
+          TrafficSummary.of(state).filter(TrafficSummary::starvesCriticalRequests).isPresent();
       case DEGRADED -> !isNormal(state);
       case NORMAL -> isNormal(state);
     };

@@ -14,9 +14,18 @@ import java.util.List;
  * @param detail empty if the headline says it all
  */
 public record NextClick(String headline, String detail) {
-  static NextClick of(Talk talk, boolean isBlack, Messages messages) {
-    if (isBlack) {
-      return new NextClick(messages.get(SpeakerMsg.NEXT_UNCOVER), "");
+  /** What lies over the stage. A click first takes it away. */
+  public enum Cover {
+    NONE,
+    BLACK,
+    CHOOSER
+  }
+
+  static NextClick of(Talk talk, Cover cover, Messages messages) {
+    if (cover != Cover.NONE) {
+      return new NextClick(
+          messages.get(cover == Cover.BLACK ? SpeakerMsg.NEXT_UNCOVER : SpeakerMsg.NEXT_RESUME),
+          "");
     }
     int number = talk.number();
     return switch (talk.phase()) {
@@ -35,10 +44,17 @@ public record NextClick(String headline, String detail) {
   }
 
   private static NextClick ofReturn(Talk talk, Messages messages) {
+    String headline = messages.get(SpeakerMsg.NEXT_RETURN);
+    if (talk.returnNeedsNewCluster()) {
+      String line = messages.get(SpeakerMsg.NEXT_NEW_CLUSTER_LINE, talk.number());
+      boolean canTellLosses = talk.presenter().figures().lost() != null;
+      return new NextClick(
+          headline, canTellLosses ? line : messages.get(SpeakerMsg.NEXT_HEAL_FIRST) + "\n" + line);
+    }
     List<Text> given =
         talk.improvised().stream().map(each -> CommandText.of(each).request()).distinct().toList();
     return new NextClick(
-        messages.get(SpeakerMsg.NEXT_RETURN),
+        headline,
         given.isEmpty()
             ? messages.get(SpeakerMsg.NEXT_RETURN_LINE, talk.number())
             : messages.get(SpeakerMsg.NEXT_RESTORE_LINE, given, talk.number()));

@@ -54,7 +54,7 @@ public record SpeakerSheet(
     }
   }
 
-  public static SpeakerSheet of(Talk talk, boolean isBlack, Messages messages) {
+  public static SpeakerSheet of(Talk talk, NextClick.Cover cover, Messages messages) {
     Demo demo = talk.demo();
     boolean isInPart = talk.number() > 0 && talk.phase() != Talk.Phase.CLOSING;
     BilingualText notes = isInPart ? demo.part(talk.number()).notes() : null;
@@ -66,7 +66,7 @@ public record SpeakerSheet(
         talk.remaining()
             .map(left -> messages.get(SpeakerMsg.REMAINING, Math.ceilDiv(left.toMillis(), 1_000)))
             .orElse(""),
-        NextClick.of(talk, isBlack, messages),
+        NextClick.of(talk, cover, messages),
         notes == null ? "" : notes.in(messages.language()),
         talk.phase() == Talk.Phase.SCRIPT || talk.phase() == Talk.Phase.PREPARING
             ? problem(talk.run(), messages)

@@ -193,6 +193,18 @@ class HeadlineTest {
   }
 
   @Test
+  void nodeThatStartsDuringItsRepairIsNotBackUp() {
+    Facts facts =
+        Facts.healthy(5)
+            .add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, "", null))
+            .add(new Fact.NodeStopped(N2))
+            .add(new Fact.NodeStarting(N2))
+            .add(new Fact.NodeStarted(N2, 1, 10));
+
+    assertThat(said(facts)).contains("n2 is being repaired.").doesNotContain("back up");
+  }
+
+  @Test
   void firstStartOfAddedNodeIsNoReturn() {
     NodeId n4 = NodeId.of(4);
     Facts facts =

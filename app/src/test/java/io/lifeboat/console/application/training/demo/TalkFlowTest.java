@@ -6,9 +6,15 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.training.speaker.NextClick;
+import io.lifeboat.console.application.training.speaker.SpeakerSheet;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -103,11 +109,29 @@ class TalkFlowTest {
     Talk second = talk(reopened.getFirst());
     pass(second, 9);
     assertThat(second.number()).isEqualTo(3);
+    assertThat(first.hasJustChangedCluster()).isFalse();
+    assertThat(second.hasJustChangedCluster()).isTrue();
     assertThat(second.elapsed()).hasSeconds(16);
     assertThat(second.figures().clusters()).isEqualTo(2);
     assertThat(second.figures().requests().served())
         .isPositive()
         .isEqualTo(2 * first.figures().requests().served());
+  }
+
+  @Test
+  void speakerIsWarnedBeforeLeavingClusterThatCannotBeChecked() {
+    Talk talk = talk(DEMO.from(3));
+    facts.add(new Fact.WritesCounted(10, 0L));
+    pass(talk, 9);
+    talk.onSpeakerCommand(new NemesisCommand.KillNode(NodeId.of(1), 0));
+    facts.killed(1);
+    pass(talk, 1);
+
+    assertThat(
+            SpeakerSheet.of(talk, NextClick.Cover.NONE, Messages.strict(Language.ENGLISH))
+                .next()
+                .detail())
+        .contains("Press H first", "on a new cluster");
   }
 
   @Test
