@@ -174,7 +174,7 @@ public final class ConsoleWindow {
             display,
             appearance);
     presentation =
-        new Presentation(scene, display, i18n, appearance, body, actions, this::showMessage);
+        new Presentation(scene, display, i18n, appearance, body, actions, this::showToSpeaker);
     roleController =
         new WindowRoleController(
             i18n, appearance, panels, side, status, display, body, this::showMessage);
@@ -657,6 +657,10 @@ public final class ConsoleWindow {
 
   private void run(ShellCommand command) {
     commands.run(command);
+  }
+
+  private void showToSpeaker(String text) {
+    commands.showToSpeaker(text);
   }
 
   private boolean isFocusElsewhere() {

@@ -1,5 +1,8 @@
 package io.lifeboat.console.ui.stage.speaker;
 
+import io.lifeboat.console.application.training.speaker.NextClick;
+import java.util.function.Supplier;
+
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
@@ -19,5 +22,6 @@ public record StageLink(
     Presentation presentation,
     StageKeys keys,
     Runnable savePicture,
+    Supplier<NextClick.Cover> cover,
     I18n i18n,
     Appearance appearance) {}
