@@ -79,7 +79,9 @@ final class SessionManager {
   Session ofExercise(
       @Nullable Drill drill, long seed, Path data, @Nullable ClusterCheckpoint from) {
     Drill fits =
-        drill == null || from == null || from.size() == drill.beginning().nodes() ? drill : null;
+        drill == null || from == null || from.size() == drill.initialCluster().nodes()
+            ? drill
+            : null;
     ClusterConfig config;
     if (from == null) {
       config = fits == null ? own : config(fits, seed);
@@ -100,7 +102,8 @@ final class SessionManager {
   private ClusterConfig config(Drill drill, long seed) {
     return DrillCluster.config(drill, seed)
         .map(this::forTrainee)
-        .orElseThrow(() -> new IllegalArgumentException("no policy " + drill.beginning().policy()));
+        .orElseThrow(
+            () -> new IllegalArgumentException("no policy " + drill.initialCluster().policy()));
   }
 
   private Session ofUserCluster() {

@@ -84,7 +84,8 @@ final class CaptionClaims {
               TAKEN_OVER,
               WHOLE,
               FULL_SERVICE,
-              OVERLOADED.and(traffic(traffic -> traffic.starvesCriticalRequests() && !traffic.hasLimits())),
+              OVERLOADED.and(
+                  traffic(traffic -> traffic.starvesCriticalRequests() && !traffic.hasLimits())),
               SHED,
               FULL_SERVICE),
           "a-leader-dies",

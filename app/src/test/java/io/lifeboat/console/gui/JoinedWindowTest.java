@@ -42,7 +42,7 @@ class JoinedWindowTest extends GuiTest {
     Path file = ExerciseSocket.pathIn(folder);
     Path failure = folder.resolve("failure");
     JoinedExercise.Target target = LocalRelay.target(file, failure);
-    EmbeddedCluster cluster = new EmbeddedCluster(drill.beginning().config(7));
+    EmbeddedCluster cluster = new EmbeddedCluster(drill.initialCluster().config(7));
     InstructorLedExercise exercise = new InstructorLedExercise(cluster);
     try (DrillSession session = DrillSession.of(exercise.drillCluster(), drill, 7);
         ExerciseSocket socket = new ExerciseSocket(file, exercise, session);

@@ -84,7 +84,7 @@ class PolicyPanelTest extends GuiTest {
   }
 
   @AfterEach
-  void closeTheDesk() throws Exception {
+  void closeController() throws Exception {
     onFx(
         () -> {
           timer.stop();

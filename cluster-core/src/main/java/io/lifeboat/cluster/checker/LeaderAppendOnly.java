@@ -18,7 +18,7 @@ record LeaderAppendOnly(LeaderTerms leading, NodeMap<LeaderLog> own, SafetyFindi
    * The last report of a leader about its own log in a term. Parts are null until they were
    * reported.
    */
-  private record LeaderLog(long term, @Nullable LastIndexReport last, @Nullable LogTerms shape) {}
+  private record LeaderLog(long term, @Nullable LastIndexReport last, @Nullable LogTerms terms) {}
 
   private record LastIndexReport(long index, long sequence) {}
 
@@ -53,7 +53,7 @@ record LeaderAppendOnly(LeaderTerms leading, NodeMap<LeaderLog> own, SafetyFindi
     }
     LeaderLog before = leaderLog(f.node(), term);
     LastIndexReport last = new LastIndexReport(f.lastLogIndex(), record.sequence());
-    NodeMap<LeaderLog> next = own.with(f.node(), new LeaderLog(term, last, before.shape));
+    NodeMap<LeaderLog> next = own.with(f.node(), new LeaderLog(term, last, before.terms));
     if (before.last == null) {
       return new LeaderAppendOnly(leading, next, finding);
     }
@@ -78,7 +78,7 @@ record LeaderAppendOnly(LeaderTerms leading, NodeMap<LeaderLog> own, SafetyFindi
     }
     LeaderLog known = leaderLog(terms.node(), term);
     NodeMap<LeaderLog> next = own.with(terms.node(), new LeaderLog(term, known.last, terms));
-    LogTerms before = known.shape;
+    LogTerms before = known.terms;
     if (before == null) {
       return new LeaderAppendOnly(leading, next, finding);
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     since
  */
 record SegmentInfo(
-    NodeFiles.NumberedFile named,
+    NodeFiles.NumberedFile numberedFile,
     long bytes,
     @Nullable SegmentHeader header,
     String checksum,
@@ -66,16 +66,16 @@ record SegmentInfo(
   }
 
   Path file() {
-    return named.file();
+    return numberedFile.file();
   }
 
   String name() {
-    return named.name();
+    return numberedFile.name();
   }
 
   boolean hasBadHeader() {
     return header == null
-        || header.isInvalidFor(named.number(), bytes)
+        || header.isInvalidFor(numberedFile.number(), bytes)
         || (seal != null && !seal.header().equals(checksum));
   }
 
@@ -125,7 +125,7 @@ record SegmentInfo(
   /** The expected header as text, as far as it is known. */
   String describeExpectedHeader() {
     return "version 1, id "
-        + named.number()
+        + numberedFile.number()
         + (seal == null ? "" : ", first index " + seal.first())
         + ", "
         + bytes

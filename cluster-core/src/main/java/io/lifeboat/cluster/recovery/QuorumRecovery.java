@@ -48,7 +48,7 @@ import java.util.function.LongConsumer;
 public record QuorumRecovery(
     ClusterContext context,
     NodeProcesses processes,
-    EngineClient sessions,
+    EngineClient client,
     WriteLedger writes,
     LongConsumer onStateReplaced) {
 
@@ -98,7 +98,7 @@ public record QuorumRecovery(
     processes.holdStartsUntil(decided);
     List<NodeHandle> running = members.stream().filter(member -> member.process() != null).toList();
     members.forEach(member -> stop(id, member));
-    sessions.abandonSessions();
+    client.abandonSessions();
     CompletableFuture<Void> scannedFiles = survivor.filesFree();
     return Futures.allOf(members.stream().map(NodeHandle::filesFree))
         .handleAsync((free, closeError) -> prepare(survivor.node()), FILE_THREAD)
@@ -256,7 +256,7 @@ public record QuorumRecovery(
   private CompletableFuture<Boolean> answersRead(NodeHandle survivor) {
     return !context.topology().isLinked(NodeId.CLIENT, survivor.node())
         ? CompletableFuture.completedFuture(true)
-        : sessions
+        : client
             .submit(new Operation.Get("recovered"), SERVE_LIMIT_MS)
             .thenApply(OperationResult.Ok.class::isInstance);
   }

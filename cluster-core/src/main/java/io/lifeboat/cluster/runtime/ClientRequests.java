@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 record ClientRequests(
     ClusterContext context,
     Gateway gateway,
-    EngineClient sessions,
+    EngineClient client,
     OperationRecorder operations,
     WriteLedger writes,
     ValueSampler values,
@@ -42,7 +42,7 @@ record ClientRequests(
   /** Reads from one replica, which may be behind. */
   CompletableFuture<Outcome> readLocally(NodeId node, String key) {
     values.onUsedByHand(key);
-    return sessions
+    return client
         .localRead(
             context.nodeHandle(node).node(),
             new Operation.Get(key),
@@ -113,7 +113,7 @@ record ClientRequests(
     Consumer<OperationResult> ledger =
         writes.recordCall(operation, startsEmpty() && !hasOtherClients);
     return submitTracked("outside", operation, priority)
-        .thenCompose(result -> confirmRefusal(operation, result, sessions::submit))
+        .thenCompose(result -> confirmRefusal(operation, result, client::submit))
         .thenApply(
             result -> {
               ledger.accept(result);
@@ -146,6 +146,6 @@ record ClientRequests(
   }
 
   CompletableFuture<OperationResult> auditRead(Operation read, long timeoutMs) {
-    return operations.track("audit", read, () -> sessions.submit(read, timeoutMs));
+    return operations.track("audit", read, () -> client.submit(read, timeoutMs));
   }
 }

@@ -23,7 +23,7 @@ import java.util.Set;
  */
 record HistoryRestarts(
     ClusterContext context,
-    EngineClient sessions,
+    EngineClient client,
     Gateway gateway,
     WriteLedger writes,
     OperationRecorder operations,
@@ -32,7 +32,7 @@ record HistoryRestarts(
   @Override
   public void onRestarted() {
     context.forgetLeaders();
-    sessions.abandonSessions();
+    client.abandonSessions();
     gateway.forgetTerm();
     settings.onStoreReplaced();
   }

@@ -30,7 +30,7 @@ final class DrillCheck {
 
   DrillCheck(Drill drill, FileCheck file, Diagnostics diagnostics) {
     this.drill = drill;
-    this.cluster = drill.beginning();
+    this.cluster = drill.initialCluster();
     this.file = file;
     this.diagnostics = diagnostics;
   }

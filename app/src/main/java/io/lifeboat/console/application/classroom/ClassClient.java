@@ -161,7 +161,7 @@ public final class ClassClient implements AutoCloseable {
         plain.connect(
             new InetSocketAddress(now.host(), now.port()), (int) CONNECT_LIMIT.toMillis());
         status =
-            converse(new ClassChannel(plain, tls, true, ClassLimits.DEFAULT.patience()), outbox);
+            converse(new ClassChannel(plain, tls, true, ClassLimits.DEFAULT.timeout()), outbox);
       } catch (IOException e) {
         log.debug("No connection to the class at {}: {}", line, e.toString());
         boolean worked = status == ClassStatus.CONNECTED || status == ClassStatus.LOST;

@@ -21,7 +21,7 @@ public final class ClassDrills {
   /** Why a trainee's console would refuse the drill; null if it would run it. */
   public static @Nullable Text refusalReason(Drill drill, long seed) {
     if (DrillCluster.config(drill, seed).isEmpty()) {
-      return Text.of(DrillMsg.NOTE_NO_POLICY, String.valueOf(drill.beginning().policy()));
+      return Text.of(DrillMsg.NOTE_NO_POLICY, String.valueOf(drill.initialCluster().policy()));
     }
     boolean namesPath =
         Stream.concat(

@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param strangers connections that have not shown the secret yet; each may guess once
  * @param penalty how long a wrong guess waits for its answer
  * @param pace the shortest time between two reports of one trainee
- * @param patience how long one message may take
+ * @param timeout how long one message may take
  */
 record ClassLimits(
     int trainees,
@@ -18,7 +18,7 @@ record ClassLimits(
     int recordingsPerTrainee,
     Duration penalty,
     Duration pace,
-    Duration patience) {
+    Duration timeout) {
   static final ClassLimits DEFAULT =
       new ClassLimits(
           ClassServer.MAX_TRAINEES,

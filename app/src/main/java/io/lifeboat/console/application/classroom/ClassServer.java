@@ -227,7 +227,7 @@ public final class ClassServer implements AutoCloseable {
   }
 
   private void serve(Socket socket) {
-    try (ClassChannel channel = new ClassChannel(socket, tls, false, limits.patience());
+    try (ClassChannel channel = new ClassChannel(socket, tls, false, limits.timeout());
         Roster.Visit visit = admit(channel)) {
       if (visit != null) {
         strangers.remove(socket);

@@ -39,7 +39,7 @@ public final class PolicyController {
   private boolean opened;
 
   /**
-   * Creates the desk before its panel is opened.
+   * Creates the controller before its panel is opened.
    *
    * @param warmUp starts Python, and reports when it is ready
    * @param active the active policy according to the facts
@@ -57,7 +57,7 @@ public final class PolicyController {
       @Nullable PolicyActivation target,
       Consumer<PolicyEvaluator> whenClosed) {
     this.active = active;
-    PolicyEvaluator evaluator = new PolicyEvaluator(engine, threads.nanos());
+    PolicyEvaluator evaluator = new PolicyEvaluator(engine, threads.nanoTime());
     Supplier<Optional<Draft>> activeDraft = () -> active.get().map(PolicyVersion::draft);
     Draft first = Draft.builtIn(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA);
     editor =
@@ -72,7 +72,7 @@ public final class PolicyController {
   }
 
   /**
-   * A desk with the engines of this process, on a separate thread.
+   * A controller with the engines of this process, on a separate thread.
    *
    * @param uiThread runs tasks on the window's thread
    * @param file the file for versions; unsaved text is stored next to it
@@ -93,7 +93,7 @@ public final class PolicyController {
   }
 
   /**
-   * A desk for a recording, whose policies are read from its facts and not stored.
+   * A controller for a recording, whose policies are read from its facts and not stored.
    *
    * @param unsaved the file for unsaved text
    */
@@ -126,7 +126,7 @@ public final class PolicyController {
             0,
             TimeUnit.MILLISECONDS,
             new ArrayBlockingQueue<>(MAX_UNDER_WAY),
-            Thread.ofPlatform().daemon().name("policy-desk").factory(),
+            Thread.ofPlatform().daemon().name("policy-controller").factory(),
             new ThreadPoolExecutor.DiscardPolicy());
     return new PolicyController(
         new ScriptEngines(),

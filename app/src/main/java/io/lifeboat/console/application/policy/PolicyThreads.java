@@ -11,11 +11,14 @@ import java.util.function.LongSupplier;
  *
  * @param background one thread for the engines
  * @param uiThread runs tasks on the window's thread
- * @param nanos the clock
+ * @param nanoTime the clock
  * @param timer runs a task on the window's thread after some milliseconds
  */
 public record PolicyThreads(
-    Executor background, Executor uiThread, LongSupplier nanos, BiConsumer<Long, Runnable> timer) {
+    Executor background,
+    Executor uiThread,
+    LongSupplier nanoTime,
+    BiConsumer<Long, Runnable> timer) {
   private static final long QUIET_MS = 300;
 
   /** The threads with the system clock. */
@@ -29,6 +32,6 @@ public record PolicyThreads(
   }
 
   Debouncer debounce(Runnable then) {
-    return new Debouncer(QUIET_MS, nanos, timer, then);
+    return new Debouncer(QUIET_MS, nanoTime, timer, then);
   }
 }

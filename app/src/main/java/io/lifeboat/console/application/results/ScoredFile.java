@@ -105,7 +105,7 @@ sealed interface ScoredFile {
                 commands.add(Objects.hash(record.atMicros(), request.command().toString()));
               }
             });
-    DrillProgress progress = recorded.fold().progress();
+    DrillProgress progress = recorded.reducer().progress();
     Damage damage = recorded.damage();
     if (progress == null) {
       return refuse(

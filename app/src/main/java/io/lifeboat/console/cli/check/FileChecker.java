@@ -119,7 +119,7 @@ public final class FileChecker {
         check
             .scenario()
             .map(scenario -> scenario.config(0))
-            .or(() -> check.drill().map(drill -> drill.beginning().config(0)));
+            .or(() -> check.drill().map(drill -> drill.initialCluster().config(0)));
     return cluster
         .flatMap(it -> NotOffered.cluster(it.engine(), it.tolerance(), it.hosting().placement()))
         .map(

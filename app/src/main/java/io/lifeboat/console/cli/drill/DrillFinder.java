@@ -57,7 +57,7 @@ public final class DrillFinder {
                 () ->
                     new UserErrorException(
                         CliMsg.MISTAKE_NO_SUCH_POLICY,
-                        String.valueOf(drill.beginning().policy()),
+                        String.valueOf(drill.initialCluster().policy()),
                         PolicyCommands.allFiles()));
     return new ConsoleOptions(
         new ConsoleOptions.DrillChoice(drill, seed),

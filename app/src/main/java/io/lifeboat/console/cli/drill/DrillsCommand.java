@@ -25,7 +25,7 @@ public final class DrillsCommand extends BaseCommand {
           messages.get(
               CliMsg.DRILL_LINE,
               drill.grade().label(),
-              drill.beginning().nodes(),
+              drill.initialCluster().nodes(),
               drill.limits().timeMs() / MS_PER_SECOND / 60);
       terminal
           .out()

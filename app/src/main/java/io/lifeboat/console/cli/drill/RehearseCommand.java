@@ -123,7 +123,7 @@ final class RehearseCommand extends BaseCommand {
 
   private Play print(Drill drill, Play play) {
     progress.update("", true);
-    PlayFormatter.lines(play, messages.forEngine(drill.beginning().engine()))
+    PlayFormatter.lines(play, messages.forEngine(drill.initialCluster().engine()))
         .forEach(terminal.out()::println);
     return play;
   }

@@ -130,12 +130,14 @@ public final class ScoreCommand extends BaseCommand {
     }
     DrillResult result = recorded.result().orElse(null);
     if (result == null) {
-      boolean isVoid = recorded.fold().progress() != null;
+      boolean isVoid = recorded.reducer().progress() != null;
       UserErrorPrinter.print(
           terminal, messages.get(isVoid ? DrillMsg.END_NO_FAULT : CliMsg.SCORE_NO_DRILL, file));
       return ExitCode.NOT_KNOWN;
     }
-    print(console, Debrief.of(recorded.fold(), Objects.requireNonNull(recorded.fold().progress())));
+    print(
+        console,
+        Debrief.of(recorded.reducer(), Objects.requireNonNull(recorded.reducer().progress())));
     if (result.missing() > 0) {
       console.println(messages.get(CliMsg.SCORE_MISSING, result.missing()));
     }

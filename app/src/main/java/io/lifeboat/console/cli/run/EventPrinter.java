@@ -113,13 +113,13 @@ final class EventPrinter implements RunListener, AutoCloseable {
             || isFirstSnapshotChunk(record.fact(), after.state());
     for (Narrator.NarratedEvent event : before.eventsOf(record, after)) {
       if (worthALine || event.calledOut()) {
-        print(event.occurrence());
+        print(event.event());
         if (!event.calledOut()
             && record.fact() instanceof Fact.CommandCompleted completed
             && (completed.outcome() instanceof Outcome.Fail || hasKeptDamagedData(completed))) {
           out.println(
               " ".repeat(TIME_WIDTH + 2)
-                  + PlainLine.of(messages.format(event.occurrence().explanation())));
+                  + PlainLine.of(messages.format(event.event().explanation())));
         }
       }
     }

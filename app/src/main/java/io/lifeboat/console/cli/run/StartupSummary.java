@@ -28,8 +28,8 @@ final class StartupSummary {
       // A new process is slow, so its first requests stall and its first votes may split.
       case CLIENT, ELECTION -> true;
       case ALARM, FAULT -> false;
-      case DETECTION, COMMAND -> event.weight() == ClusterEvent.Severity.NORMAL;
-      default -> event.weight() != ClusterEvent.Severity.ABNORMAL;
+      case DETECTION, COMMAND -> event.severity() == ClusterEvent.Severity.NORMAL;
+      default -> event.severity() != ClusterEvent.Severity.ABNORMAL;
     };
   }
 

@@ -1,12 +1,11 @@
 package io.lifeboat.console.ui.shell;
 
-import io.lifeboat.console.application.training.speaker.NextClick;
-
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.text.SpeakerMsg;
 import io.lifeboat.console.application.training.demo.Talk;
+import io.lifeboat.console.application.training.speaker.NextClick;
 import io.lifeboat.console.ui.dock.alarms.AlarmBanner;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.control.Confirmation;
@@ -60,7 +59,7 @@ final class CommandDispatcher {
       Presentation presentation,
       StageMenu stageMenu,
       PictureSaver pictures,
-      WindowRoleController user) {}
+      WindowRoleController roleController) {}
 
   /** Listens to the keys of the window. */
   CommandDispatcher(Parts parts) {
@@ -112,7 +111,7 @@ final class CommandDispatcher {
   /** Whether the palette lists this command. */
   boolean offers(ShellCommand command) {
     return switch (command) {
-      case TOUR -> parts.user.role().canRunDemos();
+      case TOUR -> parts.roleController.role().canRunDemos();
       case SPEAKER_VIEW, SWAP_SCREENS -> speaker != null;
       default -> true;
     };
@@ -174,7 +173,7 @@ final class CommandDispatcher {
       case LANGUAGE -> parts.i18n.switchLanguage();
       case REDUCE_MOTION -> toggle(parts.display.reduceMotionProperty());
       case ABSOLUTE_TIME -> toggle(parts.display.absoluteTimeProperty());
-      case RECORDINGS -> parts.user.openRecordings();
+      case RECORDINGS -> parts.roleController.openRecordings();
       case TOGGLE_SIDE -> parts.workspace.toggleSide();
       case TOGGLE_BOTTOM -> parts.workspace.toggleDock();
     }
@@ -235,7 +234,7 @@ final class CommandDispatcher {
       parts.stageMenu.leaveStage();
       return;
     }
-    if (parts.panels.overview().cancelDrawing()
+    if (parts.panels.ring().cancelDrawing()
         || parts.overlays.close()
         || parts.banner.closeAdvice()
         || parts.presentation.cancel()) {
@@ -248,19 +247,19 @@ final class CommandDispatcher {
       parts.display.presentingProperty().set(false);
     } else if (WindowKeyHandler.isTyping(parts.scene)) {
       boolean ring = parts.panels.registry().isOnScreen(ConsolePanels.CLUSTER);
-      (ring ? parts.panels.overview() : parts.workspace.pane()).requestFocus();
+      (ring ? parts.panels.ring() : parts.workspace.pane()).requestFocus();
     } else if (!parts.panels.closeDetail()) {
       if (parts.overlays.message().isVisible()) {
         parts.overlays.message().clear();
       } else if (!Confirmation.hasFocusIn(parts.scene)) {
-        parts.user.leaveRecording();
+        parts.roleController.leaveRecording();
       }
     }
   }
 
   /** Starts the tour from its first step. */
   void startTour() {
-    if (!parts.user.role().canRunDemos()) {
+    if (!parts.roleController.role().canRunDemos()) {
       showMessage(parts.i18n.text(PresentMsg.TOUR_ELSEWHERE));
       return;
     }

@@ -218,7 +218,7 @@ final class ConsolePanels {
     return dock;
   }
 
-  RingView overview() {
+  RingView ring() {
     return ring;
   }
 

@@ -227,7 +227,7 @@ public final class ConsoleWindow {
     root.getChildren().addAll(presentation.cards());
     root.getChildren().addAll(covers);
     addLayoutTools();
-    display.presentingProperty().addListener((o, was, is) -> panels.overview().requestFocus());
+    display.presentingProperty().addListener((o, was, is) -> panels.ring().requestFocus());
     display.presentingProperty().subscribe(message::setPresenting);
     message.keepAbove(
         () -> display.presentingProperty().get() ? 0 : foot.getHeight() - footer.getHeight());
@@ -275,7 +275,7 @@ public final class ConsoleWindow {
         .themeProperty()
         .addListener(
             (o, was, is) -> {
-              panels.overview().setPalette(is.palette());
+              panels.ring().setPalette(is.palette());
               restyle();
             });
     appearance.textScaleProperty().addListener((o, was, is) -> restyle());
@@ -283,7 +283,7 @@ public final class ConsoleWindow {
     i18n.languageProperty()
         .addListener(
             (o, was, is) -> {
-              panels.overview().refresh();
+              panels.ring().refresh();
               footer.show(display.shown());
               stage.setTitle(roleController.title());
             });
@@ -292,7 +292,7 @@ public final class ConsoleWindow {
   private void restyle() {
     Themes.apply(scene, appearance.theme(), appearance.textScale());
     panels.registry().restyle();
-    panels.overview().refresh();
+    panels.ring().refresh();
   }
 
   // The user of the window
@@ -488,7 +488,7 @@ public final class ConsoleWindow {
     // A stage that is already showing lays out a new scene later. Until then the ring is not in it.
     root.applyCss();
     root.layout();
-    panels.overview().requestFocus();
+    panels.ring().requestFocus();
     frames.start();
   }
 
@@ -542,7 +542,7 @@ public final class ConsoleWindow {
     }
     overlays.setBlocked(on);
     if (!on) {
-      panels.overview().requestFocus();
+      panels.ring().requestFocus();
     }
   }
 

@@ -56,7 +56,8 @@ final class DrillUiCoordinator {
     this.panels = panels;
     this.role = role;
     this.i18n = i18n;
-    // The desk outlives the window, so an old panel must not receive the next drill's updates.
+    // The controller outlives the window, so an old panel must not receive the next drill's
+    // updates.
     drills.setOnChange(() -> {});
     // The palette and the tour can start a drill before the panel has been opened.
     if (role == WindowRole.OPERATOR) {

@@ -58,7 +58,7 @@ final class FrameLoop {
     this.painter = painter;
     scene.addEventFilter(InputEvent.ANY, e -> pace.recordInput(System.nanoTime()));
     panels
-        .overview()
+        .ring()
         .addEventFilter(MouseEvent.MOUSE_MOVED, e -> pace.recordRingHover(System.nanoTime()));
   }
 
@@ -104,7 +104,7 @@ final class FrameLoop {
     boolean moves =
         ring
             && panels
-                .overview()
+                .ring()
                 .renderFrame(seconds, speed, watched || pace.shouldAnimateMessages(now));
     // The replay position follows the mouse while it is dragged.
     boolean dragged = replay.canStep() && pace.hasRecentInput(now);
@@ -112,7 +112,7 @@ final class FrameLoop {
     if (pace.isDue(now)) {
       painter.show(shown, now);
     } else if (ring) {
-      panels.overview().showImmediately(shown);
+      panels.ring().showImmediately(shown);
     }
   }
 

@@ -42,7 +42,7 @@ final class CaptionNavigator {
         && event.category() != ClusterEvent.Category.ALARM
         && event.title().key() != FactsMsg.NOT_KNOWN
         && event.title().key() != DetectionMsg.BACKUP_WRITTEN
-        && event.weight() != ClusterEvent.Severity.NORMAL;
+        && event.severity() != ClusterEvent.Severity.NORMAL;
   }
 
   private static boolean isSame(ClusterEvent one, @Nullable ClusterEvent other) {

@@ -30,7 +30,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The desk with a clock and threads of the test's own: nothing runs unless the test lets it. */
+/**
+ * The controller with a clock and threads of the test's own: nothing runs unless the test lets it.
+ */
 class PolicyControllerTest {
   private static final RequestClass WRITE =
       new RequestClass(RequestKind.WRITE, RequestPriority.NORMAL);
@@ -68,7 +70,7 @@ class PolicyControllerTest {
         }
       };
 
-  private PolicyController desk() {
+  private PolicyController createController() {
     Measurements measurements =
         new Measurements() {
           @Override
@@ -123,7 +125,7 @@ class PolicyControllerTest {
 
   @Test
   void checksDraftAfterTypingPauses() {
-    PolicyEditor editor = desk().editor();
+    PolicyEditor editor = createController().editor();
     editor.onTextEdited("a");
     pass(200);
     editor.onTextEdited("ab");
@@ -141,7 +143,7 @@ class PolicyControllerTest {
 
   @Test
   void serializesChecksAndSkipsStaleDrafts() {
-    PolicyEditor editor = desk().editor();
+    PolicyEditor editor = createController().editor();
     for (String text : List.of("first", "second", "third")) {
       editor.onTextEdited(text);
       pass(300);
@@ -157,7 +159,7 @@ class PolicyControllerTest {
 
   @Test
   void pythonStartupDoesNotBlockEditor() {
-    PolicyController policies = desk();
+    PolicyController policies = createController();
     PolicyEditor editor = policies.editor();
     editor.open(Draft.empty(PolicyLanguage.PYTHON), null);
     work();
@@ -176,7 +178,7 @@ class PolicyControllerTest {
 
   @Test
   void asksBeforeReplacingModifiedDraft() {
-    PolicyEditor editor = desk().editor();
+    PolicyEditor editor = createController().editor();
     List<Draft> shown = new ArrayList<>();
     editor.setOnReplaced(shown::add);
     editor.onTextEdited("mine");
@@ -194,7 +196,7 @@ class PolicyControllerTest {
 
   @Test
   void languageSwitchSwapsExampleButKeepsEditedDraft() {
-    PolicyEditor editor = desk().editor();
+    PolicyEditor editor = createController().editor();
     editor.setLanguage(PolicyLanguage.PYTHON);
     assertThat(editor.draft()).isEqualTo(Draft.builtIn("conservative", PolicyLanguage.PYTHON));
     editor.onTextEdited("mine");
@@ -205,7 +207,7 @@ class PolicyControllerTest {
 
   @Test
   void savesDraftThenOpensPendingOne() throws Exception {
-    PolicyController policies = desk();
+    PolicyController policies = createController();
     policies.editor().onTextEdited(SHED_ALL);
     policies.editor().open(Draft.empty(PolicyLanguage.LUA), null);
     policies.files().save(folder.resolve("mine.lua"));
@@ -223,7 +225,7 @@ class PolicyControllerTest {
 
   @Test
   void dryRunComparesDraftWithActivePolicy() {
-    PolicyController policies = desk();
+    PolicyController policies = createController();
     active = Optional.of(activeOf(Draft.builtIn("availability-first", PolicyLanguage.LUA)));
     policies.refresh();
     work();
@@ -242,7 +244,7 @@ class PolicyControllerTest {
 
   @Test
   void dryRunStepsThroughRecordedMeasurements() {
-    PolicyController policies = desk();
+    PolicyController policies = createController();
     for (int i = 0; i < 700; i++) {
       HealthSample sample =
           i == 300 || i == 500 ? HealthSample.WITHOUT_QUORUM : HealthSample.HEALTHY;
@@ -305,7 +307,7 @@ class PolicyControllerTest {
 
   @Test
   void activationWaitsForDifferencePreview() {
-    PolicyController policies = desk();
+    PolicyController policies = createController();
     active = Optional.of(activeOf(Draft.builtIn("conservative", PolicyLanguage.LUA)));
     now = Optional.of(HealthSample.OVERLOADED.health());
     ActivationController activation = policies.activation();
@@ -325,7 +327,7 @@ class PolicyControllerTest {
 
   @Test
   void doesNotActivateInvalidDraft() {
-    ActivationController activation = desk().activation();
+    ActivationController activation = createController().activation();
     activation.open(new Draft("bad", PolicyLanguage.LUA, "decide = 1"));
     work();
     assertThat(activation.isReady()).isFalse();
@@ -338,7 +340,7 @@ class PolicyControllerTest {
   void persistsActivatedPolicyVersions() {
     Draft first = Draft.builtIn("conservative", PolicyLanguage.LUA);
     Draft second = Draft.builtIn("cost-first", PolicyLanguage.LUA);
-    PolicyController policies = desk();
+    PolicyController policies = createController();
     active = Optional.of(activeOf(first));
     policies.recordActivePolicy();
     work();
@@ -351,7 +353,7 @@ class PolicyControllerTest {
         .extracting(PolicyVersion::draft)
         .containsExactly(second, first);
 
-    PolicyController next = desk();
+    PolicyController next = createController();
     next.recordActivePolicy();
     work();
     next.recordActivePolicy();
@@ -360,13 +362,13 @@ class PolicyControllerTest {
 
   @Test
   void restoresUnsavedDraftAfterRestart() throws Exception {
-    PolicyController policies = desk();
+    PolicyController policies = createController();
     policies.refresh();
     work();
     policies.editor().onTextEdited(SHED_ALL);
     policies.saveDraft();
     work();
-    PolicyController next = desk();
+    PolicyController next = createController();
     next.refresh();
     work();
     assertThat(next.editor().draft().text()).isEqualTo(SHED_ALL);
@@ -379,7 +381,7 @@ class PolicyControllerTest {
     work();
     assertThat(folder.resolve("unsaved.json")).doesNotExist();
     Files.writeString(folder.resolve("unsaved.json"), "{ \"name\": 1");
-    PolicyController last = desk();
+    PolicyController last = createController();
     last.refresh();
     work();
     assertThat(last.editor().isChanged()).isFalse();

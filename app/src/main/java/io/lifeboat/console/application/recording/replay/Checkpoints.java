@@ -19,7 +19,7 @@ final class Checkpoints {
   private int distance;
 
   /** A state and the number of lines before it. */
-  record Checkpoint(int lines, ConsoleReducer fold) {}
+  record Checkpoint(int lines, ConsoleReducer reducer) {}
 
   /**
    * @param lines about how many lines will come, so that no states are kept only to be removed

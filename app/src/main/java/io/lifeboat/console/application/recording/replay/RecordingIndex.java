@@ -115,7 +115,7 @@ public final class RecordingIndex implements AutoCloseable {
   }
 
   /** The progress of the index, and the last state. */
-  record IndexSnapshot(Progress progress, ConsoleReducer fold) {}
+  record IndexSnapshot(Progress progress, ConsoleReducer reducer) {}
 
   @SuppressWarnings("ArrayRecordComponent") // returned once, never compared
   private record ParsedChunk(
@@ -282,7 +282,7 @@ public final class RecordingIndex implements AutoCloseable {
         new IndexSnapshot(
             new Progress(
                 far.lines, far.endMicros, offset, tape.size(), true, end, shortOfSpace, null),
-            reached.fold);
+            reached.reducer);
     long uptime = ManagementFactory.getRuntimeMXBean().getUptime();
     log.info("Indexed {} lines, {} ms after the start of the program", far.lines, uptime);
   }
@@ -300,7 +300,7 @@ public final class RecordingIndex implements AutoCloseable {
                 History.End.DAMAGED,
                 shortOfSpace,
                 damage),
-            reached.fold);
+            reached.reducer);
   }
 
   /** Reads and processes all complete lines from this position. Returns the position after them. */
@@ -363,7 +363,7 @@ public final class RecordingIndex implements AutoCloseable {
   }
 
   private void reduce(ParsedChunk piece) throws IOException {
-    ConsoleReducer reducer = reached.fold;
+    ConsoleReducer reducer = reached.reducer;
     for (int i = 0; i < piece.lines.size(); i++) {
       HistoryLine line = piece.lines.get(i);
       order.check(line, count + 2L);

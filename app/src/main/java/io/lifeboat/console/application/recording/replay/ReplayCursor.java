@@ -61,13 +61,13 @@ final class ReplayCursor {
     RecordingIndex.IndexSnapshot reached = index.snapshot();
     if (lines == reached.progress().lines()) {
       at = lines;
-      reducer = reached.fold();
+      reducer = reached.reducer();
       return reducer;
     }
     Checkpoint checkpoint = index.checkpointBefore(lines);
     if (at > lines || checkpoint.lines() > at) {
       at = checkpoint.lines();
-      reducer = checkpoint.fold();
+      reducer = checkpoint.reducer();
     }
     while (at < lines) {
       reducer = ReplayReducer.next(reducer, line(at));

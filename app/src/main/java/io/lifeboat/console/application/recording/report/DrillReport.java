@@ -66,7 +66,7 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
     if (progress == null) {
       return Optional.empty();
     }
-    Debrief debrief = Debrief.of(recorded.fold(), progress);
+    Debrief debrief = Debrief.of(recorded.reducer(), progress);
     Timeline timeline = new Timeline(progress);
     joinEqualSpans(debrief.truth()).forEach(span -> timeline.add(span, debrief.toMicros()));
     debrief.seen().forEach(timeline::add);

@@ -228,7 +228,8 @@ public final class HtmlReport {
   private Section events() {
     HtmlTable table = table(NO_FIGURES, ReportMsg.COLUMN_AT, ReportMsg.COLUMN_SENTENCE);
     for (ClusterEvent one : report.occurrences()) {
-      String style = one.weight() == ClusterEvent.Severity.NORMAL ? "" : kebabCase(one.weight());
+      String style =
+          one.severity() == ClusterEvent.Severity.NORMAL ? "" : kebabCase(one.severity());
       table.addRow(style, timestamp(one.atMicros()), one.title());
     }
     long leftOut = report.occurrencesLeftOut();

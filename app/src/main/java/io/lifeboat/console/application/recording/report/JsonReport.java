@@ -180,7 +180,7 @@ final class JsonReport {
         .put("sequence", one.sequence())
         .put("atMs", ms(one.atMicros()))
         .put("category", kebabCase(one.category()))
-        .put("weight", kebabCase(one.weight()))
+        .put("weight", kebabCase(one.severity()))
         .putPOJO("nodes", one.nodes().stream().map(Object::toString).sorted().toList())
         .put("text", formatter.format(one.title()));
   }

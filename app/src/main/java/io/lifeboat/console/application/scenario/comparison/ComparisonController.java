@@ -49,7 +49,7 @@ public final class ComparisonController {
   private volatile @Nullable RunningTask work;
 
   /**
-   * Creates a desk with no result yet.
+   * Creates a controller with no result yet.
    *
    * @param threads creates a thread for each task
    * @param uiThread runs tasks on the window's thread
@@ -60,7 +60,7 @@ public final class ComparisonController {
     this.uiThread = uiThread;
   }
 
-  /** Creates a desk that uses daemon threads. */
+  /** Creates a controller that uses daemon threads. */
   public static ComparisonController of(ComparisonRunner runner, Executor uiThread) {
     return new ComparisonController(
         runner, Thread.ofPlatform().daemon().name("comparison").factory(), uiThread);

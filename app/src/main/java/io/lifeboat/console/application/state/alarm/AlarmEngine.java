@@ -29,7 +29,7 @@ public final class AlarmEngine {
   }
 
   /** The state after a step, and the transitions, oldest first. */
-  public record Step(AlarmEngine desk, List<AlarmTransition> transitions) {}
+  public record Step(AlarmEngine engine, List<AlarmTransition> transitions) {}
 
   public AlarmSummary view() {
     return book.view();
@@ -96,9 +96,9 @@ public final class AlarmEngine {
   private Step advanceThenApply(Function<AlarmEngine, Step> then) {
     AlarmConditionMonitor due = watch.advanceToDueTime();
     Step first = step(due, book.next(due.announced(), due.progress().atMicros()));
-    Step second = then.apply(first.desk());
+    Step second = then.apply(first.engine());
     return new Step(
-        second.desk(),
+        second.engine(),
         Stream.concat(first.transitions().stream(), second.transitions().stream()).toList());
   }
 

@@ -117,7 +117,7 @@ final class FailoverHeadline {
     return eventsSince(failover, state)
         .filter(event -> event.atMicros() == failover.startedAtMicros())
         .filter(event -> event.category() == Category.PROCESS)
-        .filter(event -> event.weight() == Severity.ABNORMAL)
+        .filter(event -> event.severity() == Severity.ABNORMAL)
         .filter(event -> !event.nodes().contains(failover.lost()))
         .map(ClusterEvent::title)
         .findFirst();
@@ -153,7 +153,7 @@ final class FailoverHeadline {
   /** The safety properties start again with a recovery, so they do not show what it has lost. */
   private static boolean hasRecoveredWithLoss(Failover failover, ConsoleState state) {
     return eventsSince(failover, state)
-        .filter(event -> event.weight() == Severity.ABNORMAL)
+        .filter(event -> event.severity() == Severity.ABNORMAL)
         .anyMatch(event -> event.explanation().key().equals(DetectionMsg.QUORUM_RECOVERED_WHY));
   }
 

@@ -305,7 +305,7 @@ public record Headline(
     if (event.atMicros() <= start) {
       return true;
     }
-    if (event.weight() == Severity.NORMAL) {
+    if (event.severity() == Severity.NORMAL) {
       return false;
     }
     Double served = failover.firstClientSuccessMs();
@@ -326,12 +326,12 @@ public record Headline(
       case PROCESS ->
           event.title().key() == FactsMsg.NODE_STARTED
               || event.title().key() == FactsMsg.NODE_UNFROZEN
-              || event.weight() != Severity.NORMAL;
+              || event.severity() != Severity.NORMAL;
       case LINK ->
-          event.weight() != Severity.NORMAL
+          event.severity() != Severity.NORMAL
               || event.title().key() == FactsMsg.LINKS_HEALED
               || event.title().key() == FactsMsg.LINK_HEALED;
-      case DETECTION -> event.weight() != Severity.NORMAL && !isScheduledBackup(event);
+      case DETECTION -> event.severity() != Severity.NORMAL && !isScheduledBackup(event);
       case ELECTION, COMMAND, FAULT, CLIENT, STATE, DEGRADATION, ALARM, NOTE -> false;
     };
   }
@@ -366,7 +366,7 @@ public record Headline(
         return new Headline(
             recovery.get().title(),
             event.atMicros(),
-            recovery.get().weight() == Severity.ABNORMAL,
+            recovery.get().severity() == Severity.ABNORMAL,
             null);
       }
       if (event.nodes().stream().anyMatch(state::isUnderRepair)) {
@@ -406,7 +406,7 @@ public record Headline(
           null);
     } else if (what.key() == DetectionMsg.DAMAGE_FOUND) {
       what = Text.of(HeadlineMsg.DAMAGE_FOUND, what.arguments().getFirst());
-    } else if (event.category() == Category.LINK && event.weight() != Severity.NORMAL) {
+    } else if (event.category() == Category.LINK && event.severity() != Severity.NORMAL) {
       what = describeIsolation(event, state).orElse(abridge(what));
     }
     NodeId damaged =
@@ -416,7 +416,7 @@ public record Headline(
     return new Headline(
         ServiceHeadline.withEffect(what, state),
         event.atMicros() + event.pausedMs() * 1_000,
-        event.weight() == Severity.ABNORMAL,
+        event.severity() == Severity.ABNORMAL,
         damaged == null ? null : new RebuildNode(damaged));
   }
 
@@ -433,7 +433,8 @@ public record Headline(
   }
 
   private static boolean mayCauseOutage(ClusterEvent event, long sinceMicros) {
-    return event.weight() == Severity.ABNORMAL && sinceMicros < event.atMicros() + UNRELATED_MICROS;
+    return event.severity() == Severity.ABNORMAL
+        && sinceMicros < event.atMicros() + UNRELATED_MICROS;
   }
 
   private static boolean hasRunBefore(ClusterEvent start, ConsoleState state) {
@@ -456,7 +457,7 @@ public record Headline(
                 event ->
                     event.title().equals(start.title())
                         || (event.category() == Category.PROCESS
-                            && event.weight() == Severity.ABNORMAL));
+                            && event.severity() == Severity.ABNORMAL));
   }
 
   private static Optional<Text> describeIsolation(ClusterEvent event, ConsoleState state) {

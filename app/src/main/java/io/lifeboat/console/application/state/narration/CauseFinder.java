@@ -64,15 +64,15 @@ final class CauseFinder {
 
   /** The latest matching fact. */
   CauseFinder withLast(Predicate<ReportedEvent> fits) {
-    return with(context.story().last(fits));
+    return with(context.history().last(fits));
   }
 
   CauseFinder withLast(Class<? extends Fact> kind) {
-    return with(context.story().last(kind));
+    return with(context.history().last(kind));
   }
 
   <F extends Fact> CauseFinder withLast(Class<F> kind, Predicate<F> fits) {
-    return with(context.story().last(kind, fits));
+    return with(context.history().last(kind, fits));
   }
 
   /** Adds this event, if there is one. */
@@ -87,7 +87,7 @@ final class CauseFinder {
 
   /** The latest matching facts. */
   <F extends Fact> CauseFinder withAll(Class<F> kind, Predicate<F> fits) {
-    return with(context.story().all(kind, fits));
+    return with(context.history().all(kind, fits));
   }
 
   /** The pre-votes that were granted in this round. */
@@ -101,7 +101,7 @@ final class CauseFinder {
   }
 
   private EventLog reportedEvents() {
-    return context.story().log();
+    return context.history().log();
   }
 
   private static boolean isGrantedPreVote(ReportedEvent reported, VoteRound poll) {
@@ -131,7 +131,7 @@ final class CauseFinder {
       return this;
     }
     ReportedEvent request =
-        context.story().last(Fact.CommandRequested.class, f -> f.id().equals(id));
+        context.history().last(Fact.CommandRequested.class, f -> f.id().equals(id));
     long from = request == null ? 0 : request.position();
     return with(
         reportedEvents()
@@ -140,7 +140,7 @@ final class CauseFinder {
 
   /** When this node last heard from a leader. */
   CauseFinder withLastHeartbeat(NodeId node) {
-    FactRecord record = context.story().heard().get(node);
+    FactRecord record = context.history().heard().get(node);
     if (record != null && record.fact() instanceof Fact.LeaderHeard f) {
       Text text = Text.of(FactsMsg.EVIDENCE_HEARD, f.node(), f.leader(), f.term());
       add(new Evidence(record.sequence(), f.heardAtMicros(), text));

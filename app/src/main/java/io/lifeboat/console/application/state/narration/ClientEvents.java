@@ -111,7 +111,7 @@ final class ClientEvents {
 
   /** Why the last leader was lost. */
   private static CauseFinder leaderLossCauses(NarrationContext context) {
-    NarrationHistory.ReportedEvent ready = context.story().last(Fact.LeaderReady.class);
+    NarrationHistory.ReportedEvent ready = context.history().last(Fact.LeaderReady.class);
     NodeId leader = ready != null && ready.fact() instanceof Fact.LeaderReady f ? f.node() : null;
     return context.causeFinder().withLeaderLoss(leader);
   }

@@ -77,7 +77,7 @@ final class DeploymentEvents {
                 event.withExplanation(
                     Text.of(
                         DeploymentMsg.TIME_UNCERTAIN,
-                        event.why(),
+                        event.explanation(),
                         clock.host(),
                         clock.errorMicros() / 1_000.0)))
         .orElse(event);

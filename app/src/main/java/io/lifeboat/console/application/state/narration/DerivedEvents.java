@@ -118,7 +118,7 @@ final class DerivedEvents {
       NarrationContext context, Fact.LeaderElected f, List<EventText> events) {
     Set<NodeId> leaders = new TreeSet<>(Set.of(f.node()));
     context
-        .story()
+        .history()
         .all(Fact.LeaderElected.class, e -> e.term() == f.term())
         .forEach(reported -> leaders.add(((Fact.LeaderElected) reported.fact()).node()));
     if (leaders.size() < 2) {

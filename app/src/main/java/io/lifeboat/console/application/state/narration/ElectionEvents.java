@@ -123,7 +123,7 @@ final class ElectionEvents {
 
   private static long lastTermAsLeader(NarrationContext context, NodeId node, ObservedNode was) {
     NarrationHistory.ReportedEvent elected =
-        context.story().last(Fact.LeaderElected.class, f -> f.node().equals(node));
+        context.history().last(Fact.LeaderElected.class, f -> f.node().equals(node));
     return elected != null && elected.fact() instanceof Fact.LeaderElected f
         ? f.term()
         : was.term();

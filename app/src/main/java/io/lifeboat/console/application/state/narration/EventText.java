@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record EventText(
     Category category,
-    Severity weight,
+    Severity severity,
     Text title,
-    Text why,
+    Text explanation,
     Set<NodeId> nodes,
     List<Evidence> evidence,
     @Nullable FactGroup group) {
@@ -44,14 +44,15 @@ public record EventText(
   }
 
   EventText withCauses(CauseFinder causeFinder) {
-    return new EventText(category, weight, title, why, nodes, causeFinder.evidence(), group);
+    return new EventText(
+        category, severity, title, explanation, nodes, causeFinder.evidence(), group);
   }
 
   EventText withGroup(FactGroup of) {
-    return new EventText(category, weight, title, why, nodes, evidence, of);
+    return new EventText(category, severity, title, explanation, nodes, evidence, of);
   }
 
   EventText withExplanation(Text other) {
-    return new EventText(category, weight, title, other, nodes, evidence, group);
+    return new EventText(category, severity, title, other, nodes, evidence, group);
   }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before the state before it
  * @param after the state after it
- * @param story the events that were reported before it
+ * @param history the events that were reported before it
  * @param eventsDropped how many events have left the event log. The states have no current events
  *     or alarms.
  */
@@ -28,7 +28,7 @@ public record NarrationContext(
     FactRecord record,
     ConsoleState before,
     ConsoleState after,
-    NarrationHistory story,
+    NarrationHistory history,
     long eventsDropped) {
   private static final Comparator<ObservedNode> AHEAD =
       Comparator.comparingLong(ObservedNode::term)
@@ -41,7 +41,7 @@ public record NarrationContext(
 
   /** The open group with this fact added, or a new one. */
   FactGroup group(FactGroup.Key key) {
-    FactGroup open = story.findOpenGroup(key, atMicros(), eventsDropped);
+    FactGroup open = history.findOpenGroup(key, atMicros(), eventsDropped);
     return open == null ? FactGroup.start(key, atMicros()) : open.withRepeat(atMicros());
   }
 

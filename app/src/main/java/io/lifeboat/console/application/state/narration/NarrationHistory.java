@@ -97,11 +97,11 @@ public record NarrationHistory(EventLog log, NodeMap<FactRecord> heard, OpenGrou
   }
 
   /** Both lists after another event. */
-  public record NarrationState(NarrationHistory story, Chronicle<ClusterEvent> occurrences) {
+  public record NarrationState(NarrationHistory history, Chronicle<ClusterEvent> occurrences) {
 
     /** Adds an event that follows from several facts. It never becomes the cause of another one. */
     NarrationState plusDerivedEvent(FactRecord record, EventText event) {
-      return new NarrationState(story, appendEvent(record, event).occurrences());
+      return new NarrationState(history, appendEvent(record, event).occurrences());
     }
 
     NarrationState plus(FactRecord record, EventText event) {
@@ -114,7 +114,7 @@ public record NarrationHistory(EventLog log, NodeMap<FactRecord> heard, OpenGrou
 
     /** The position of the group that this event continues; null when it starts one. */
     private @Nullable GroupPosition positionOf(FactGroup group) {
-      return group.count() == 1 ? null : story.groups.get(group.key());
+      return group.count() == 1 ? null : history.groups.get(group.key());
     }
 
     private NarrationState appendEvent(FactRecord record, EventText event) {
@@ -125,24 +125,24 @@ public record NarrationHistory(EventLog log, NodeMap<FactRecord> heard, OpenGrou
               record.atMicros(),
               event.group() == null ? 1 : event.group().count(),
               event.category(),
-              event.weight(),
+              event.severity(),
               event.title(),
-              event.why(),
+              event.explanation(),
               event.nodes(),
               record.cause(),
               event.evidence());
       Chronicle<ClusterEvent> list = occurrences.plus(one);
-      EventLog log = story.log.plus(record, event.title(), linksOf(event));
+      EventLog log = history.log.plus(record, event.title(), linksOf(event));
       FactGroup group = event.group();
       if (group == null) {
-        return new NarrationState(new NarrationHistory(log, story.heard, story.groups), list);
+        return new NarrationState(new NarrationHistory(log, history.heard, history.groups), list);
       }
       long end = list.droppedCount() + list.size() - 1;
       return new NarrationState(
           new NarrationHistory(
               log,
-              story.heard,
-              story.groups.with(new GroupPosition(group, end, story.log.endPosition()))),
+              history.heard,
+              history.groups.with(new GroupPosition(group, end, history.log.endPosition()))),
           list);
     }
 
@@ -157,18 +157,18 @@ public record NarrationHistory(EventLog log, NodeMap<FactRecord> heard, OpenGrou
               record.atMicros(),
               group.count(),
               event.category(),
-              event.weight(),
+              event.severity(),
               event.title(),
-              event.why(),
+              event.explanation(),
               event.nodes(),
               first.cause(),
               first.evidence().size() >= event.evidence().size()
                   ? first.evidence()
                   : event.evidence());
-      EventLog log = story.log.with(place.reported(), event.title(), linksOf(event));
+      EventLog log = history.log.with(place.reported(), event.title(), linksOf(event));
       GroupPosition next = new GroupPosition(group, place.occurrence(), place.reported());
       return new NarrationState(
-          new NarrationHistory(log, story.heard, story.groups.with(next)),
+          new NarrationHistory(log, history.heard, history.groups.with(next)),
           occurrences.with(index, grown));
     }
 

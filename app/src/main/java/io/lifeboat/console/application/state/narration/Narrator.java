@@ -24,7 +24,7 @@ public final class Narrator {
    */
   public static List<NarratedEvent> narrate(NarrationContext context) {
     FactRecord record = context.record();
-    NarrationHistory narration = context.story();
+    NarrationHistory narration = context.history();
     List<NarratedEvent> events = new ArrayList<>();
     EventText own = event(context, record.fact());
     if (own != null) {
@@ -48,12 +48,12 @@ public final class Narrator {
    *
    * @param calledOut whether it follows from several facts rather than from a single one
    */
-  public record NarratedEvent(ClusterEvent occurrence, boolean calledOut) {}
+  public record NarratedEvent(ClusterEvent event, boolean calledOut) {}
 
   /** The history and the event log after another fact. */
   public static NarrationState next(NarrationContext context, Chronicle<ClusterEvent> occurrences) {
     FactRecord record = context.record();
-    NarrationState chapter = new NarrationState(context.story(), occurrences);
+    NarrationState chapter = new NarrationState(context.history(), occurrences);
     EventText own = event(context, record.fact());
     if (own != null && !DegradationEvents.isPartOfStartup(context)) {
       chapter = chapter.plus(record, DeploymentEvents.withClockAccuracy(context, own));
@@ -62,7 +62,7 @@ public final class Narrator {
       chapter = chapter.plusDerivedEvent(record, event);
     }
     return record.fact() instanceof Fact.LeaderHeard f
-        ? new NarrationState(chapter.story().withLeaderContact(record, f), chapter.occurrences())
+        ? new NarrationState(chapter.history().withLeaderContact(record, f), chapter.occurrences())
         : chapter;
   }
 

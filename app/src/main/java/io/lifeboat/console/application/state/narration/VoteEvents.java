@@ -250,7 +250,7 @@ final class VoteEvents {
    */
   private static Text refusalReason(
       NarrationContext context, Fact.MessageAnswered f, CauseFinder causeFinder) {
-    NarrationHistory narration = context.story();
+    NarrationHistory narration = context.history();
     NarrationHistory.ReportedEvent guarded =
         narration.last(Fact.VoteRefused.class, v -> isRejectedByGuard(v, f));
     if (guarded != null && guarded.fact() instanceof Fact.VoteRefused v) {

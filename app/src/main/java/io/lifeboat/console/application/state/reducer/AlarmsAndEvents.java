@@ -90,7 +90,7 @@ final class AlarmsAndEvents {
         Narrator.next(
             new NarrationContext(record, before, core.state(), narration, events.droppedCount()),
             events);
-    narration = chapter.story();
+    narration = chapter.history();
     events = chapter.occurrences();
   }
 
@@ -114,7 +114,7 @@ final class AlarmsAndEvents {
   }
 
   private void apply(AlarmEngine.Step step) {
-    engine = step.desk();
+    engine = step.engine();
     for (AlarmTransition transition : step.transitions()) {
       events = events.plus(AlarmDataExtractor.toEvent(transition, core.state().lastSequence()));
     }

@@ -115,7 +115,7 @@ final class ActionRater {
   private static boolean isUsualRepair(
       Command command, DrillProgress progress, ConsoleState state) {
     return command instanceof OperatorCommand.AddNode
-        ? state.members().all().size() < progress.drill().beginning().nodes()
+        ? state.members().all().size() < progress.drill().initialCluster().nodes()
         : NODE_REPAIRS.contains(CommandNames.of(command))
             && wasStruck(CommandNames.targets(command), progress);
   }

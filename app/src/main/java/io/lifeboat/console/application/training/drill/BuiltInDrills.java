@@ -73,7 +73,7 @@ public final class BuiltInDrills {
   private static List<Object> outline(Drill drill) {
     return List.of(
         drill.title(),
-        drill.beginning().nodes(),
+        drill.initialCluster().nodes(),
         drill.tasks().stream().map(DrillTask::id).toList(),
         drill.malfunctions().stream()
             .flatMap(pool -> pool.of().stream())

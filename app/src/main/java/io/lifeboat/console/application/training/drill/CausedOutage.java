@@ -140,7 +140,7 @@ record CausedOutage(
   }
 
   private static boolean isOneTooMany(NodeId added, Topology topology, Drill drill) {
-    return topology.voters().size() > drill.beginning().nodes()
+    return topology.voters().size() > drill.initialCluster().nodes()
         && topology.withoutMember(added).hasQuorum();
   }
 

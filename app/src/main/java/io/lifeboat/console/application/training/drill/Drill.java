@@ -41,7 +41,7 @@ public record Drill(
     BilingualText title,
     BilingualText story,
     Concealment conceals,
-    InitialCluster beginning,
+    InitialCluster initialCluster,
     List<Step> preparation,
     List<MalfunctionPool> malfunctions,
     List<DrillTask> tasks,
@@ -218,7 +218,7 @@ public record Drill(
 
   /** Whether it is solved with the tools of an external engine. */
   public boolean needsTerminal() {
-    return beginning.engine().isExternal();
+    return initialCluster.engine().isExternal();
   }
 
   /** Whether {@code actions} lists this command. */

@@ -10,8 +10,8 @@ public final class DrillCluster {
 
   /** The configuration with a temporary directory; empty when its policy is not a built-in one. */
   public static Optional<ClusterConfig> config(Drill drill, long seed) {
-    ClusterConfig config = drill.beginning().config(seed);
-    String policy = drill.beginning().policy();
+    ClusterConfig config = drill.initialCluster().config(seed);
+    String policy = drill.initialCluster().policy();
     return policy == null
         ? Optional.of(config)
         : BuiltInPolicies.find(policy).map(config::withPolicy);

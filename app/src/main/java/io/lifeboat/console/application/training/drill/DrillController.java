@@ -64,7 +64,7 @@ public final class DrillController {
   }
 
   /**
-   * Creates a desk that has not read any files yet.
+   * Creates a controller that has not read any files yet.
    *
    * @param background runs tasks with files
    * @param uiThread runs tasks on the window's thread
@@ -94,14 +94,14 @@ public final class DrillController {
     this.clock = clock;
   }
 
-  /** A desk with a daemon thread for each task. */
+  /** A controller with a daemon thread for each task. */
   public static DrillController of(
       Opener opener, DrillFiles files, DrillHistory history, Executor uiThread) {
     return new DrillController(
         opener,
         files,
         history,
-        task -> Thread.ofPlatform().daemon().name("drill-desk").start(task),
+        task -> Thread.ofPlatform().daemon().name("drill-controller").start(task),
         uiThread);
   }
 
@@ -277,9 +277,9 @@ public final class DrillController {
   /** Starts a drill in place of the current cluster. Refused when its policy does not exist. */
   public void start(Drill drill, long seed) {
     if (DrillCluster.config(drill, seed).isEmpty()) {
-      showStatus(Text.of(DrillMsg.NOTE_NO_POLICY, String.valueOf(drill.beginning().policy())));
+      showStatus(Text.of(DrillMsg.NOTE_NO_POLICY, String.valueOf(drill.initialCluster().policy())));
     } else {
-      ScenarioCompatibility.findProblem(drill.beginning().config(seed))
+      ScenarioCompatibility.findProblem(drill.initialCluster().config(seed))
           .ifPresentOrElse(this::showStatus, () -> opener.open(drill, seed));
     }
   }
@@ -365,7 +365,7 @@ public final class DrillController {
   /** The current drill as the trainee may see it; null when there is none. */
   public @Nullable DrillStatus status() {
     PlayableDrill open = activeDrill();
-    return open == null ? null : open.view();
+    return open == null ? null : open.status();
   }
 
   /** Whether a drill's clock runs, so that leaving it or starting another would lose its score. */

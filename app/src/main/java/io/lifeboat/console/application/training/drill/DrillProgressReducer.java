@@ -426,7 +426,7 @@ final class DrillProgressReducer {
     }
     return was.drill().acceptsRecovery()
         && transition.after().run().deployment().external().origin() == HistoryOrigin.SNAPSHOT
-        && resumed.lostWrites() > was.drill().beginning().workload().operationsPerSecond();
+        && resumed.lostWrites() > was.drill().initialCluster().workload().operationsPerSecond();
   }
 
   /** Only facts that name the command as their cause count as its consequences. */

@@ -218,7 +218,7 @@ public final class DrillReducer {
             record, truth.state(), nextTruth.state(), due.state(), nextHolds, nextAttendance);
     return new DrillReducer(
         nextTruth,
-        step.view(),
+        step.filter(),
         nextSeen,
         nextHolds,
         nextAttendance,

@@ -356,7 +356,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   }
 
   private void checkReadiness(long now) {
-    boolean writes = drill.beginning().workload().enabled();
+    boolean writes = drill.initialCluster().workload().enabled();
     boolean served = reducer.actualState().service().leaderReady() && (written || !writes);
     obstacle = unsupportedStepReason();
     if (obstacle != null) {

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  *
  * @param to the end of the drill, which is the result for one that never did
  */
-record MalfunctionEnd(DrillReducer fold, DrillProgress course, StartedMalfunction broken, long to) {
+record MalfunctionEnd(
+    DrillReducer reducer, DrillProgress progress, StartedMalfunction broken, long to) {
   long micros() {
     return Math.min(Math.min(repaired(), removed()), recoveredInTerminal());
   }
@@ -31,7 +32,7 @@ record MalfunctionEnd(DrillReducer fold, DrillProgress course, StartedMalfunctio
   }
 
   private long valuesRestored() {
-    StoredValues values = course.values();
+    StoredValues values = progress.values();
     return values.wrongKeys().isEmpty() && values.changedMicros() > broken.atMicros()
         ? values.changedMicros()
         : to;
@@ -64,14 +65,14 @@ record MalfunctionEnd(DrillReducer fold, DrillProgress course, StartedMalfunctio
 
   /** A repair with the store's own tools ends no fault, but it completes the recovery. */
   private long recoveredInTerminal() {
-    Long restored = ScoreCalculator.restoredMicros(course, broken.atMicros());
-    return course.drill().needsTerminal() && restored != null && restored > broken.atMicros()
+    Long restored = ScoreCalculator.restoredMicros(progress, broken.atMicros());
+    return progress.drill().needsTerminal() && restored != null && restored > broken.atMicros()
         ? restored
         : to;
   }
 
   private Stream<Interval<NodeStatus>> statuses(NodeId node, long from) {
-    return fold.actualState().timeline().lanes(node).stream()
+    return reducer.actualState().timeline().lanes(node).stream()
         .flatMap(lanes -> lanes.statuses().within(from, to).stream());
   }
 
@@ -94,28 +95,28 @@ record MalfunctionEnd(DrillReducer fold, DrillProgress course, StartedMalfunctio
   }
 
   private long copyRepaired(NodeId node) {
-    return course.copies().lacking().containsKey(node)
+    return progress.copies().lacking().containsKey(node)
         ? to
-        : course.copies().repairedMicros().getOrDefault(node, Long.MIN_VALUE);
+        : progress.copies().repairedMicros().getOrDefault(node, Long.MIN_VALUE);
   }
 
   private Stream<FaultSpan> faults() {
     long next =
-        course.malfunctions().stream()
+        progress.malfunctions().stream()
             .filter(
                 other ->
                     other.atMicros() > broken.atMicros() && other.nodes().equals(broken.nodes()))
             .mapToLong(StartedMalfunction::atMicros)
             .min()
             .orElse(to);
-    return fold.actualState().timeline().faultsWithin(broken.atMicros(), next).stream()
+    return reducer.actualState().timeline().faultsWithin(broken.atMicros(), next).stream()
         .filter(fault -> fault.fromMicros() >= broken.atMicros() && fault.fromMicros() < next)
-        .filter(fault -> !fold.isTraineeFault(fault.id()) && isOwn(fault));
+        .filter(fault -> !reducer.isTraineeFault(fault.id()) && isOwn(fault));
   }
 
   /** A fault belongs to the malfunction with exactly its nodes, if there is one. */
   private boolean isOwn(FaultSpan fault) {
-    if (course.malfunctions().stream()
+    if (progress.malfunctions().stream()
         .anyMatch(each -> each.atMicros() >= broken.atMicros() && fits(fault, each))) {
       return fits(fault, broken);
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A drill as its trainee plays it, here or on another machine. */
 public interface PlayableDrill {
-  @Nullable DrillStatus view();
+  @Nullable DrillStatus status();
 
   /** Puts the name of the person who plays into the recording. */
   void setTrainee(String name);

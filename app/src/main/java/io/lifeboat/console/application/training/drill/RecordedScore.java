@@ -23,14 +23,14 @@ import org.slf4j.LoggerFactory;
 /**
  * The score of a recorded drill, computed from its facts.
  *
- * @param fold the state at the drill's end, or at the end of the readable part
+ * @param reducer the state at the drill's end, or at the end of the readable part
  * @param runStartedAt when the recording started, or null when that is not known
  * @param damage why reading failed, or null
  * @param noted how many facts are missing up to the drill's end, according to the recording
  * @param thinned whether facts were left out for lack of space, up to the drill's end
  */
 public record RecordedScore(
-    DrillReducer fold,
+    DrillReducer reducer,
     @Nullable Instant runStartedAt,
     @Nullable Damage damage,
     long noted,
@@ -126,7 +126,7 @@ public record RecordedScore(
 
   /** The drill; empty when there was none, or when its fault never appeared. */
   public Optional<DrillProgress> scoredCourse() {
-    return Optional.ofNullable(fold.progress()).filter(progress -> !progress.isVoid());
+    return Optional.ofNullable(reducer.progress()).filter(progress -> !progress.isVoid());
   }
 
   public Optional<DrillScore> score() {

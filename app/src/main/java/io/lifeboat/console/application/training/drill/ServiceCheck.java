@@ -71,7 +71,7 @@ final class ServiceCheck {
 
   /** The requests of an overload go on without the load. */
   static boolean isLoadOff(DrillProgress progress, ConsoleState state) {
-    return progress.drill().beginning().workload().enabled()
+    return progress.drill().initialCluster().workload().enabled()
         && !state.workload().enabled()
         && progress.left().state().ledger().overload().isEmpty();
   }

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
  * The conditions of tasks that a trainee can observe. The state from all facts decides a task, and
  * the trainee's state explains it.
  */
-record TaskConditions(ConsoleState now, DrillProgress course) {
+record TaskConditions(ConsoleState now, DrillProgress progress) {
   private static final int PERCENTILE = 99;
 
   /** The first condition that does not hold. */
@@ -129,7 +129,7 @@ record TaskConditions(ConsoleState now, DrillProgress course) {
   }
 
   private Optional<Text> checkSpace() {
-    return course.store().sizes().values().stream()
+    return progress.store().sizes().values().stream()
         .filter(size -> 2 * size.bytes() > size.quotaBytes())
         .min(Comparator.comparing(Fact.StoreMeasured::node))
         .map(
@@ -145,7 +145,7 @@ record TaskConditions(ConsoleState now, DrillProgress course) {
 
   private Optional<Text> checkAllRunning() {
     int voters = now.members().voters().size();
-    int wanted = course.drill().beginning().nodes();
+    int wanted = progress.drill().initialCluster().nodes();
     return checkVotersRun()
         .or(() -> require(voters >= wanted, ChecklistMsg.MEMBERS_TOO_FEW, voters, wanted));
   }
@@ -190,11 +190,11 @@ record TaskConditions(ConsoleState now, DrillProgress course) {
             () ->
                 requireEach(asks.nodes(), now.members().voters()::contains, DrillMsg.MISSING_VOTE))
         .or(() -> requireEach(asks.nodes(), this::followsLeader, DrillMsg.MISSING_NODE))
-        .or(() -> require(!course.store().hasDifferentHashes(), ChecklistMsg.HASHES_DIFFER))
+        .or(() -> require(!progress.store().hasDifferentHashes(), ChecklistMsg.HASHES_DIFFER))
         .or(
             () ->
                 requireOfFaulty(
-                    node -> !asks.newIds() || course.store().hasNewId(node, now),
+                    node -> !asks.newIds() || progress.store().hasNewId(node, now),
                     DrillMsg.MISSING_ID))
         .or(this::checkService);
   }
@@ -206,25 +206,25 @@ record TaskConditions(ConsoleState now, DrillProgress course) {
   }
 
   private boolean hasContinuedAsAsked(Standard.Members asks) {
-    Long restarted = course.store().restartedMicros();
+    Long restarted = progress.store().restartedMicros();
     return asks.from().isEmpty()
         || (restarted != null
-            && !course.malfunctions().isEmpty()
-            && restarted >= course.malfunctions().getFirst().atMicros()
+            && !progress.malfunctions().isEmpty()
+            && restarted >= progress.malfunctions().getFirst().atMicros()
             && asks.from().contains(external().origin()));
   }
 
   /** Names the node only if that answers no question of the drill. */
   private Optional<Text> requireOfFaulty(Predicate<NodeId> holds, MessageKey missing) {
     List<NodeId> faulty =
-        course.malfunctions().stream().flatMap(each -> each.nodes().stream()).toList();
+        progress.malfunctions().stream().flatMap(each -> each.nodes().stream()).toList();
     return requireEach(faulty, holds, missing)
         .map(named -> isCauseKnown() ? named : Text.of(missing, Text.of(DrillMsg.MISSING_UNNAMED)));
   }
 
   private boolean isCauseKnown() {
-    return course.tasks().stream()
+    return progress.tasks().stream()
         .filter(task -> task.task().standard().asksForCause())
-        .allMatch(task -> TaskEvaluator.isAnswered(task, course));
+        .allMatch(task -> TaskEvaluator.isAnswered(task, progress));
   }
 }

@@ -88,7 +88,7 @@ public final class TraineeCluster implements Cluster {
     @Override
     public void onFact(FactRecord record) {
       TraineeFilter.Step step = filter.next(record);
-      filter = step.view();
+      filter = step.filter();
       FactRecord seen = step.seen();
       if (seen != null) {
         listener.onFact(seen);

@@ -50,7 +50,7 @@ public record TraineeFilter(
    *
    * @param seen the fact as the trainee sees it, or null when it is hidden
    */
-  public record Step(TraineeFilter view, @Nullable FactRecord seen) {}
+  public record Step(TraineeFilter filter, @Nullable FactRecord seen) {}
 
   public Step next(FactRecord record) {
     TraineeFilter after = after(record);

@@ -28,7 +28,7 @@ final class IncidentDemo {
    * @param atMs on the scenario's clock
    * @param inRealTime whether it gets no extra time, because a timed fault is running
    */
-  record Caption(long atMs, BilingualText words, StagePicture picture, boolean inRealTime) {}
+  record Caption(long atMs, BilingualText text, StagePicture picture, boolean inRealTime) {}
 
   static Demo of(Drill drill, Scenario scenario, List<Caption> captions) {
     long endMs =
@@ -66,14 +66,16 @@ final class IncidentDemo {
         seed ->
             DrillCluster.config(drill, seed)
                 .orElseThrow(
-                    () -> new IllegalArgumentException("no policy " + drill.beginning().policy())),
+                    () ->
+                        new IllegalArgumentException(
+                            "no policy " + drill.initialCluster().policy())),
         false,
         TalkPosition.TITLE);
   }
 
   private static Demo.Part part(Caption caption, List<Step> steps, long restMs) {
     return new Demo.Part(
-        caption.words(),
+        caption.text(),
         caption.picture(),
         steps,
         Demo.Condition.NOTHING,

@@ -96,7 +96,7 @@ final class CheckpointSaver {
    *
    * @param notRestarted why some nodes or the load could not be restarted, or null
    */
-  record SaveResult(ClusterCheckpoint condition, @Nullable String notRestarted) {}
+  record SaveResult(ClusterCheckpoint checkpoint, @Nullable String notRestarted) {}
 
   /**
    * Saves a checkpoint, which may take seconds. Blocks. The caller ensures that no other node is

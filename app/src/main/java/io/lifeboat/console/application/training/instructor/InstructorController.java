@@ -73,7 +73,7 @@ public final class InstructorController {
   }
 
   /**
-   * Creates a desk that has not read any files yet.
+   * Creates a controller that has not read any files yet.
    *
    * @param data the data directory of the cluster
    * @param recording the recording of this run, or null when there is none
@@ -226,8 +226,8 @@ public final class InstructorController {
           ? Text.of(
               InstructorMsg.NOTE_TAKEN,
               name,
-              taken.condition().files().size(),
-              checkpoints.size(taken.condition()) / 1_048_576.0)
+              taken.checkpoint().files().size(),
+              checkpoints.size(taken.checkpoint()) / 1_048_576.0)
           : Text.of(InstructorMsg.NOTE_TAKEN_NOT_WHOLE, name, left);
     } catch (CheckpointSaver.SaveFailedException e) {
       log.warn("LB-012: no initial condition was taken", e);

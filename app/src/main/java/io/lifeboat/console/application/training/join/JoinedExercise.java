@@ -97,7 +97,7 @@ public final class JoinedExercise implements Cluster, PlayableDrill {
     onStatus = listener;
   }
 
-  ExerciseStatus status() {
+  ExerciseStatus exerciseStatus() {
     return status;
   }
 
@@ -241,7 +241,7 @@ public final class JoinedExercise implements Cluster, PlayableDrill {
   }
 
   @Override
-  public @Nullable DrillStatus view() {
+  public @Nullable DrillStatus status() {
     return standing.drill();
   }
 

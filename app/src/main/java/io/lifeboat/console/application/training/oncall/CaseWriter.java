@@ -68,7 +68,7 @@ final class CaseWriter {
   /** Hints and lessons name nodes too. Members that join later keep their names. */
   private static String permuteNodes(Drill source, SplittableRandom random) {
     List<Integer> numbers =
-        new ArrayList<>(IntStream.rangeClosed(1, source.beginning().nodes()).boxed().toList());
+        new ArrayList<>(IntStream.rangeClosed(1, source.initialCluster().nodes()).boxed().toList());
     Collections.shuffle(numbers, random);
     return NODE.matcher(source.text())
         .replaceAll(

@@ -69,7 +69,7 @@ final class NeutralTasks {
         return standard("latency").put("mostMs", goal.mostMs());
       }
     }
-    int nodes = source.beginning().nodes();
+    int nodes = source.initialCluster().nodes();
     return standard("margin").put("least", Quorum.margin(nodes, nodes));
   }
 

@@ -55,8 +55,12 @@ public final class CureParser {
     this.mistakes = document.mistakes();
     context =
         new StepKinds.Context(
-            drill.beginning().nodes(), DrillParser.MAX_TIME_MS, drill.beginning().workload());
-    IntStream.rangeClosed(1, drill.beginning().nodes()).mapToObj(NodeId::of).forEach(nodes::add);
+            drill.initialCluster().nodes(),
+            DrillParser.MAX_TIME_MS,
+            drill.initialCluster().workload());
+    IntStream.rangeClosed(1, drill.initialCluster().nodes())
+        .mapToObj(NodeId::of)
+        .forEach(nodes::add);
     document.value(DrillParser.PREPARATION).ifPresent(this::readEarlierSteps);
     document.value(DrillParser.MALFUNCTIONS).ifPresent(this::readEarlierSteps);
   }

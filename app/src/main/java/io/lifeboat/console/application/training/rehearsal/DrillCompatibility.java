@@ -23,7 +23,7 @@ public final class DrillCompatibility {
         .forEach(each -> sections.add(new Section(each.kind().word(), each.steps())));
     sections.add(new Section("cure", cure.stream().map(CureStep::step).toList()));
     return sections.stream()
-        .flatMap(each -> each.findProblem(drill.beginning().engine(), hosting).stream())
+        .flatMap(each -> each.findProblem(drill.initialCluster().engine(), hosting).stream())
         .findFirst();
   }
 

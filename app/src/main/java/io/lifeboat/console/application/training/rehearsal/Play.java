@@ -37,8 +37,8 @@ public sealed interface Play {
    * @param lagMs how far the drill fell behind its cluster at most
    */
   record Scored(
-      DrillReducer fold,
-      DrillProgress course,
+      DrillReducer reducer,
+      DrillProgress progress,
       List<StepResult> steps,
       @Nullable Text cutShort,
       long lagMs)
@@ -55,12 +55,12 @@ public sealed interface Play {
     }
 
     public DrillScore score() {
-      return ScoreCalculator.of(course);
+      return ScoreCalculator.of(progress);
     }
 
     @Override
     public Verdict verdict(boolean shouldPass) {
-      if (course.missing() > 0) {
+      if (progress.missing() > 0) {
         return Verdict.NOT_KNOWN;
       }
       boolean passed = cutShort == null && score().passed();

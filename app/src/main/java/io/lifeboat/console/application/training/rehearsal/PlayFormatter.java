@@ -50,7 +50,7 @@ public final class PlayFormatter {
   private record Section(RehearsalMsg heading, List<Text> lines) {}
 
   private static List<Section> sections(Play.Scored play) {
-    DrillProgress progress = play.course();
+    DrillProgress progress = play.progress();
     return List.of(
         new Section(
             RehearsalMsg.MALFUNCTIONS,
@@ -62,9 +62,9 @@ public final class PlayFormatter {
                             each.atMicros(),
                             MalfunctionKind.describe(each.kind().word(), each.nodes())))
                 .toList()),
-        new Section(RehearsalMsg.ALARMS, alarms(play.fold(), progress)),
+        new Section(RehearsalMsg.ALARMS, alarms(play.reducer(), progress)),
         new Section(RehearsalMsg.STEPS, play.steps().stream().map(StepResult::describe).toList()),
-        new Section(RehearsalMsg.CLIENTS, Debrief.of(play.fold(), progress).account()),
+        new Section(RehearsalMsg.CLIENTS, Debrief.of(play.reducer(), progress).account()),
         new Section(
             RehearsalMsg.CHECKLIST,
             play.score().checklist().items().stream().map(Checklist.Item::describe).toList()),
@@ -100,8 +100,8 @@ public final class PlayFormatter {
 
   private static List<Text> pointsLost(Play.Scored play) {
     List<String> undecided =
-        play.course().tasks().stream()
-            .filter(task -> play.course().end() == null && !task.stage().isOver())
+        play.progress().tasks().stream()
+            .filter(task -> play.progress().end() == null && !task.stage().isOver())
             .map(task -> task.task().id())
             .toList();
     return play.score().lines().stream()
@@ -118,7 +118,7 @@ public final class PlayFormatter {
 
   private static List<Text> result(Play.Scored play) {
     DrillScore score = play.score();
-    long seconds = PlayTime.nowMs(play.course()) / 1_000;
+    long seconds = PlayTime.nowMs(play.progress()) / 1_000;
     Text reason = play.cutShort();
     if (score.missing() > 0) {
       return List.of(Text.of(RehearsalMsg.EVENTS_MISSING));
@@ -126,7 +126,7 @@ public final class PlayFormatter {
     return List.of(
         score.end() == null
             ? Text.of(
-                RehearsalMsg.CUT_SHORT, seconds, play.course().drill().limits().timeMs() / 1_000)
+                RehearsalMsg.CUT_SHORT, seconds, play.progress().drill().limits().timeMs() / 1_000)
             : Text.of(
                 RehearsalMsg.ENDED,
                 DrillFormatter.endReason(score.end()),

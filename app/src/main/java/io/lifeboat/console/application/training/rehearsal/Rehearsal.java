@@ -42,7 +42,7 @@ public final class Rehearsal {
       Function<ClusterConfig, ? extends Cluster> clusters,
       LongConsumer progress) {
     this.drill = drill;
-    this.config = config.withAccess(drill.beginning().config(config.seed()).access());
+    this.config = config.withAccess(drill.initialCluster().config(config.seed()).access());
     this.clusters = clusters;
     this.progress = progress;
   }

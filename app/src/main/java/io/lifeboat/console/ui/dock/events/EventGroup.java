@@ -61,12 +61,12 @@ record EventGroup(List<ClusterEvent> events) {
   }
 
   /** The most severe weight, so that folding hides no abnormal mark. */
-  Severity weight() {
+  Severity severity() {
     // Having no leader yet is not abnormal while a cluster starts.
     boolean startup = events.getFirst().title().key() == FactsMsg.CLUSTER_STARTING;
     return events.stream()
         .filter(event -> !startup || CAUSES.contains(event.category()))
-        .map(ClusterEvent::weight)
+        .map(ClusterEvent::severity)
         .max(Comparator.naturalOrder())
         .orElseThrow();
   }
@@ -76,7 +76,7 @@ record EventGroup(List<ClusterEvent> events) {
     ClusterEvent cause =
         events.stream()
             .filter(
-                event -> event.weight() == Severity.ABNORMAL && CAUSES.contains(event.category()))
+                event -> event.severity() == Severity.ABNORMAL && CAUSES.contains(event.category()))
             .findFirst()
             .orElse(events.getFirst());
     return Stream.concat(
@@ -91,6 +91,6 @@ record EventGroup(List<ClusterEvent> events) {
         || key == FactsMsg.LEADER_ELECTED_WITH
         || key == FactsMsg.READ_RETURNED
         || key == FactsMsg.READ_WITH_WARNING
-        || (event.category() == Category.DETECTION && event.weight() != Severity.NORMAL);
+        || (event.category() == Category.DETECTION && event.severity() != Severity.NORMAL);
   }
 }

@@ -480,13 +480,13 @@ public final class EventLogView extends BorderPane {
         case EventRow.Single(var event, _) ->
             fill(
                 event,
-                event.weight(),
+                event.severity(),
                 i18n.text(CATEGORY_NAMES.key(event.category())),
                 title(event));
         case EventRow.Heading(var group, var open) ->
             fill(
                 group.events().getFirst(),
-                group.weight(),
+                group.severity(),
                 i18n.text(open ? UiMsg.EVENTS_OPEN : UiMsg.EVENTS_FOLDED, group.events().size()),
                 group.summary().stream()
                     .map(EventLogView.this::title)

@@ -50,7 +50,7 @@ final class DrillCard extends HBox {
         Text.of(
             DrillMsg.CARD_FACTS,
             drill.limits().timeMs() / MS_PER_MINUTE,
-            drill.beginning().nodes(),
+            drill.initialCluster().nodes(),
             result);
     Label title = Labels.of(drill.title().in(i18n.language()), "drill-card-title");
     Label line =

@@ -50,7 +50,7 @@ public final class HealingController {
   private long clearsUntilNanos;
 
   /**
-   * Creates an idle desk.
+   * Creates an idle controller.
    *
    * @param alarms receives the acknowledgements of cleared alarms
    * @param mayLock whether faults can be locked in this window

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param target the id of the node to frame, or null
  * @param subjects the ids of the nodes that the card must leave free, besides its target
  */
-record TourCard(Text words, @Nullable String target, List<String> subjects) {
+record TourCard(Text text, @Nullable String target, List<String> subjects) {
   private static final List<String> RING = List.of("status-band", "overview", "fault-strip");
   private static final List<String> REPLICAS = List.of("status-band", "replica-view", "break-it");
   private static final List<String> TRAFFIC =

@@ -188,7 +188,7 @@ public final class TourView extends Pane {
     callout.setVisible(!state.nodes().isEmpty());
     title.setText(i18n.text(TourMsg.TITLE, step.ordinal() + 1, Step.values().length));
     TourCard card = TourCard.of(current, state);
-    label.setText(i18n.text(card.words()));
+    label.setText(i18n.text(card.text()));
     TourMsg last = drill == null ? TourMsg.CLOSE : TourMsg.DRILL;
     next.setText(i18n.text(step == Step.DONE ? last : TourMsg.NEXT));
     if (!step.isReadingStep() && next.isFocused()) {

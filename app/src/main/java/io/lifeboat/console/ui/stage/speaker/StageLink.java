@@ -1,13 +1,12 @@
 package io.lifeboat.console.ui.stage.speaker;
 
 import io.lifeboat.console.application.training.speaker.NextClick;
-import java.util.function.Supplier;
-
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.stage.Presentation;
 import io.lifeboat.console.ui.stage.StageKeys;
+import java.util.function.Supplier;
 import javafx.scene.Scene;
 
 /**

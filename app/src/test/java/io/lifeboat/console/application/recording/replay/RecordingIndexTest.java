@@ -143,7 +143,7 @@ class RecordingIndexTest {
           .extracting(Landmark::kind)
           .contains(Kind.FAULT, Kind.ALARM, Kind.LEADER_CHANGE, Kind.NOTE, Kind.BOOKMARK);
       List<Long> told =
-          index.snapshot().fold().state().events().stream()
+          index.snapshot().reducer().state().events().stream()
               .map(ClusterEvent::atMicros)
               .distinct()
               .toList();
@@ -218,7 +218,7 @@ class RecordingIndexTest {
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);
     assertThat(Files.readString(file)).contains("facts-missing");
     try (RecordingIndex index = opened(file)) {
-      assertThat(index.snapshot().fold().state().timeline().marks())
+      assertThat(index.snapshot().reducer().state().timeline().marks())
           .anyMatch(mark -> mark.kind().name().equals("FACTS_MISSING"));
     }
   }

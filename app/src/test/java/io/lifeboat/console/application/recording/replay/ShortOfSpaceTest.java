@@ -64,7 +64,8 @@ class ShortOfSpaceTest {
 
       assertThat(index.landmarks()).extracting(Landmark::kind).contains(Landmark.Kind.FAULT);
       assertThat(index.progress().describeEnd().key()).isEqualTo(ReplayMsg.STATUS_SHORT_OF_SPACE);
-      assertThat(keys(index.snapshot().fold().state().events())).containsSubsequence(ANNOUNCEMENTS);
+      assertThat(keys(index.snapshot().reducer().state().events()))
+          .containsSubsequence(ANNOUNCEMENTS);
     }
   }
 

@@ -29,7 +29,7 @@ class ComparisonControllerTest {
   private final LinkedBlockingQueue<Runnable> home = new LinkedBlockingQueue<>();
   private final List<String> told = new ArrayList<>();
 
-  private ComparisonController desk(ComparisonRunner runner) {
+  private ComparisonController createController(ComparisonRunner runner) {
     ComparisonController comparisons =
         new ComparisonController(runner, Thread.ofPlatform().daemon().factory(), home::add);
     comparisons.setOnChange(() -> told.add(line(comparisons)));
@@ -76,7 +76,7 @@ class ComparisonControllerTest {
   void runsVariantsSequentiallyAndReportsProgress() {
     List<String> ran = new ArrayList<>();
     ComparisonController comparisons =
-        desk(
+        createController(
             (scenario, config, variant) -> {
               ran.add(variant.name() + " " + config.seed() + " " + config.policy().fileName());
               return ComparedRuns.run(scenario.name(), config.seed(), variant);
@@ -106,7 +106,7 @@ class ComparisonControllerTest {
     CountDownLatch go = new CountDownLatch(1);
     AtomicInteger ran = new AtomicInteger();
     ComparisonController comparisons =
-        desk(
+        createController(
             (scenario, config, variant) -> {
               ran.incrementAndGet();
               go.await();
@@ -125,7 +125,7 @@ class ComparisonControllerTest {
   void cancelInterruptsOnceAndKeepsPartialResults() {
     AtomicInteger interruptions = new AtomicInteger();
     ComparisonController comparisons =
-        desk(
+        createController(
             (scenario, config, variant) -> {
               if (variant.level() != ToleranceLevel.NONE) {
                 try {
@@ -155,7 +155,7 @@ class ComparisonControllerTest {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch ended = new CountDownLatch(1);
     ComparisonController comparisons =
-        desk(
+        createController(
             (scenario, config, variant) -> {
               begun.countDown();
               try {
@@ -175,7 +175,7 @@ class ComparisonControllerTest {
   @Test
   void showsErrorMessageWhenRunFails() {
     ComparisonController comparisons =
-        desk(
+        createController(
             (scenario, config, variant) -> {
               throw new IllegalStateException("no space left");
             });
@@ -191,7 +191,8 @@ class ComparisonControllerTest {
   @Test
   void savesAndOpensReports(@TempDir Path folder) throws Exception {
     ComparisonController comparisons =
-        desk((scenario, config, it) -> ComparedRuns.run(scenario.name(), config.seed(), it));
+        createController(
+            (scenario, config, it) -> ComparedRuns.run(scenario.name(), config.seed(), it));
     comparisons.run(ORDER);
     until(() -> !comparisons.isBusy());
     ComparisonResults before = shown(comparisons);
@@ -204,7 +205,7 @@ class ComparisonControllerTest {
     until(() -> !comparisons.isBusy());
     assertThat(said(comparisons)).isEqualTo(ComparisonMsg.FILE_EXISTS);
 
-    ComparisonController other = desk(refusing());
+    ComparisonController other = createController(refusing());
     other.open(saved);
     until(() -> !other.isBusy());
     assertThat(said(other)).isEqualTo(ComparisonMsg.NOTE_OPENED);
@@ -234,7 +235,7 @@ class ComparisonControllerTest {
 
   @Test
   void loadsScenarioDescriptionsOnRefresh() {
-    ComparisonController comparisons = desk(refusing());
+    ComparisonController comparisons = createController(refusing());
     assertThat(comparisons.scenarioSummary("leader-loss")).isEmpty();
     comparisons.refresh();
     until(() -> comparisons.scenarioSummary("leader-loss").isPresent());

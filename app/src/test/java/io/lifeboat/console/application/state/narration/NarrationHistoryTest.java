@@ -69,8 +69,8 @@ class NarrationHistoryTest {
       ConsoleReducer next = reducer.next(record);
       for (Narrator.NarratedEvent told : reducer.eventsOf(record, next)) {
         for (Messages messages : languages) {
-          assertThat(messages.format(told.occurrence().title())).isNotBlank();
-          assertThat(messages.format(told.occurrence().explanation())).isNotBlank();
+          assertThat(messages.format(told.event().title())).isNotBlank();
+          assertThat(messages.format(told.event().explanation())).isNotBlank();
         }
       }
       reducer = next;

@@ -32,7 +32,7 @@ final class Narratives {
         continue;
       }
       String mark =
-          switch (o.weight()) {
+          switch (o.severity()) {
             case NORMAL -> " ";
             case NOTICE -> "*";
             case ABNORMAL -> "!";

@@ -97,7 +97,7 @@ class AlarmDataExtractorTest {
             false);
     Fact told = new Fact.ReplicaDigest(NodeId.of(1), 7, "00");
     AlarmEngine controller =
-        AlarmEngine.BLANK.next(new FactRecord(1, 1_000, "test", null, told), bad).desk();
+        AlarmEngine.BLANK.next(new FactRecord(1, 1_000, "test", null, told), bad).engine();
 
     AlarmLine line = controller.view().active().getFirst();
     String name = property.name().toLowerCase(Locale.ROOT).replace('_', '-');

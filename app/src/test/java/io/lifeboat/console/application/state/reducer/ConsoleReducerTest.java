@@ -450,7 +450,7 @@ class ConsoleReducerTest {
   @Test
   void reportsMissingFactsAsAbnormalEvent() {
     ConsoleState state = Facts.healthy(3).fold().afterGap(7).state();
-    assertThat(state.events().getLast().weight()).isEqualTo(ClusterEvent.Severity.ABNORMAL);
+    assertThat(state.events().getLast().severity()).isEqualTo(ClusterEvent.Severity.ABNORMAL);
   }
 
   private static ObservedNode node(Facts facts, int number) {

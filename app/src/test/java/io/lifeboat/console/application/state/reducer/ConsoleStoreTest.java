@@ -61,7 +61,7 @@ class ConsoleStoreTest {
       cluster.tell(List.of(new FactRecord(99, 0, "test", null, new Fact.NodeKilled(nobody()))));
       cluster.tell(List.of(new FactRecord(100, 0, "test", null, broken)));
       await().atMost(LIMIT).until(() -> store.latest().lastSequence() == 100);
-      assertThat(store.latest().events().getLast().weight())
+      assertThat(store.latest().events().getLast().severity())
           .isEqualTo(ClusterEvent.Severity.ABNORMAL);
     }
   }

@@ -214,7 +214,7 @@ class ChecklistTest {
           new Fact.FaultChanged(
               "f1", FaultKind.OVERLOAD, List.of(), FaultPhase.INJECTING, null, null));
     }
-    WorkloadSettings off = run.course().drill().beginning().workload().withEnabled(false);
+    WorkloadSettings off = run.course().drill().initialCluster().workload().withEnabled(false);
     run.trainee(new OperatorCommand.SetWorkload(off)).tell(new Fact.WorkloadChanged(off)).calm(3);
 
     assertThat(actual(run, Kind.SERVICE).state()).isEqualTo(expected);

@@ -20,9 +20,9 @@ class DrillOnRealClusterTest {
     PlayedDrill played =
         PlayedDrill.play(
             BuiltInDrills.load("the-leader-dies"), 7, directory.resolve("drill.jsonl"));
-    assertThat(played.view().obstacle()).isNull();
+    assertThat(played.status().obstacle()).isNull();
     assertThat(played.live().end()).isEqualTo(DrillEnd.DONE);
-    assertThat(played.fold().progress().diagnoses()).anyMatch(Diagnosis::right);
+    assertThat(played.reducer().progress().diagnoses()).anyMatch(Diagnosis::right);
     assertThat(played.recorded().score()).contains(played.live());
     assertThat(played.live().percent()).as(String.join("\n", played.notes())).isGreaterThan(70);
   }

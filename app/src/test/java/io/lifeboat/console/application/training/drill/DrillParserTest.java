@@ -53,7 +53,7 @@ class DrillParserTest {
     assertThat(drill.text()).isEqualTo(SOUND);
     assertThat(drill.grade()).isEqualTo(Difficulty.BASIC);
     assertThat(drill.title().in(Language.CHINESE)).isEqualTo("我的");
-    assertThat(drill.beginning().nodes()).isEqualTo(3);
+    assertThat(drill.initialCluster().nodes()).isEqualTo(3);
     assertThat(drill.totalPoints()).isEqualTo(7);
     assertThat(drill.isDrawn()).isTrue();
     assertThat(drill.tasks().getFirst().standard())

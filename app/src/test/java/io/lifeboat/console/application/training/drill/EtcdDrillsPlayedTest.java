@@ -305,7 +305,7 @@ class EtcdDrillsPlayedTest {
           Drill drill = FourTraineesTest.withShortLimits(load(script.drill));
           PlayedDrill played =
               PlayedDrill.play(drill, TerminalPlay.SEED, home.resolve("run.jsonl"), order);
-          assertThat(played.live()).as("%s", played.view()).isNotNull().matches(isRight);
+          assertThat(played.live()).as("%s", played.status()).isNotNull().matches(isRight);
           assertThat(played.recorded().score()).contains(played.live());
         });
   }

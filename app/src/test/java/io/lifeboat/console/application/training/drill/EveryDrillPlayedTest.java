@@ -52,10 +52,10 @@ class EveryDrillPlayedTest {
 
     String notes = played.live() + String.join("\n", played.notes());
     assertThat(played.live().end()).as(notes).isEqualTo(DrillEnd.DONE);
-    assertThat(played.fold().traineeState().alarms().history())
+    assertThat(played.reducer().traineeState().alarms().history())
         .as(notes)
         .anyMatch(each -> each.alarm().kind() == AlarmKind.QUORUM_LOST);
-    assertThat(played.fold().progress().tasks())
+    assertThat(played.reducer().progress().tasks())
         .filteredOn(task -> task.stage() == TaskState.Stage.MISSED)
         .extracting(task -> task.task().id())
         .as(notes)
@@ -90,7 +90,7 @@ class EveryDrillPlayedTest {
             BuiltInDrills.load(name)
                 .text()
                 .replace("\"cluster\": {", "\"cluster\": {\"processes\": true,"));
-    assertThat(drill.beginning().hosting()).isEqualTo(Hosting.PROCESSES);
+    assertThat(drill.initialCluster().hosting()).isEqualTo(Hosting.PROCESSES);
     for (int seed = 1; seed <= Integer.getInteger("drill.runs", 1); seed++) {
       PlayedDrill played = play(drill, seed);
       assertThat(played.live().percent())
@@ -109,7 +109,7 @@ class EveryDrillPlayedTest {
         played.live().points(),
         played.live().of());
     assertThat(played.live().end()).as(String.join("\n", played.notes())).isEqualTo(DrillEnd.DONE);
-    assertThat(played.fold().progress().malfunctions())
+    assertThat(played.reducer().progress().malfunctions())
         .as(String.join("\n", played.notes()))
         .hasSize(drill.selectMalfunctions(seed).size())
         .allMatch(each -> each.diagnosedMicros() != null);

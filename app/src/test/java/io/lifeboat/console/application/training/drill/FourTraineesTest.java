@@ -74,7 +74,7 @@ class FourTraineesTest {
         Order.HARMFUL,
         drill -> withShortLimits(drill, standard -> !standard.equals("diagnose")),
         (played, notes) -> {
-          softly.assertThat(played.view().diagnoses()).as(notes).anyMatch(Diagnosis::right);
+          softly.assertThat(played.status().diagnoses()).as(notes).anyMatch(Diagnosis::right);
           softly.assertThat(played.live().passed()).as(notes).isFalse();
         });
   }
@@ -99,7 +99,7 @@ class FourTraineesTest {
               .as(notes)
               .isGreaterThanOrEqualTo(CAREFUL_PERCENT);
           softly
-              .assertThat(played.fold().progress().malfunctions())
+              .assertThat(played.reducer().progress().malfunctions())
               .as(notes)
               .allMatch(each -> each.diagnosedMicros() != null);
           softly
@@ -123,7 +123,7 @@ class FourTraineesTest {
     }
     for (Map.Entry<String, Future<PlayedDrill>> each : plays.entrySet()) {
       PlayedDrill played = each.getValue().get();
-      String notes = each.getKey() + " " + played.view() + " " + played.notes();
+      String notes = each.getKey() + " " + played.status() + " " + played.notes();
       softly.assertThat(played.live()).as(notes).isNotNull();
       if (played.live() != null) {
         softly.assertThat(played.recorded().score()).as(notes).contains(played.live());
@@ -143,7 +143,7 @@ class FourTraineesTest {
         drill.id(),
         SEED,
         score == null
-            ? played.view().obstacle()
+            ? played.status().obstacle()
             : "%d %%. %s Lost: %s"
                 .formatted(
                     score.percent(),

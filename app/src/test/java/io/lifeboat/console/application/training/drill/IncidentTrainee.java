@@ -40,7 +40,7 @@ final class IncidentTrainee implements FactListener {
   @Override
   public synchronized void onFact(FactRecord record) {
     TraineeFilter.Step step = filter.next(record);
-    filter = step.view();
+    filter = step.filter();
     switch (step.seen() == null ? null : step.seen().fact()) {
       case Fact.Traffic traffic -> traffic.links().forEach(this::count);
       case Fact.MessageSent sent when sent.message() == MessageKind.INSTALL ->

@@ -142,7 +142,7 @@ final class ModelTrainee implements FactListener {
       runbook.onFact(record);
     }
     TraineeFilter.Step step = filter.next(record);
-    filter = step.view();
+    filter = step.filter();
     nowMicros = record.atMicros();
     FactRecord seen = step.seen();
     if (seen == null) {

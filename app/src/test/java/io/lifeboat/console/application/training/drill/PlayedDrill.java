@@ -19,8 +19,8 @@ import org.awaitility.Awaitility;
 record PlayedDrill(
     DrillScore live,
     RecordedScore recorded,
-    DrillReducer fold,
-    DrillStatus view,
+    DrillReducer reducer,
+    DrillStatus status,
     List<String> notes) {
 
   static PlayedDrill play(Drill drill, long seed, Path recording) throws Exception {

@@ -58,7 +58,7 @@ class RecordingToDrillConverterTest {
         .containsExactly(MalfunctionKind.LEADER_KILLED, MalfunctionKind.NODE_FROZEN);
     assertThat(drawn.get(1).atMs() - drawn.get(0).atMs()).isBetween(4_000L, 4_010L);
     assertThat(drill.text()).contains("\"target\" : \"leader\"").contains("\"target\" : \"n3\"");
-    assertThat(drill.beginning().nodes()).isEqualTo(3);
+    assertThat(drill.initialCluster().nodes()).isEqualTo(3);
   }
 
   @Test

@@ -37,7 +37,7 @@ class TraineeFilterTest {
     TraineeFilter filter = TraineeFilter.START;
     for (FactRecord record : all) {
       TraineeFilter.Step step = filter.next(record);
-      filter = step.view();
+      filter = step.filter();
       if (step.seen() != null) {
         seen.add(step.seen());
       }

@@ -52,9 +52,9 @@ class CheckpointSaverTest {
               () ->
                   cluster.report().nodes().stream()
                       .allMatch(node -> node.status() == NodeStatus.RUNNING));
-      checkpoints.restore(taken.condition(), Files.createDirectory(folder.resolve("restored")));
+      checkpoints.restore(taken.checkpoint(), Files.createDirectory(folder.resolve("restored")));
       assertThat(folder.resolve("restored/n1/n1-1.log")).isNotEmptyFile();
-      checkpoints.delete(taken.condition());
+      checkpoints.delete(taken.checkpoint());
       assertThat(checkpoints.list().conditions()).isEmpty();
     }
   }

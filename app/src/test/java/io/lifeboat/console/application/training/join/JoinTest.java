@@ -46,7 +46,7 @@ class JoinTest {
   void traineePlaysWithoutSeeingAnswers() throws Exception {
     Drill drill = BuiltInDrills.load("the-leader-dies");
     Path file = ExerciseSocket.pathIn(data);
-    try (EmbeddedCluster cluster = new EmbeddedCluster(drill.beginning().config(7));
+    try (EmbeddedCluster cluster = new EmbeddedCluster(drill.initialCluster().config(7));
         DrillSession session = DrillSession.of(cluster, drill, 7);
         var _ = new ExerciseSocket(file, new InstructorLedExercise(cluster), session)) {
       cluster.start().toCompletableFuture().join();

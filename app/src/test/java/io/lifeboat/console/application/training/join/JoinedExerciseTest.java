@@ -55,7 +55,7 @@ class JoinedExerciseTest {
   @BeforeEach
   void openExercise() throws IOException {
     Drill drill = BuiltInDrills.load("the-leader-dies");
-    cluster = closeLater(new EmbeddedCluster(drill.beginning().config(7)));
+    cluster = closeLater(new EmbeddedCluster(drill.initialCluster().config(7)));
     cluster.subscribe(facts::add);
     exercise = new InstructorLedExercise(cluster);
     session = closeLater(DrillSession.of(exercise.drillCluster(), drill, 7));
@@ -73,13 +73,13 @@ class JoinedExerciseTest {
   void teamActsByNameAndKeepsDebriefWhenExerciseEnds() {
     JoinedExercise ada = join(target(), "Ada");
     JoinedExercise bo = join(target(), "");
-    until(() -> ada.status().team().equals(List.of("Ada", "Trainee 1")));
+    until(() -> ada.exerciseStatus().team().equals(List.of("Ada", "Trainee 1")));
     exercise.instructorCluster().start().toCompletableFuture().join();
-    until(() -> bo.view().tasks().stream().anyMatch(task -> !task.task().hints().isEmpty()));
+    until(() -> bo.status().tasks().stream().anyMatch(task -> !task.task().hints().isEmpty()));
 
     bo.setTrainee("Bo");
     bo.takeHint(
-        bo.view().tasks().stream()
+        bo.status().tasks().stream()
             .filter(task -> !task.task().hints().isEmpty())
             .findFirst()
             .orElseThrow()
@@ -88,7 +88,7 @@ class JoinedExerciseTest {
     bo.diagnose(MalfunctionKind.LEADER_KILLED, List.of(NodeId.of(1)));
     outcome(ada, new LogbookCommand.ActOnAlarm(null, LogbookCommand.AlarmAct.ACKNOWLEDGE, 0));
     outcome(ada, new OperatorCommand.ClientRead("k"));
-    until(() -> ada.view().diagnoses().size() == 1);
+    until(() -> ada.status().diagnoses().size() == 1);
     socket.announceClosing(false);
     socket.close();
 
@@ -96,7 +96,7 @@ class JoinedExerciseTest {
     assertThat(authors(LogbookCommand.ActOnAlarm.class)).containsExactly("Ada");
     assertThat(session.reducer().progress().attendance().trainees()).containsExactly("Ada", "Bo");
     Messages english = Messages.strict(Language.ENGLISH);
-    assertThat(english.format(DrillFormatter.diagnosis(ada.view().diagnoses().getFirst())))
+    assertThat(english.format(DrillFormatter.diagnosis(ada.status().diagnoses().getFirst())))
         .startsWith("Bo · ");
     assertThat(
             session.reducer().traineeState().events().stream()
@@ -106,7 +106,7 @@ class JoinedExerciseTest {
             "Bo · Hint 1 was opened",
             "Ada · Acknowledge the alarm: all of them")
         .anyMatch(title -> title.startsWith("Ada · Requested"));
-    until(() -> bo.status().phase() == Phase.ENDED);
+    until(() -> bo.exerciseStatus().phase() == Phase.ENDED);
     assertThat(
             english.format(
                 bo.debrief().toCompletableFuture().getNow(null).effects().getFirst().words()))
@@ -123,7 +123,10 @@ class JoinedExerciseTest {
 
     Files.writeString(data.resolve("failure"), "255");
     LocalRelay.dropLatest(ExerciseSocket.pathIn(data));
-    until(() -> first.status().phase() == Phase.DISCONNECTED && exercise.team().names().isEmpty());
+    until(
+        () ->
+            first.exerciseStatus().phase() == Phase.DISCONNECTED
+                && exercise.team().names().isEmpty());
     assertThat(outcome(first, new OperatorCommand.ClientRead("k")))
         .isInstanceOf(Outcome.Fail.class);
     assertThat(first.rejoinable().toCompletableFuture()).isNotDone();
@@ -131,7 +134,7 @@ class JoinedExerciseTest {
     Files.delete(data.resolve("failure"));
     first.rejoinable().toCompletableFuture().join();
     first.close();
-    assertThat(join(target, "").status().team()).containsExactly("Trainee 1");
+    assertThat(join(target, "").exerciseStatus().team()).containsExactly("Trainee 1");
   }
 
   @Test
@@ -139,8 +142,8 @@ class JoinedExerciseTest {
     JoinedExercise.Target target = target();
     JoinedExercise first = join(target, "Ada");
 
-    assertThat(join(target, "Ada").status().team()).containsExactly("Ada");
-    until(() -> first.status().phase() == Phase.DISCONNECTED);
+    assertThat(join(target, "Ada").exerciseStatus().team()).containsExactly("Ada");
+    until(() -> first.exerciseStatus().phase() == Phase.DISCONNECTED);
     assertThat(exercise.team().names()).containsExactly("Ada");
   }
 
@@ -151,7 +154,7 @@ class JoinedExerciseTest {
     Files.writeString(data.resolve("failure"), "2");
     LocalRelay.dropLatest(ExerciseSocket.pathIn(data));
 
-    until(() -> ada.status().phase() == Phase.ENDED);
+    until(() -> ada.exerciseStatus().phase() == Phase.ENDED);
   }
 
   @Test
@@ -159,18 +162,22 @@ class JoinedExerciseTest {
     JoinedExercise.Target target = target();
     JoinedExercise first = join(target, "Ada");
     exercise.setTraineePaused(true);
-    until(() -> first.status().phase() == Phase.HELD);
+    until(() -> first.exerciseStatus().phase() == Phase.HELD);
 
     socket.announceClosing(true);
     socket.close();
-    until(() -> first.status().phase() == Phase.SWITCHING);
+    until(() -> first.exerciseStatus().phase() == Phase.SWITCHING);
     openExercise();
     first.rejoinable().toCompletableFuture().join();
     first.close();
 
     JoinedExercise second = closeLater(new JoinedExercise(target));
     second.start().toCompletableFuture().join();
-    until(() -> second.status().equals(new ExerciseStatus(Phase.RUNNING, List.of("Ada"), "Ada")));
+    until(
+        () ->
+            second
+                .exerciseStatus()
+                .equals(new ExerciseStatus(Phase.RUNNING, List.of("Ada"), "Ada")));
   }
 
   private JoinedExercise.Target target() {
@@ -181,7 +188,7 @@ class JoinedExerciseTest {
     JoinedExercise joined = closeLater(new JoinedExercise(target));
     joined.setTrainee(name);
     joined.start().toCompletableFuture().join();
-    until(() -> joined.status().you() != null);
+    until(() -> joined.exerciseStatus().you() != null);
     return joined;
   }
 

@@ -32,7 +32,7 @@ class EventGroupTest {
     assertThat(groups.getLast().summary())
         .extracting(event -> event.title().key())
         .containsExactly(FactsMsg.NODE_KILLED_LEADER, FactsMsg.LEADER_ELECTED);
-    assertThat(groups.getLast().weight()).isEqualTo(ClusterEvent.Severity.ABNORMAL);
+    assertThat(groups.getLast().severity()).isEqualTo(ClusterEvent.Severity.ABNORMAL);
   }
 
   @Test

@@ -33,7 +33,7 @@ final class CriticalFigures extends HBox {
   }
 
   void show(TrafficModel model) {
-    TrafficSummary traffic = model.now();
+    TrafficSummary traffic = model.traffic();
     RequestRates critical = model.of(RequestPriority.CRITICAL);
     served.show(
         share(traffic),

@@ -88,7 +88,7 @@ final class FlowPicture extends Region {
 
   void show(TrafficModel next) {
     model = next;
-    TrafficSummary traffic = next.now();
+    TrafficSummary traffic = next.traffic();
     TrafficSummary before = next.before();
     offered.setText(i18n.text(next.describeOffered()));
     retries.show(next.impatient(), traffic == null ? 1 : traffic.retryFactor());

@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The content of the picture of the traffic.
  *
- * @param now null while the gateway reports nothing
+ * @param traffic null while the gateway reports nothing
  * @param lastFlip the operator's last flip, or null if something else has changed since
  * @param note what the gateway is doing, in one line
  * @param outcomes those that get a place in the picture
  */
 record TrafficModel(
-    @Nullable TrafficSummary now,
+    @Nullable TrafficSummary traffic,
     @Nullable Flip lastFlip,
     List<Chip> chips,
     Text note,
@@ -85,11 +85,11 @@ record TrafficModel(
   }
 
   RequestRates total() {
-    return now == null ? RequestRates.NONE : now.total();
+    return traffic == null ? RequestRates.NONE : traffic.total();
   }
 
   RequestRates of(RequestPriority priority) {
-    return now == null ? RequestRates.NONE : now.of(priority);
+    return traffic == null ? RequestRates.NONE : traffic.of(priority);
   }
 
   @Nullable TrafficSummary before() {
@@ -104,14 +104,14 @@ record TrafficModel(
   }
 
   @Nullable RetryRates impatient() {
-    return now == null ? null : now.impatient();
+    return traffic == null ? null : traffic.impatient();
   }
 
   /** The heading of the left side, which includes the clients' retries. */
   Text describeOffered() {
     RetryRates impatient = impatient();
     long all = offered() + (impatient == null ? 0 : Math.round(impatient.retries()));
-    return now != null && now.hasRetries()
+    return traffic != null && traffic.hasRetries()
         ? Text.of(DegradationPanelMsg.FLOW_OFFERED_RETRIES, all)
         : Text.of(DegradationPanelMsg.FLOW_OFFERED, all);
   }

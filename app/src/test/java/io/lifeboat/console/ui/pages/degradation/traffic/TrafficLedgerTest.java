@@ -114,7 +114,7 @@ class TrafficLedgerTest {
         .isCloseTo(PERIODS * PER_PERIOD, org.assertj.core.data.Offset.offset(0.01));
     assertThat((double) page.queueGrowth())
         .isCloseTo(open / seconds, org.assertj.core.data.Offset.offset(3.5));
-    assertThat(Objects.requireNonNull(page.now()).waiting()).isEqualTo(open - inCluster.size());
+    assertThat(Objects.requireNonNull(page.traffic()).waiting()).isEqualTo(open - inCluster.size());
   }
 
   private static GatewayRules rules(String name, Set<DegradeSwitch> forced, boolean hasQuorum)
