@@ -189,7 +189,7 @@ class InterruptedTalkTest extends GuiTest {
     String line = onFx(() -> textOf("closing-writes"));
 
     // A cluster acknowledges some more writes while it is closed.
-    assertThat(Long.parseLong(line.replaceAll(" .*|,", ""))).isBetween(all / 2, all);
+    assertThat(Long.parseLong(line.replaceAll("(?s) .*|,", ""))).isBetween(all / 2, all);
     assertThat(line).matches(".*( 0 lost|lost: not known\n.*)");
     assertThat(onFx(() -> textOf("closing-line"))).contains("the " + stores.size() + " clusters");
   }
