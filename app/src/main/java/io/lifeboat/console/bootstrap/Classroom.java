@@ -12,8 +12,7 @@ import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.kit.files.NativeFilePicker;
 import io.lifeboat.console.ui.kit.fx.FxThread;
-import io.lifeboat.console.ui.pages.classroom.ClassBanner;
-import io.lifeboat.console.ui.pages.classroom.ClassPage;
+import io.lifeboat.console.ui.pages.classroom.ClassControllers;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Classroom implements AutoCloseable {
   private final InstructorClassController instructor;
-  private final TraineeClassController controller;
+  private final TraineeClassController trainee;
   private final RecordingWindows consoles;
   private final FilePicker files = new NativeFilePicker();
 
@@ -52,7 +51,7 @@ final class Classroom implements AutoCloseable {
                     now -> now.showError(Failure.OPEN_RECORDING, String.valueOf(e.getMessage()))),
             () -> {});
     instructor = new InstructorClassController(folder, this::view, background, FxThread::later);
-    controller =
+    trainee =
         new TraineeClassController(
             data.resolve("class-seats"),
             new TraineeClassController.WindowControl() {
@@ -70,27 +69,27 @@ final class Classroom implements AutoCloseable {
             FxThread::later);
   }
 
-  private void view(Path recording, String trainee) {
-    withConsole(now -> consoles.follow(recording, trainee, now.currentPreferences(preferences)));
+  private void view(Path recording, String name) {
+    withConsole(now -> consoles.follow(recording, name, now.currentPreferences(preferences)));
   }
 
   private void withConsole(Consumer<CompositionRoot> action) {
     Optional.ofNullable(console).ifPresent(action);
   }
 
-  /** Adds the class to the window of a session that has not started yet, or has come back. */
-  void attach(CompositionRoot next, Session session, DrillController drills, Preferences chosen) {
+  ClassControllers controllers(DrillController drills) {
+    return new ClassControllers(instructor, trainee, drills);
+  }
+
+  /** Connects the class to the window of a session that has not started yet, or has come back. */
+  void attach(CompositionRoot next, Session session, Preferences chosen) {
     console = next;
     preferences = chosen;
-    next.window()
-        .setClassroom(
-            () -> new ClassPage(instructor, controller, drills, files, next.i18n()),
-            new ClassBanner(controller, next.i18n()));
-    controller.attach(session.drill(), session.recording().file(), session.recording()::close);
+    trainee.attach(session.drill(), session.recording().file(), session.recording()::close);
   }
 
   void join(String line, String name) {
-    controller.join(line, name);
+    trainee.join(line, name);
   }
 
   /** Puts the last class on its page if it was interrupted, and returns whether it was. */
@@ -115,7 +114,7 @@ final class Classroom implements AutoCloseable {
   /** Interrupts or leaves the class, which may take seconds. Safe to call twice. */
   @Override
   public void close() {
-    controller.close();
+    trainee.close();
     instructor.close();
   }
 }

@@ -26,6 +26,8 @@ import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.kit.theme.Fonts;
 import io.lifeboat.console.ui.shell.ConsoleWindow;
 import io.lifeboat.console.ui.shell.Dialogs;
+import io.lifeboat.console.ui.shell.WindowServices;
+import io.lifeboat.console.ui.shell.WindowSetup;
 import io.lifeboat.console.ui.shell.replay.LiveReplay;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
@@ -69,29 +71,30 @@ public final class CompositionRoot {
   private Runnable onStarted = () -> {};
 
   /**
-   * Wires a console on this cluster; call on the JavaFX thread.
+   * The cluster in the window, with what outlives the window.
    *
    * @param store the state of the cluster, from {@link ConsoleStores}
-   * @param policies the file in which the versions of policies are kept
-   * @param files asks for files
-   * @param runner runs scenarios on separate clusters
-   * @param recording the run's recording
    */
+  public record Run(Cluster cluster, ConsoleStore store, RunRecording recording) {}
+
+  /**
+   * What a window uses outside its cluster.
+   *
+   * @param policies the file in which the versions of policies are kept
+   * @param comparisons runs scenarios on separate clusters
+   */
+  public record Environment(
+      Dialogs dialogs, FilePicker files, Path policies, ComparisonRunner comparisons) {}
+
+  /** Wires a console; call on the JavaFX thread. */
   public CompositionRoot(
-      Cluster cluster,
-      ConsoleStore store,
-      Dialogs dialogs,
-      Preferences preferences,
-      Path policies,
-      FilePicker files,
-      ComparisonRunner runner,
-      RunRecording recording) {
+      Run run, WindowSetup setup, Environment environment, Preferences preferences) {
     FxThread.require();
-    this.recording = recording;
-    this.cluster = cluster;
-    this.dialogs = dialogs;
+    recording = run.recording;
+    cluster = run.cluster;
+    store = run.store;
+    dialogs = environment.dialogs;
     Fonts.load();
-    this.store = store;
     i18n = new I18n(preferences.language());
     appearance =
         new Appearance(WindowPreferences.theme(preferences.theme()), preferences.textScale());
@@ -103,23 +106,24 @@ public final class CompositionRoot {
             : new CommandService(cluster, store::latest);
     ConsolePolicies deciding = new ConsolePolicies(store::latest, commands);
     policyController =
-        PolicyController.of(FxThread::later, policies, deciding, deciding::active, deciding);
-    comparisons = ComparisonController.of(runner, FxThread::later);
-    window =
-        new ConsoleWindow(
-            store::latest,
-            commands,
-            this::submitAlarmAction,
-            i18n,
-            appearance,
-            display,
-            policyController,
-            files,
-            comparisons);
+        PolicyController.of(
+            FxThread::later, environment.policies, deciding, deciding::active, deciding);
+    comparisons = ComparisonController.of(environment.comparisons, FxThread::later);
+    Path file = recording.file();
+    live = file == null ? null : new LiveReplay(file, display, commands);
+    RecordingWindows replays = createRecordingWindows(environment.files);
+    recordings = replays;
+    WindowServices services =
+        new WindowServices(
+            new WindowServices.ClusterAccess(
+                store::latest, commands, this::submitAlarmAction, store.recentFacts(), live),
+            environment.files,
+            replays == null
+                ? null
+                : () -> replays.createListView(i18n, () -> currentPreferences(preferences)),
+            new WindowServices.Workbench(policyController, comparisons));
+    window = new ConsoleWindow(setup, services, display, i18n, appearance);
     windowPreferences = new WindowPreferences(i18n, appearance, display, window);
-    window.setRecentFacts(store.recentFacts());
-    live = liveReplay();
-    recordings = recordings(preferences, files);
     recording.addListeners(
         store::show,
         reason -> FxThread.later(() -> onRecordingFailed(reason)),
@@ -132,21 +136,16 @@ public final class CompositionRoot {
     }
   }
 
-  /** The list of recordings, and their windows. */
-  private @Nullable RecordingWindows recordings(Preferences preferences, FilePicker files) {
+  private @Nullable RecordingWindows createRecordingWindows(FilePicker files) {
     Recordings folder = recording.folder();
-    if (folder == null) {
-      return null;
-    }
-    RecordingWindows windows =
-        new RecordingWindows(
+    return folder == null
+        ? null
+        : new RecordingWindows(
             folder,
             files,
             this::stage,
             (file, e) -> showError(Failure.OPEN_RECORDING, String.valueOf(e.getMessage())),
             () -> {});
-    window.setRecordings(() -> windows.createListView(i18n, () -> currentPreferences(preferences)));
-    return windows;
   }
 
   /** The window that shows this console; null before it opens. */
@@ -160,17 +159,6 @@ public final class CompositionRoot {
         .withLanguage(i18n.language())
         .withTextScale(appearance.normalTextScale())
         .withTheme(appearance.theme().isDark() ? ThemeChoice.DARK : ThemeChoice.LIGHT);
-  }
-
-  /** The open recording lets the user rewind the run. */
-  private @Nullable LiveReplay liveReplay() {
-    Path file = recording.file();
-    if (file == null) {
-      return null;
-    }
-    LiveReplay deck = new LiveReplay(file, display, commands);
-    window.setLiveReplay(deck);
-    return deck;
   }
 
   /** Use the cluster's logbook while it exists, so that the entry is recorded. */

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.OperatorCommand.StopNode;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.classroom.JoinLine;
 import io.lifeboat.console.application.diagnostics.NoWindowException;
 import io.lifeboat.console.application.http.HttpGateway;
@@ -32,9 +33,11 @@ import io.lifeboat.console.application.training.join.ExerciseSocket;
 import io.lifeboat.console.application.training.join.JoinedExercise;
 import io.lifeboat.console.ui.kit.files.NativeFilePicker;
 import io.lifeboat.console.ui.kit.fx.FxThread;
+import io.lifeboat.console.ui.pages.classroom.ClassPage;
 import io.lifeboat.console.ui.shell.StageDialogs;
+import io.lifeboat.console.ui.shell.WindowRole;
 import io.lifeboat.console.ui.shell.WindowSelection;
-import io.lifeboat.console.ui.shell.frame.Page;
+import io.lifeboat.console.ui.shell.WindowSetup;
 import io.lifeboat.console.ui.stage.speaker.SpeakerWindow;
 import io.lifeboat.console.ui.stage.speaker.StageLink;
 import java.io.IOException;
@@ -252,9 +255,9 @@ public final class ConsoleApplication {
     String line = classLine;
     if (line != null) {
       room.join(line, drillController.name());
-      first.console().window().openPage(Page.CLASS);
+      first.console().window().open(ClassPage.ID);
     } else if (session.isUserCluster() && !opensChooser && room.showInterrupted()) {
-      first.console().window().openPage(Page.CLASS);
+      first.console().window().open(ClassPage.ID);
     }
     if (opensChooser) {
       first.console().window().openStageChooser();
@@ -274,28 +277,22 @@ public final class ConsoleApplication {
     session = next;
     StageDialogs dialogs = new StageDialogs();
     Preferences preferences = kept.withOverrides(language, theme);
+    DrillController drillController = Objects.requireNonNull(drills);
+    Session.ExerciseState led = next.led();
+    TraineeWindow trainee = led == null ? null : createTraineeWindow(next, led, preferences);
     CompositionRoot console =
         new CompositionRoot(
-            next.visibleCluster(),
-            next.store(),
-            dialogs,
-            preferences,
-            preferencesStore.siblingFile(POLICIES),
-            new NativeFilePicker(),
-            runner,
-            next.visibleRecording());
+            new CompositionRoot.Run(next.visibleCluster(), next.store(), next.visibleRecording()),
+            setUpWindow(next, drillController, trainee, stage),
+            new CompositionRoot.Environment(
+                dialogs, new NativeFilePicker(), preferencesStore.siblingFile(POLICIES), runner),
+            preferences);
     dialogs.setOwner(stage, console.i18n());
     Thread.setDefaultUncaughtExceptionHandler(console::onUncaughtError);
     Thread.currentThread().setUncaughtExceptionHandler(console::onUncaughtError);
-    DrillController drillController = Objects.requireNonNull(drills);
-    TraineeWindow trainee = wire(next, console, drillController, stage, preferences);
-    if (!(next.visibleCluster() instanceof JoinedExercise)) {
-      Objects.requireNonNull(classroom).attach(console, next, drillController, preferences);
-      connectHttp(next, console, trainee);
-    }
+    connect(next, console, drillController, preferences);
     OpenSession shown = new OpenSession(console, next, stage, trainee);
     open = shown;
-    offerOtherClusters(next, console);
     console.watchdog().start();
     WindowSelection selection = next.selection();
     boolean tour = next.isUserCluster() && selection == null && classLine == null;
@@ -334,34 +331,6 @@ public final class ConsoleApplication {
     return shown;
   }
 
-  private void connectHttp(Session next, CompositionRoot console, @Nullable TraineeWindow trainee) {
-    next.serveHttp(http);
-    console.i18n().languageProperty().subscribe(http::setLanguage);
-    console.window().setHttp(http);
-    if (trainee != null) {
-      trainee.setHttp(http);
-    }
-  }
-
-  private void offerOtherClusters(Session next, CompositionRoot console) {
-    if (next.isUserCluster()
-        && next.visibleCluster().config().access().role() == AccessRole.INSTRUCTOR) {
-      console
-          .window()
-          .enableClusterSwitching(
-              choice -> replace(current -> sessions.replaceOwn(current, choice)),
-              this::demonstrate);
-      console
-          .window()
-          .setIncidents(
-              drill -> Objects.requireNonNull(drills).start(drill, DrillController.randomSeed()),
-              this::demonstrate);
-      if (interrupted != null) {
-        console.window().offerToResume(interrupted);
-      }
-    }
-  }
-
   private SpeakerWindow connectSpeaker(StageLink link) {
     if (speaker == null) {
       speaker = new SpeakerWindow(link);
@@ -387,44 +356,73 @@ public final class ConsoleApplication {
     switchTo(() -> sessions.ofDemo(demo));
   }
 
-  /** Adds the session's extra panels, and the trainee's window if needed. */
-  private @Nullable TraineeWindow wire(
-      Session next,
-      CompositionRoot console,
-      DrillController drills,
-      Stage stage,
-      Preferences preferences) {
+  private TraineeWindow createTraineeWindow(
+      Session next, Session.ExerciseState led, Preferences preferences) {
+    Preferences saved = trainees;
+    return new TraineeWindow(
+        led.exercise(),
+        next.operatorStore(),
+        Objects.requireNonNull(drills),
+        saved == null ? preferences.withWindow(null) : saved,
+        http,
+        preferencesStore.siblingFile(TRAINEE_POLICIES),
+        runner,
+        after -> trainees = after);
+  }
+
+  /** Decides who the window's user is in this session, and prepares the drills for that role. */
+  private WindowSetup setUpWindow(
+      Session next, DrillController drills, @Nullable TraineeWindow trainee, Stage stage) {
+    if (next.visibleCluster() instanceof JoinedExercise joined) {
+      drills.follow(joined);
+      return WindowSetup.of(new WindowRole.TeamMember(drills));
+    }
+    Session.ExerciseState led = next.led();
+    drills.setHostingGuest(led != null);
+    drills.setOnLead(
+        next.isTrainee() || led != null
+            ? null
+            : () -> switchTo(() -> sessions.ofExercise(null, DrillController.randomSeed())));
+    WindowRole role;
+    if (led != null && trainee != null) {
+      role =
+          new WindowRole.Instructor(drills, createInstructorController(next, led, trainee, stage));
+    } else if (next.isTrainee()) {
+      role = new WindowRole.Trainee(drills);
+    } else {
+      role = new WindowRole.Operator(drills, otherClusters(next, drills));
+    }
+    return new WindowSetup(role, http, Objects.requireNonNull(classroom).controllers(drills));
+  }
+
+  private WindowRole.@Nullable OtherClusters otherClusters(Session next, DrillController drills) {
+    if (!next.isUserCluster()
+        || next.visibleCluster().config().access().role() != AccessRole.INSTRUCTOR) {
+      return null;
+    }
+    return new WindowRole.OtherClusters(
+        choice -> replace(current -> sessions.replaceOwn(current, choice)),
+        drill -> drills.start(drill, DrillController.randomSeed()),
+        this::demonstrate,
+        interrupted);
+  }
+
+  /** Connects a session to its terminal, its drill, the class and the HTTP port. */
+  private void connect(
+      Session next, CompositionRoot console, DrillController drills, Preferences preferences) {
     if (servesTerminal) {
       next.serveTerminal(data);
     }
     if (next.visibleCluster() instanceof JoinedExercise joined) {
       JoinedWindow.connect(joined, console, drills, this::returnToOwnCluster);
-      return null;
+      return;
     }
     Session.ExerciseState led = next.led();
-    drills.setHostingGuest(led != null);
-    TraineeWindow trainee = null;
-    Preferences saved = trainees;
-    drills.setOnLead(
-        next.isTrainee() || led != null
-            ? null
-            : () -> switchTo(() -> sessions.ofExercise(null, DrillController.randomSeed())));
-    if (led == null) {
-      console.window().setDrills(drills, next.isTrainee());
-    } else {
-      trainee =
-          new TraineeWindow(
-              led.exercise(),
-              next.operatorStore(),
-              drills,
-              saved == null ? preferences.withWindow(null) : saved,
-              preferencesStore.siblingFile(TRAINEE_POLICIES),
-              runner,
-              after -> trainees = after);
+    if (led != null) {
       next.listenAt(ExerciseSocket.pathIn(data));
-      InstructorController instructor =
-          createInstructorController(next, led, console, trainee, stage);
-      console.window().setInstructor(instructor, drills);
+    }
+    if (led != null && led.from() != null) {
+      console.setOnStarted(() -> stopNodesOfCheckpoint(led));
     }
     DrillSession drill = next.drill();
     if (drill == null && led != null) {
@@ -434,15 +432,19 @@ public final class ConsoleApplication {
     } else {
       drills.attach(drill);
     }
-    return trainee;
+    Objects.requireNonNull(classroom).attach(console, next, preferences);
+    next.serveHttp(http);
+    console.i18n().languageProperty().subscribe(http::setLanguage);
+  }
+
+  private static void stopNodesOfCheckpoint(Session.ExerciseState led) {
+    for (NodeId node : led.stoppedNodes()) {
+      led.exercise().instructorCluster().submit(new StopNode(node), Actor.SCRIPT);
+    }
   }
 
   private InstructorController createInstructorController(
-      Session next,
-      Session.ExerciseState led,
-      CompositionRoot console,
-      TraineeWindow trainee,
-      Stage stage) {
+      Session next, Session.ExerciseState led, TraineeWindow trainee, Stage stage) {
     InstructorController instructor =
         new InstructorController(
             led.exercise(),
@@ -454,24 +456,16 @@ public final class ConsoleApplication {
             new CheckpointStore(data.resolve(CONDITIONS)),
             led.data(),
             next.recording().file(),
-            () -> console.store().latest().faults().size(),
+            () -> next.store().latest().faults().size(),
             () -> isInProgress(next.drill()),
             task -> Thread.ofPlatform().daemon().name("instructor").start(task),
             FxThread::later);
     ClusterCheckpoint from = led.from();
     if (from != null) {
-      boolean dropped = led.dropped();
       instructor.showStatus(
           Text.of(
-              dropped ? InstructorMsg.NOTE_BACK_NO_DRILL : InstructorMsg.NOTE_BACK, from.name()));
-      console.setOnStarted(
-          () ->
-              led.stoppedNodes()
-                  .forEach(
-                      node ->
-                          led.exercise()
-                              .instructorCluster()
-                              .submit(new StopNode(node), Actor.SCRIPT)));
+              led.dropped() ? InstructorMsg.NOTE_BACK_NO_DRILL : InstructorMsg.NOTE_BACK,
+              from.name()));
     }
     return instructor;
   }

@@ -13,8 +13,6 @@ final class JoinedWindow {
    */
   static void connect(
       JoinedExercise joined, CompositionRoot console, DrillController drills, Runnable rejoin) {
-    drills.follow(joined);
-    console.window().setInstructorLed(drills);
     joined.setOnStatus(status -> FxThread.later(() -> console.window().showExercise(status)));
     joined.debrief().thenAcceptAsync(drills::show, FxThread::later);
     joined.rejoinable().thenRunAsync(rejoin, FxThread::later);

@@ -1,8 +1,6 @@
 package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.console.application.command.CommandService;
-import io.lifeboat.console.application.policy.ConsolePolicies;
-import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.recording.RecordingLock;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.recording.archive.RecordingsController;
@@ -10,8 +8,8 @@ import io.lifeboat.console.application.recording.replay.RecordedCluster;
 import io.lifeboat.console.application.recording.replay.RecordingIndex;
 import io.lifeboat.console.application.recording.replay.ReplayPlayer;
 import io.lifeboat.console.application.recording.report.ReportFormat;
-import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.settings.Preferences;
+import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.files.FilePicker;
@@ -20,6 +18,9 @@ import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.pages.recordings.RecordingsView;
 import io.lifeboat.console.ui.shell.ConsoleWindow;
+import io.lifeboat.console.ui.shell.WindowRole;
+import io.lifeboat.console.ui.shell.WindowServices;
+import io.lifeboat.console.ui.shell.WindowSetup;
 import io.lifeboat.console.ui.shell.replay.RecordingOrigin;
 import io.lifeboat.console.ui.shell.replay.RecordingReplay;
 import java.io.IOException;
@@ -143,38 +144,26 @@ public final class RecordingWindows implements AutoCloseable {
     display.reduceMotionProperty().set(preferences.reduceMotion());
     CommandService commands =
         CommandService.ofRecording(new RecordedCluster(player::latest), player::latest);
-    ConsolePolicies was = new ConsolePolicies(player::latest, commands);
-    PolicyController policies =
-        PolicyController.ofRecording(
-            FxThread::later, recordings.folder().resolve("policy-unsaved.json"), was, was::active);
-    ComparisonController comparisons =
-        ComparisonController.of(
-            (scenario, config, variant) -> {
-              throw new IllegalStateException("a recording runs nothing");
-            },
-            FxThread::later);
-    ConsoleWindow window =
-        new ConsoleWindow(
-            player::latest,
-            commands,
-            action -> false,
-            i18n,
-            appearance,
-            display,
-            policies,
-            files,
-            comparisons);
     Stage stage = new Stage();
     Stage console = live.get();
     String name = trainee == null ? String.valueOf(player.file().getFileName()) : trainee;
     RecordingsController reports = createController();
+    WindowRole viewer =
+        new WindowRole.Viewer(
+            new RecordingReplay(
+                player, format -> exportReport(reports, player.file(), format, stage, i18n)),
+            new RecordingOrigin(
+                name, trainee != null, console == null ? null : () -> backToLive(stage, console)));
+    WindowServices services =
+        new WindowServices(
+            new WindowServices.ClusterAccess(
+                player::latest, commands, _ -> false, new RecentFacts(), null),
+            files,
+            () -> createListView(i18n, () -> preferences),
+            null);
+    ConsoleWindow window =
+        new ConsoleWindow(WindowSetup.of(viewer), services, display, i18n, appearance);
     reports.setOnChange(() -> window.showMessage(i18n.text(reports.message())));
-    window.setRecording(
-        new RecordingReplay(
-            player, format -> exportReport(reports, player.file(), format, stage, i18n)),
-        new RecordingOrigin(
-            name, trainee != null, console == null ? null : () -> backToLive(stage, console)));
-    window.setRecordings(() -> createListView(i18n, () -> preferences));
     stage.getIcons().setAll(WindowIcons.load());
     new WindowPreferences(i18n, appearance, display, window).restorePosition(stage, preferences);
     Stage below = opened.isEmpty() ? console : opened.getLast().stage();
@@ -187,8 +176,6 @@ public final class RecordingWindows implements AutoCloseable {
             appearance,
             () -> {
               window.stop();
-              policies.close();
-              comparisons.close();
               player.close();
               lock.close();
             });

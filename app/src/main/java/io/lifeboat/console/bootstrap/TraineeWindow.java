@@ -9,6 +9,8 @@ import io.lifeboat.console.application.training.instructor.InstructorLedExercise
 import io.lifeboat.console.ui.kit.files.NativeFilePicker;
 import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.shell.StageDialogs;
+import io.lifeboat.console.ui.shell.WindowRole;
+import io.lifeboat.console.ui.shell.WindowSetup;
 import io.lifeboat.console.ui.shell.frame.Screens;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,25 +44,20 @@ final class TraineeWindow {
       ConsoleStore store,
       DrillController drills,
       Preferences preferences,
+      HttpGateway http,
       Path policies,
       ComparisonRunner runner,
       Consumer<Preferences> keeps) {
     this.preferences = preferences.withTourSeen(true);
     this.keeps = keeps;
     StageDialogs dialogs = new StageDialogs();
-
     console =
         new CompositionRoot(
-            exercise.traineeCluster(),
-            store,
-            dialogs,
-            this.preferences,
-            policies,
-            new NativeFilePicker(),
-            runner,
-            RunRecording.NONE);
+            new CompositionRoot.Run(exercise.traineeCluster(), store, RunRecording.NONE),
+            new WindowSetup(new WindowRole.TeamMember(drills), http, null),
+            new CompositionRoot.Environment(dialogs, new NativeFilePicker(), policies, runner),
+            this.preferences);
     dialogs.setOwner(stage, console.i18n());
-    console.window().setInstructorLed(drills);
     exercise.addListener(
         () -> FxThread.later(() -> console.window().showExercise(exercise.localStatus())));
     exercise.nameLocalTrainee(drills.name());
@@ -70,10 +67,6 @@ final class TraineeWindow {
           e.consume();
           stage.hide();
         });
-  }
-
-  void setHttp(HttpGateway http) {
-    console.window().setHttp(http);
   }
 
   boolean isShown() {

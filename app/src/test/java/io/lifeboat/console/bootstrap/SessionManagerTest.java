@@ -224,7 +224,7 @@ class SessionManagerTest {
   @Test
   void newClusterClosesPreviousCluster() {
     try (Session next =
-        sessions.replaceOwn(own, new NewClusterSettings(EngineKind.PAXOS, 3, false, 500))) {
+        sessions.replaceOwn(own, new NewClusterSettings(EngineKind.PAXOS, 3, false, false, 500))) {
       assertThat(next.visibleCluster().config().algorithm()).isEqualTo(Algorithm.PAXOS);
       assertThat(phase(own)).isEqualTo(Phase.STOPPED);
       assertThat(sessions.hasBackgroundSession()).isFalse();

@@ -9,8 +9,12 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.Navigator;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.kit.theme.Theme;
 import io.lifeboat.console.ui.pages.hosts.etcd.EtcdPanel;
 import java.util.List;
 import javafx.scene.control.Label;
@@ -27,9 +31,12 @@ class EtcdPageTest extends GuiTest {
         () -> {
           EtcdPanel page =
               new EtcdPanel(
-                  new Display(state),
-                  new Actions(commands, () -> state),
-                  new I18n(Language.ENGLISH));
+                  new ViewContext(
+                      new Display(state),
+                      new Actions(commands, () -> state),
+                      new I18n(Language.ENGLISH),
+                      new Appearance(Theme.LIGHT, 1),
+                      new NoNavigation()));
           page.show(state);
           return page;
         },
@@ -39,5 +46,16 @@ class EtcdPageTest extends GuiTest {
     assertThat(onFx(() -> ((Label) find("etcd").lookup(".deployment-summary")).getText()))
         .startsWith("The members ran etcd 3.4.23.");
     assertThat(onFx(() -> find("etcd").lookup("#etcd-endpoints").isVisible())).isFalse();
+  }
+
+  private static final class NoNavigation implements Navigator {
+    @Override
+    public void open(String id) {}
+
+    @Override
+    public void openEvent(long sequence) {}
+
+    @Override
+    public void showMessage(String text) {}
   }
 }

@@ -14,13 +14,9 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.Degradations;
-import io.lifeboat.console.ui.shell.frame.Page;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
@@ -43,8 +39,7 @@ class FixedPlacesTest extends GuiTest {
   private static final double ROUNDING = 2.5;
 
   /** The other pages belong to the whole application. */
-  private static final Set<Page> PAGES =
-      EnumSet.complementOf(EnumSet.of(Page.DRILLS, Page.INCIDENTS, Page.CLASS, Page.RECORDINGS));
+  private static final List<String> PAGES = List.of("cluster", "data", "degradation", "comparison");
 
   private final ScriptedCluster cluster = new ScriptedCluster(5, true);
 
@@ -78,13 +73,13 @@ class FixedPlacesTest extends GuiTest {
         });
   }
 
-  private Map<Page, Map<String, Place>> placesOfAllPages() throws Exception {
-    Map<Page, Map<String, Place>> all = new EnumMap<>(Page.class);
-    for (Page page : PAGES) {
-      click("show-" + page.id());
+  private Map<String, Map<String, Place>> placesOfAllPages() throws Exception {
+    Map<String, Map<String, Place>> all = new TreeMap<>();
+    for (String page : PAGES) {
+      click("show-" + page);
       await(
           "its scenario is read",
-          () -> page != Page.COMPARISON || !textOf("compare-offer").isEmpty());
+          () -> !page.equals("comparison") || !textOf("compare-offer").isEmpty());
       all.put(page, places());
     }
     click("show-cluster");
@@ -102,8 +97,8 @@ class FixedPlacesTest extends GuiTest {
         .toList();
   }
 
-  private List<String> changesOnAllPages(Map<Page, Map<String, Place>> before) throws Exception {
-    Map<Page, Map<String, Place>> now = placesOfAllPages();
+  private List<String> changesOnAllPages(Map<String, Map<String, Place>> before) throws Exception {
+    Map<String, Map<String, Place>> now = placesOfAllPages();
     return PAGES.stream()
         .flatMap(
             page ->
@@ -116,7 +111,7 @@ class FixedPlacesTest extends GuiTest {
   @CsvSource({"1440, 900", "1000, 700"})
   void controlsStayInPlaceThroughoutFault(int width, int height) throws Exception {
     openWindow(width, height);
-    Map<Page, Map<String, Place>> before = placesOfAllPages();
+    Map<String, Map<String, Place>> before = placesOfAllPages();
     Point2D isolate = at("action-isolate", 0.5, 0.5);
     assertThat(onFx(() -> isInside(find("action-isolate")))).isTrue();
 
@@ -132,7 +127,7 @@ class FixedPlacesTest extends GuiTest {
     await("it says so", () -> textOf("headline").startsWith("Clients are served. n3 is cut off"));
     assertThat(changesOnAllPages(before)).as("during faults").isEmpty();
     click("banner-what-to-do");
-    assertThat(changes(before.get(Page.CLUSTER), places())).as("under the guidance").isEmpty();
+    assertThat(changes(before.get("cluster"), places())).as("under the guidance").isEmpty();
     press(KeyCode.ESCAPE);
 
     click("heal-all");

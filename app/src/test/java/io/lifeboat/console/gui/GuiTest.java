@@ -13,6 +13,8 @@ import io.lifeboat.console.bootstrap.ConsoleStores;
 import io.lifeboat.console.bootstrap.RunRecording;
 import io.lifeboat.console.ui.kit.theme.Fonts;
 import io.lifeboat.console.ui.kit.theme.Themes;
+import io.lifeboat.console.ui.shell.WindowRole;
+import io.lifeboat.console.ui.shell.WindowSetup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,6 +89,9 @@ abstract class GuiTest {
   /** Records the run; a test that wants a recording says so before it opens the window. */
   RunRecording recording = RunRecording.NONE;
 
+  /** The kind of window; a test that wants another says so before it opens the window. */
+  WindowSetup setup = WindowSetup.of(new WindowRole.Operator(null, null));
+
   @TempDir Path folder;
   private Cluster shownCluster;
   private CompositionRoot root;
@@ -107,16 +112,19 @@ abstract class GuiTest {
         () -> {
           root =
               new CompositionRoot(
-                  cluster,
-                  cluster instanceof ScriptedCluster
-                      ? ScriptedStore.of(cluster)
-                      : ConsoleStores.of(cluster),
-                  (code, headline, detail, after) -> said.add(code + " " + headline),
-                  preferences,
-                  folder.resolve("policies.json"),
-                  files,
-                  runner,
-                  recording);
+                  new CompositionRoot.Run(
+                      cluster,
+                      cluster instanceof ScriptedCluster
+                          ? ScriptedStore.of(cluster)
+                          : ConsoleStores.of(cluster),
+                      recording),
+                  setup,
+                  new CompositionRoot.Environment(
+                      (code, headline, detail, after) -> said.add(code + " " + headline),
+                      files,
+                      folder.resolve("policies.json"),
+                      runner),
+                  preferences);
           stage = new Stage();
           root.open(stage, preferences, () -> said.add("quit"));
           stage.setX(0);
@@ -392,6 +400,13 @@ abstract class GuiTest {
     if (!drawn) {
       throw new AssertionError("The window draws no frames");
     }
+  }
+
+  /** Opens a page that the rail may not list, as a user does: by its name in the palette. */
+  void openByPalette(String name) {
+    press(KeyCode.SHORTCUT, KeyCode.K);
+    type(name);
+    press(KeyCode.ENTER);
   }
 
   void hover(String id) {

@@ -13,7 +13,6 @@ import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.ui.kit.control.ResponsiveColumns;
 import io.lifeboat.console.ui.kit.theme.Theme;
 import io.lifeboat.console.ui.kit.theme.Themes;
-import io.lifeboat.console.ui.shell.frame.Page;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,18 +37,18 @@ class PagesFitTest extends WholeWindowTest {
   private static final NodeId N2 = NodeId.of(2);
 
   /** The control of each page that must be in sight without scrolling. */
-  private static final Map<Page, String> MAIN =
+  private static final Map<String, String> MAIN =
       Map.ofEntries(
-          Map.entry(Page.CLUSTER, "quick-custom"),
-          Map.entry(Page.DATA, "show-lab"),
-          Map.entry(Page.DEGRADATION, "tolerance-medium"),
-          Map.entry(Page.SECURITY, "security-turn-on"),
-          Map.entry(Page.HOSTS, "hosts-turn-on"),
-          Map.entry(Page.DRILLS, "drill-start-the-leader-dies"),
-          Map.entry(Page.INCIDENTS, "incident-play"),
-          Map.entry(Page.CLASS, "class-join"),
-          Map.entry(Page.RECORDINGS, "recording-open"),
-          Map.entry(Page.COMPARISON, "compare-run"));
+          Map.entry("show-cluster", "quick-custom"),
+          Map.entry("show-data", "show-lab"),
+          Map.entry("show-degradation", "tolerance-medium"),
+          Map.entry("show-security", "security-turn-on"),
+          Map.entry("show-hosts", "hosts-turn-on"),
+          Map.entry("show-drills", "drill-start-the-leader-dies"),
+          Map.entry("show-incidents", "incident-play"),
+          Map.entry("show-class", "class-join"),
+          Map.entry("show-recordings", "recording-open"),
+          Map.entry("show-comparison", "compare-run"));
 
   @ParameterizedTest
   @CsvSource({
@@ -88,10 +87,8 @@ class PagesFitTest extends WholeWindowTest {
         view -> {
           awaitFrames();
           onFx(() -> Clipping.in(stage().getScene())).forEach(it -> problems.add(view + ": " + it));
-          for (Page page : Page.values()) {
-            if (view.equals("show-" + page.id()) && !onFx(() -> isInSight(MAIN.get(page)))) {
-              problems.add(view + ": " + MAIN.get(page) + " is out of sight");
-            }
+          if (MAIN.containsKey(view) && !onFx(() -> isInSight(MAIN.get(view)))) {
+            problems.add(view + ": " + MAIN.get(view) + " is out of sight");
           }
           if (view.equals("show-policies") && !onFx(() -> isInSight("policy-activate"))) {
             problems.add(view + ": policy-activate is out of sight");
@@ -100,6 +97,14 @@ class PagesFitTest extends WholeWindowTest {
           shot(name + view);
         };
     visitEveryView(fits);
+    for (String unused : List.of("security", "hosts")) {
+      onFx(
+          () -> {
+            console().window().open(unused);
+            return null;
+          });
+      fits.visit("show-" + unused);
+    }
     assertThat(visited)
         .contains("show-safety", "open-votes", "open-trials", "policy-page-versions");
     for (String overlay : List.of("Ctrl+K", "?", "F1", "new cluster", "present", "first steps")) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.animation.AnimationTimer;
 import javafx.scene.control.ListView;
+import javafx.scene.layout.Pane;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,7 +67,7 @@ class PolicyPanelTest extends GuiTest {
                   measurements,
                   () -> active,
                   activated::add);
-          PolicyPanel panel = new PolicyPanel(policies, i18n, files);
+          PolicyPanel panel = new PolicyPanel(policies, i18n, files, new Pane());
           timer =
               new AnimationTimer() {
                 @Override

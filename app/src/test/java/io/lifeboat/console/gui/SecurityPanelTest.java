@@ -15,7 +15,7 @@ class SecurityPanelTest extends GuiTest {
   void oneButtonTurnsEncryptionOn() throws Exception {
     open(new EmbeddedCluster(ClusterConfig.defaults(7).withSize(1)), 1_440, 900);
     awaitLeader(NodeId.of(1));
-    click("show-security");
+    openByPalette("Security");
     await("the offer", () -> isThere("security-turn-on"));
     assertThat(isThere("action-renew-certificates")).isFalse();
 
@@ -38,7 +38,7 @@ class SecurityPanelTest extends GuiTest {
         1_440,
         900);
     awaitLeader(NodeId.of(1));
-    click("show-security");
+    openByPalette("Security");
     await("a certificate", () -> textOf("connections-of-n1").equals("accepted"));
     String before = onFx(() -> textOf("fingerprint-of-n1"));
     assertThat(onFx(() -> find("action-replace-key").isDisabled())).isTrue();

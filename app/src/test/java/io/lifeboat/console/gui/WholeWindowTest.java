@@ -10,10 +10,9 @@ import io.lifeboat.console.application.training.drill.DrillFiles;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import io.lifeboat.console.bootstrap.RunRecording;
 import io.lifeboat.console.ui.kit.fx.FxThread;
-import io.lifeboat.console.ui.kit.i18n.I18n;
-import io.lifeboat.console.ui.pages.classroom.ClassBanner;
-import io.lifeboat.console.ui.pages.classroom.ClassPage;
-import io.lifeboat.console.ui.shell.ConsoleWindow;
+import io.lifeboat.console.ui.pages.classroom.ClassControllers;
+import io.lifeboat.console.ui.shell.WindowRole;
+import io.lifeboat.console.ui.shell.WindowSetup;
 import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -23,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.ToggleButton;
 import org.junit.jupiter.api.AfterEach;
@@ -45,8 +45,6 @@ abstract class WholeWindowTest extends GuiTest {
 
   void openWithAllPages(Cluster cluster, int width, int height) throws Exception {
     recording = RunRecording.start(new Recordings(folder.resolve("recordings")), cluster);
-    open(cluster, width, height);
-    await("a leader", () -> state().service().leaderReady());
     DrillController drills =
         DrillController.of(
             (drill, seed) -> depart(),
@@ -54,15 +52,12 @@ abstract class WholeWindowTest extends GuiTest {
             new DrillHistory(folder.resolve("history")),
             FxThread::later);
     drills.setOnLead(this::depart);
-    onFx(
-        () -> {
-          ConsoleWindow window = console().window();
-          window.setDrills(drills, false);
-          window.setIncidents(drill -> depart(), demo -> depart());
-          window.enableClusterSwitching(settings -> depart(), demo -> depart());
-          addClassPage(drills);
-          return null;
-        });
+    WindowRole.OtherClusters others =
+        new WindowRole.OtherClusters(_ -> depart(), _ -> depart(), _ -> depart(), null);
+    setup = new WindowSetup(new WindowRole.Operator(drills, others), null, createClass(drills));
+    open(cluster, width, height);
+    onFx(() -> keepClassOnLoopback(stage().getScene()));
+    await("a leader", () -> state().service().leaderReady());
     await("the drills", () -> !drills.entries().isEmpty());
     awaitFrames();
   }
@@ -71,7 +66,7 @@ abstract class WholeWindowTest extends GuiTest {
     departures.incrementAndGet();
   }
 
-  private void addClassPage(DrillController drills) {
+  private ClassControllers createClass(DrillController drills) {
     instructor =
         new InstructorClassController(folder, (file, name) -> {}, Runnable::run, Runnable::run);
     TraineeClassController trainee =
@@ -88,28 +83,23 @@ abstract class WholeWindowTest extends GuiTest {
             },
             Runnable::run,
             Runnable::run);
-    I18n i18n = console().i18n();
-    console()
-        .window()
-        .setClassroom(
-            () -> onLoopback(new ClassPage(instructor, trainee, drills, files, i18n)),
-            new ClassBanner(trainee, i18n));
+    return new ClassControllers(instructor, trainee, drills);
   }
 
   /** A class that a test opens must not be reachable from the network. */
   @SuppressWarnings("unchecked")
-  private static ClassPage onLoopback(ClassPage page) {
-    page.addEventFilter(
+  private static Scene keepClassOnLoopback(Scene scene) {
+    scene.addEventFilter(
         ActionEvent.ACTION,
         e -> {
           if (e.getTarget() instanceof Node button
               && String.valueOf(button.getId()).matches("class-(open|resume)")) {
             String choice = button.getId().equals("class-open") ? "address" : "new-address";
-            ((ComboBox<InetAddress>) page.lookup("#class-" + choice))
+            ((ComboBox<InetAddress>) scene.lookup("#class-" + choice))
                 .setValue(InetAddress.getLoopbackAddress());
           }
         });
-    return page;
+    return scene;
   }
 
   @AfterEach

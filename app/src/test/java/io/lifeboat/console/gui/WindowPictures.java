@@ -145,7 +145,8 @@ class WindowPictures extends GuiTest {
   @Test
   void capturesFailovers() throws Exception {
     manyFailovers();
-    click("show-failovers");
+    click("show-occurrences");
+    click("show-topic-failovers");
     await("failovers", () -> isThere("failover-rows"));
     shot("failovers-en-light-1440x900");
     size(1000, 700);

@@ -4,13 +4,36 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.text.Text;
 import java.util.Optional;
 
-/** The user's settings for a new cluster. All other settings stay as they are. */
+/**
+ * The user's settings for a new cluster. All other settings stay as they are.
+ *
+ * @param encrypted whether it has the tolerance level High
+ */
 public record NewClusterSettings(
-    EngineKind engine, int nodes, boolean processes, int electionTimeoutMs) {
+    EngineKind engine, int nodes, boolean processes, boolean encrypted, int electionTimeoutMs) {
+
+  /** The settings of the running cluster, with processes if it has them or they are wanted. */
+  public static NewClusterSettings of(ConsoleState state, boolean wantsProcesses) {
+    EngineKind engine = state.run().engine();
+    DeploymentState deployment = state.run().deployment();
+    return new NewClusterSettings(
+        engine,
+        state.members().voters().size(),
+        wantsProcesses || (deployment.placement() != Placement.THREADS && !engine.isExternal()),
+        deployment.isSecure(),
+        state.electionTimeoutMs());
+  }
+
+  public static boolean canEncrypt(EngineKind engine) {
+    return NotOffered.offers(engine, ToleranceLevel.HIGH);
+  }
 
   /** The configuration of the new cluster, with a temporary directory. */
   public ClusterConfig applyTo(ClusterConfig before) {
@@ -19,14 +42,22 @@ public record NewClusterSettings(
         electionTimeoutMs == before.electionTimeoutMs()
             ? before.heartbeatMs()
             : electionTimeoutMs / ClusterConfig.HEARTBEATS_PER_TIMEOUT;
-    return (NotOffered.offers(engine, before.tolerance())
-            ? before
-            : before.withTolerance(ToleranceLevel.MEDIUM))
+    return withTolerance(before)
         .withEngine(engine)
         .withHosting(processes && !engine.isExternal() ? separate : Hosting.THREADS)
         .withSize(nodes)
         .withTimeouts(electionTimeoutMs, heartbeatMs)
         .withDataDirectory(null);
+  }
+
+  private ClusterConfig withTolerance(ClusterConfig before) {
+    ToleranceLevel level = before.tolerance();
+    if (encrypted && canEncrypt(engine)) {
+      return level == ToleranceLevel.HIGH ? before : before.withTolerance(ToleranceLevel.HIGH);
+    }
+    return level != ToleranceLevel.HIGH && NotOffered.offers(engine, level)
+        ? before
+        : before.withTolerance(ToleranceLevel.MEDIUM);
   }
 
   /** Why this engine cannot be chosen on this machine; empty when it can. */

@@ -9,46 +9,41 @@ import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmSummary;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.dock.Dock;
 import io.lifeboat.console.ui.dock.alarms.AlarmOperator;
+import io.lifeboat.console.ui.kit.context.Navigator;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
+import io.lifeboat.console.ui.pages.cluster.ClusterPage;
 import io.lifeboat.console.ui.pages.data.DataTab;
+import io.lifeboat.console.ui.pages.degradation.DegradationTab;
+import io.lifeboat.console.ui.pages.security.SecurityPage;
 import io.lifeboat.console.ui.shell.frame.WindowLayout;
+import io.lifeboat.console.ui.side.SideTabs;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Connects alarms to the window's actions, panels and palette entries. */
 final class AlarmActions implements AlarmOperator {
-  static final String LIST = "alarms";
-
   private final Display display;
   private final I18n i18n;
   private final Predicate<AlarmAction> store;
-  private final Consumer<String> reveal;
-  private final Consumer<String> showMessage;
+  private final Navigator navigator;
 
   /**
    * Creates the actions.
    *
    * @param store submits an action and returns whether it was accepted
-   * @param reveal opens a panel or tab by id
-   * @param showMessage shows a line
    */
-  AlarmActions(
-      Display display,
-      I18n i18n,
-      Predicate<AlarmAction> store,
-      Consumer<String> reveal,
-      Consumer<String> showMessage) {
-    this.display = display;
-    this.i18n = i18n;
+  AlarmActions(ViewContext context, Predicate<AlarmAction> store) {
+    display = context.display();
+    i18n = context.i18n();
+    navigator = context.navigator();
     this.store = store;
-    this.reveal = reveal;
-    this.showMessage = showMessage;
   }
 
   /** An action on an alarm also applies to the consequences grouped under it. */
@@ -60,7 +55,7 @@ final class AlarmActions implements AlarmOperator {
       taken &= store.test(each);
     }
     if (!taken) {
-      showMessage.accept(i18n.text(AlarmBoardMsg.NOT_TAKEN));
+      navigator.showMessage(i18n.text(AlarmBoardMsg.NOT_TAKEN));
     }
   }
 
@@ -70,18 +65,18 @@ final class AlarmActions implements AlarmOperator {
         .filter(node -> display.latest().node(node).isPresent())
         .min(NodeId::compareTo)
         .ifPresent(node -> display.selectedProperty().set(node));
-    reveal.accept(
+    navigator.open(
         switch (helpful) {
-          case OVERVIEW -> "cluster";
+          case OVERVIEW -> ClusterPage.ID;
           case NODE -> SideTabs.NODE;
           case LINKS -> WindowLayout.LINKS;
           case LOGS -> DataTab.LOG.id();
-          case TIMELINE -> "timeline";
+          case TIMELINE -> Dock.TIMELINE;
           case FAULTS -> SideTabs.FAULTS;
           case LOAD -> SideTabs.LOAD;
           case DETECTION -> tabFor(alarm.kind()).id();
-          case DEGRADATION -> "traffic";
-          case SECURITY -> "security";
+          case DEGRADATION -> DegradationTab.TRAFFIC.id();
+          case SECURITY -> SecurityPage.ID;
         });
   }
 
@@ -94,7 +89,7 @@ final class AlarmActions implements AlarmOperator {
 
   @Override
   public void openList() {
-    reveal.accept(LIST);
+    navigator.open(Dock.ALARMS);
   }
 
   /** The palette entries for the current alarms. */

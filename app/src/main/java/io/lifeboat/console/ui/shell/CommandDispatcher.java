@@ -3,21 +3,24 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.SpeakerMsg;
 import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.application.training.speaker.NextClick;
+import io.lifeboat.console.ui.dock.Dock;
 import io.lifeboat.console.ui.dock.alarms.AlarmBanner;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Confirmation;
-import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.AlarmBoardMsg;
-import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.PresentMsg;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.kit.keys.ShellCommand;
 import io.lifeboat.console.ui.kit.keys.WindowKeyHandler;
-import io.lifeboat.console.ui.kit.theme.Appearance;
-import io.lifeboat.console.ui.shell.frame.WorkspaceLayout;
+import io.lifeboat.console.ui.pages.cluster.ClusterPage;
+import io.lifeboat.console.ui.pages.recordings.RecordingsView;
+import io.lifeboat.console.ui.shell.replay.RecordingOrigin;
 import io.lifeboat.console.ui.shell.status.HealingController;
 import io.lifeboat.console.ui.stage.Presentation;
 import io.lifeboat.console.ui.stage.StageKeys;
@@ -37,71 +40,73 @@ final class CommandDispatcher {
   private static final Set<ShellCommand> OVERLAYS =
       Set.of(ShellCommand.PALETTE, ShellCommand.HELP, ShellCommand.GLOSSARY);
 
+  private final ViewContext context;
+  private final WindowRole role;
+  private final Scene scene;
   private final Parts parts;
+  private final StageParts stage;
   private final StageKeys stageKeys;
   private @Nullable SpeakerWindow speaker;
   private int writes;
 
-  /** The targets of a window's commands. */
+  /** The parts of the console that commands act on. */
   record Parts(
-      Scene scene,
-      Display display,
-      Actions actions,
-      I18n i18n,
-      Appearance appearance,
-      WorkspaceLayout workspace,
       ConsolePanels panels,
       Overlays overlays,
       AlarmActions alarms,
       AlarmBanner banner,
       HealingController healing,
-      ReplayCoordinator replay,
-      Presentation presentation,
-      StageMenu stageMenu,
-      PictureSaver pictures,
-      WindowRoleController roleController) {}
+      ReplayCoordinator replay) {}
+
+  /** The parts of the stage that commands act on. */
+  record StageParts(Presentation presentation, StageMenu menu, PictureSaver pictures) {}
 
   /** Listens to the keys of the window. */
-  CommandDispatcher(Parts parts) {
+  CommandDispatcher(
+      ViewContext context, WindowRole role, Scene scene, Parts parts, StageParts stage) {
+    this.context = context;
+    this.role = role;
+    this.scene = scene;
     this.parts = parts;
+    this.stage = stage;
     stageKeys =
         new StageKeys(
-            parts.presentation,
-            parts.display,
-            parts.actions::submit,
-            text -> showToSpeaker(parts.i18n.text(text)),
+            stage.presentation,
+            context.display(),
+            context.actions()::submit,
+            text -> showToSpeaker(context.i18n().text(text)),
             () -> run(ShellCommand.HEAL_ALL));
     WindowKeyHandler keys =
         new WindowKeyHandler(
-            parts.display,
+            context.display(),
             parts.overlays.palette()::isOpen,
             parts.overlays.tour()::handleEnterKey,
             this::run,
             this::injectByKey,
             this::handleEscape,
             stageKeys);
-    keys.listenTo(parts.scene);
+    keys.listenTo(scene);
     parts.panels.registry().setOnDetach(keys::listenTo);
   }
 
   /** What a speaker's window needs of this one. */
   StageLink stageLink() {
     return new StageLink(
-        parts.scene,
-        parts.display,
-        parts.presentation,
+        scene,
+        context.display(),
+        stage.presentation,
         stageKeys,
         this::savePicture,
         this::stageCover,
-        parts.i18n,
-        parts.appearance);
+        context.i18n(),
+        context.appearance());
   }
 
   private NextClick.Cover stageCover() {
-    if (parts.stageMenu.isAskingDuringTalk()) {
+    if (stage.menu.isAskingDuringTalk()) {
       return NextClick.Cover.CHOOSER;
     }
-    return parts.presentation.isBlack() ? NextClick.Cover.BLACK : NextClick.Cover.NONE;
+    return stage.presentation.isBlack() ? NextClick.Cover.BLACK : NextClick.Cover.NONE;
   }
 
   void setSpeaker(SpeakerWindow window) {
@@ -111,20 +116,20 @@ final class CommandDispatcher {
   /** Whether the palette lists this command. */
   boolean offers(ShellCommand command) {
     return switch (command) {
-      case TOUR -> parts.roleController.role().canRunDemos();
+      case TOUR -> role.canRunDemos();
       case SPEAKER_VIEW, SWAP_SCREENS -> speaker != null;
       default -> true;
     };
   }
 
   void run(ShellCommand command) {
-    if (OVERLAYS.contains(command) && parts.scene.getWindow() instanceof Stage stage) {
+    if (OVERLAYS.contains(command) && scene.getWindow() instanceof Stage window) {
       // The key may have been pressed in the window of a detached panel.
-      stage.requestFocus();
+      window.requestFocus();
     }
     switch (command) {
       case FREEZE -> {
-        if (!parts.presentation.togglePause()) {
+        if (!stage.presentation.togglePause()) {
           parts.replay.togglePause();
         }
       }
@@ -132,56 +137,75 @@ final class CommandDispatcher {
       case PREVIOUS -> step(-1);
       case WRITE -> {
         writes++;
-        parts.actions.submit(new ClientWrite("console", "write " + writes));
+        context.actions().submit(new ClientWrite("console", "write " + writes));
       }
       case ACKNOWLEDGE -> acknowledge();
       case ACKNOWLEDGE_ALL -> parts.alarms.submit(new AlarmAction.AcknowledgeAll());
       case ALARM_ADVICE -> parts.banner.openAdvice();
       case FILTER -> {
-        parts.panels.registry().select(ConsolePanels.EVENTS);
-        parts.panels.events().focusFilter();
+        parts.panels.registry().select(Dock.EVENTS);
+        parts.panels.dock().events().focusFilter();
       }
       case HELP -> parts.overlays.toggleHelp();
       case GLOSSARY -> parts.overlays.toggleGlossary();
       case TOUR -> startTour();
       case PALETTE -> {
-        if (parts.presentation.requireFreeStage()) {
+        if (stage.presentation.requireFreeStage()) {
           parts.overlays.palette().open();
         }
       }
       case HEAL_ALL -> {
-        if (parts.presentation.requireFreeStage()) {
+        if (stage.presentation.requireFreeStage()) {
           parts.healing.start("");
         }
       }
-      case PRESENTATION -> parts.stageMenu.toggle();
-      case LASER -> parts.presentation.toggleLaser();
-      case AUDIENCE -> parts.presentation.askAudience();
-      case REPLAY_SLOWLY -> parts.presentation.replayInSlowMotion();
+      case PRESENTATION -> stage.menu.toggle();
+      case LASER -> stage.presentation.toggleLaser();
+      case AUDIENCE -> stage.presentation.askAudience();
+      case REPLAY_SLOWLY -> stage.presentation.replayInSlowMotion();
       case SPEAKER_VIEW -> withSpeaker(SpeakerWindow::toggle);
       case SWAP_SCREENS -> withSpeaker(this::swapScreens);
       case SAVE_PICTURE -> savePicture();
       case FULL_SCREEN -> {
-        if (parts.scene.getWindow() instanceof Stage stage) {
-          stage.setFullScreen(!stage.isFullScreen());
+        if (scene.getWindow() instanceof Stage window) {
+          window.setFullScreen(!window.isFullScreen());
         }
       }
-      case LARGER -> parts.appearance.increaseTextSize();
-      case SMALLER -> parts.appearance.decreaseTextSize();
-      case NORMAL_SIZE -> parts.appearance.resetTextSize();
-      case THEME -> parts.appearance.switchTheme();
-      case LANGUAGE -> parts.i18n.switchLanguage();
-      case REDUCE_MOTION -> toggle(parts.display.reduceMotionProperty());
-      case ABSOLUTE_TIME -> toggle(parts.display.absoluteTimeProperty());
-      case RECORDINGS -> parts.roleController.openRecordings();
-      case TOGGLE_SIDE -> parts.workspace.toggleSide();
-      case TOGGLE_BOTTOM -> parts.workspace.toggleDock();
+      case LARGER -> context.appearance().increaseTextSize();
+      case SMALLER -> context.appearance().decreaseTextSize();
+      case NORMAL_SIZE -> context.appearance().resetTextSize();
+      case THEME -> context.appearance().switchTheme();
+      case LANGUAGE -> context.i18n().switchLanguage();
+      case REDUCE_MOTION -> toggle(context.display().reduceMotionProperty());
+      case ABSOLUTE_TIME -> toggle(context.display().absoluteTimeProperty());
+      case RECORDINGS -> openRecordings();
+      case TOGGLE_SIDE -> parts.panels.workspace().toggleSide();
+      case TOGGLE_BOTTOM -> parts.panels.workspace().toggleDock();
+    }
+  }
+
+  private void openRecordings() {
+    if (parts.panels.registry().has(RecordingsView.ID)) {
+      parts.panels.registry().select(RecordingsView.ID);
+    } else {
+      showMessage(
+          context
+              .i18n()
+              .text(role.isTrainee() ? DrillMsg.RECORDINGS_LATER : ReplayMsg.NOT_RECORDED));
+    }
+  }
+
+  /** Does what <i>Back to live</i> does, if the window has that button. */
+  private void leaveRecording() {
+    if (role instanceof WindowRole.Viewer(_, RecordingOrigin origin)
+        && origin.backToLive() != null) {
+      origin.backToLive().run();
     }
   }
 
   private void withSpeaker(Consumer<SpeakerWindow> action) {
     if (speaker == null) {
-      showMessage(parts.i18n.text(SpeakerMsg.ONLY_IN_TALK));
+      showMessage(context.i18n().text(SpeakerMsg.ONLY_IN_TALK));
     } else {
       action.accept(speaker);
     }
@@ -189,13 +213,13 @@ final class CommandDispatcher {
 
   private void swapScreens(SpeakerWindow window) {
     if (!window.swap()) {
-      showToSpeaker(parts.i18n.text(SpeakerMsg.ONE_SCREEN));
+      showToSpeaker(context.i18n().text(SpeakerMsg.ONE_SCREEN));
     }
   }
 
   private void savePicture() {
     Optional<Window> own = Optional.ofNullable(speaker).flatMap(SpeakerWindow::shown);
-    parts.pictures.save(own.orElse(parts.scene.getWindow()), this::showToSpeaker);
+    stage.pictures.save(own.orElse(scene.getWindow()), this::showToSpeaker);
   }
 
   /** Keeps a message off the projector, if there is another place for it. */
@@ -213,75 +237,75 @@ final class CommandDispatcher {
 
   /** Injects the fault bound to a single key, if the user has enabled such keys. */
   void injectByKey(Command command) {
-    if (!parts.display.presentingProperty().get()) {
-      showMessage(parts.i18n.text(UiMsg.SINGLE_KEY_OFF, Actions.name(command)));
-    } else if (parts.presentation.requireFreeStage()) {
-      parts.actions.submit(command);
+    if (!context.display().presentingProperty().get()) {
+      showMessage(context.i18n().text(UiMsg.SINGLE_KEY_OFF, Actions.name(command)));
+    } else if (stage.presentation.requireFreeStage()) {
+      context.actions().submit(command);
     }
   }
 
   /** Whether another control has the keyboard, so that keys must not reach the replay bar. */
   boolean isFocusElsewhere() {
-    return WindowKeyHandler.isTyping(parts.scene)
+    return WindowKeyHandler.isTyping(scene)
         || parts.overlays.palette().isOpen()
         || parts.overlays.isHelpShown()
-        || parts.display.presentingProperty().get();
+        || context.display().presentingProperty().get();
   }
 
   /** Closes the topmost overlay or leaves the current mode. */
   private void handleEscape() {
-    if (parts.stageMenu.isAskingDuringTalk()) {
-      parts.stageMenu.leaveStage();
+    if (stage.menu.isAskingDuringTalk()) {
+      stage.menu.leaveStage();
       return;
     }
     if (parts.panels.ring().cancelDrawing()
         || parts.overlays.close()
         || parts.banner.closeAdvice()
-        || parts.presentation.cancel()) {
+        || stage.presentation.cancel()) {
       return;
     }
-    Optional<Talk> talk = parts.presentation.talk().filter(Talk::isUnfinished);
+    Optional<Talk> talk = stage.presentation.talk().filter(Talk::isUnfinished);
     if (talk.isPresent()) {
-      parts.stageMenu.askDuring(talk.get());
-    } else if (parts.display.presentingProperty().get()) {
-      parts.display.presentingProperty().set(false);
-    } else if (WindowKeyHandler.isTyping(parts.scene)) {
-      boolean ring = parts.panels.registry().isOnScreen(ConsolePanels.CLUSTER);
-      (ring ? parts.panels.ring() : parts.workspace.pane()).requestFocus();
-    } else if (!parts.panels.closeDetail()) {
+      stage.menu.askDuring(talk.get());
+    } else if (context.display().presentingProperty().get()) {
+      context.display().presentingProperty().set(false);
+    } else if (WindowKeyHandler.isTyping(scene)) {
+      boolean ring = parts.panels.registry().isOnScreen(ClusterPage.ID);
+      (ring ? parts.panels.ring() : parts.panels.workspace().pane()).requestFocus();
+    } else if (!parts.panels.dock().closeDetail()) {
       if (parts.overlays.message().isVisible()) {
         parts.overlays.message().clear();
-      } else if (!Confirmation.hasFocusIn(parts.scene)) {
-        parts.roleController.leaveRecording();
+      } else if (!Confirmation.hasFocusIn(scene)) {
+        leaveRecording();
       }
     }
   }
 
   /** Starts the tour from its first step. */
   void startTour() {
-    if (!parts.roleController.role().canRunDemos()) {
-      showMessage(parts.i18n.text(PresentMsg.TOUR_ELSEWHERE));
+    if (!role.canRunDemos()) {
+      showMessage(context.i18n().text(PresentMsg.TOUR_ELSEWHERE));
       return;
     }
-    parts.display.presentingProperty().set(false);
-    parts.display.frozenProperty().set(false);
-    parts.overlays.tour().start(parts.display.latest());
+    context.display().presentingProperty().set(false);
+    context.display().frozenProperty().set(false);
+    parts.overlays.tour().start(context.display().latest());
   }
 
   private void acknowledge() {
     if (parts.banner.alarm() == null) {
-      showMessage(parts.i18n.text(AlarmBoardMsg.NOTHING_TO_ACKNOWLEDGE));
+      showMessage(context.i18n().text(AlarmBoardMsg.NOTHING_TO_ACKNOWLEDGE));
     } else {
       parts.banner.acknowledge();
     }
   }
 
   private void step(int by) {
-    parts.panels.registry().select(ConsolePanels.EVENTS);
+    parts.panels.registry().select(Dock.EVENTS);
     if (parts.replay.canStep()) {
       parts.replay.step(by);
     } else {
-      parts.panels.stepEvent(by);
+      parts.panels.dock().stepEvent(by);
     }
   }
 

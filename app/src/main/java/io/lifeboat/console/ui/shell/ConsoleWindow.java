@@ -1,33 +1,28 @@
 package io.lifeboat.console.ui.shell;
 
-import io.lifeboat.cluster.model.Placement;
-import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.NewClusterSettings;
-import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.policy.PolicyController;
-import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
-import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.Talk;
-import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
-import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.application.training.tour.Tour;
+import io.lifeboat.console.ui.dock.Dock;
 import io.lifeboat.console.ui.dock.alarms.AlarmBanner;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.action.Actions.Refusal;
+import io.lifeboat.console.ui.kit.context.Navigator;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.display.Display;
-import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.kit.fx.Carets;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
@@ -37,22 +32,19 @@ import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.kit.theme.StyleSheetReloader;
 import io.lifeboat.console.ui.kit.theme.Themes;
 import io.lifeboat.console.ui.pages.classroom.ClassBanner;
-import io.lifeboat.console.ui.pages.classroom.ClassPage;
 import io.lifeboat.console.ui.pages.cluster.ClusterPage;
-import io.lifeboat.console.ui.pages.recordings.RecordingsView;
+import io.lifeboat.console.ui.pages.data.DataTab;
+import io.lifeboat.console.ui.pages.degradation.DegradationTab;
+import io.lifeboat.console.ui.pages.hosts.ProcessesOffer;
 import io.lifeboat.console.ui.shell.frame.FooterView;
 import io.lifeboat.console.ui.shell.frame.MessageLine;
 import io.lifeboat.console.ui.shell.frame.NavigationRail;
-import io.lifeboat.console.ui.shell.frame.Page;
-import io.lifeboat.console.ui.shell.frame.Panels;
 import io.lifeboat.console.ui.shell.frame.Screens;
 import io.lifeboat.console.ui.shell.frame.WindowLayout;
 import io.lifeboat.console.ui.shell.frame.WorkspaceLayout;
 import io.lifeboat.console.ui.shell.palette.FaultEntries;
 import io.lifeboat.console.ui.shell.palette.PaletteEntries;
-import io.lifeboat.console.ui.shell.replay.LiveReplay;
 import io.lifeboat.console.ui.shell.replay.RecordingOrigin;
-import io.lifeboat.console.ui.shell.replay.RecordingReplay;
 import io.lifeboat.console.ui.shell.status.HealingController;
 import io.lifeboat.console.ui.shell.status.StatusBand;
 import io.lifeboat.console.ui.shell.tour.TourHost;
@@ -61,11 +53,10 @@ import io.lifeboat.console.ui.stage.speaker.SpeakerWindow;
 import io.lifeboat.console.ui.stage.speaker.StageLink;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -73,111 +64,93 @@ import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
-import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignO;
 
 /**
- * Assembles the window. {@link ConsolePanels} holds the panels, {@link CommandDispatcher} handles
- * keys and buttons, {@link FrameLoop} schedules drawing, and {@link WindowRoleController} handles
- * the differences between an operator, a trainee and an instructor.
+ * Assembles the window. {@link ConsolePanels} holds the pages and tabs, {@link CommandDispatcher}
+ * handles keys and buttons, and {@link FrameLoop} schedules drawing.
  */
-public final class ConsoleWindow {
+public final class ConsoleWindow implements Navigator {
+  private final WindowRole role;
+  private final ViewContext context;
   private final I18n i18n;
-  private final WindowBody body;
-  private final Appearance appearance;
   private final Display display;
-  private final Actions actions;
   private final MessageLine message = new MessageLine();
   private final StatusBand status;
   private final FooterView footer;
+  private final NavigationRail rail;
   private final HealingController healing;
   private final Presentation presentation;
   private final ReplayCoordinator replay;
   private final ConsolePanels panels;
-  private final SideTabs side;
-  private final WorkspaceLayout workspace;
-  private final WindowRoleController roleController;
+  private final WindowBody body;
   private final Overlays overlays;
   private final StageMenu stageMenu;
   private final CommandDispatcher commands;
   private final FrameLoop frames;
+  private final Optional<ClassBanner> classBanner;
+  private final Optional<PolicyController> policies;
   private final StackPane root = new StackPane();
   private final Scene scene = new Scene(root);
-  private @Nullable Runnable newCluster;
   private Stage stage = new Stage();
 
   public ConsoleWindow(
-      Supplier<ConsoleState> states,
-      CommandService commandService,
-      Predicate<AlarmAction> alarms,
-      I18n i18n,
-      Appearance appearance,
+      WindowSetup setup,
+      WindowServices services,
       Display display,
-      PolicyController policyController,
-      FilePicker files,
-      ComparisonController comparisons) {
+      I18n i18n,
+      Appearance appearance) {
     this.i18n = i18n;
-    this.appearance = appearance;
     this.display = display;
-    actions = new Actions(commandService, display::latest);
+    role = setup.role();
+    WindowServices.ClusterAccess cluster = services.cluster();
+    Actions actions = new Actions(cluster.commands(), display::latest);
     actions.setOnRefused(this::onCommandRefused);
+    actions.setOnDataLoss(this::askBeforeDataLoss);
+    context = new ViewContext(display, actions, i18n, appearance, this);
+    policies = Optional.ofNullable(services.workbench()).map(WindowServices.Workbench::policies);
     footer = new FooterView(i18n);
     VBox foot = new VBox();
     replay =
         new ReplayCoordinator(
-            scene, foot, display, i18n, appearance, this::showMessage, this::isFocusElsewhere);
-    AlarmActions alarmActions =
+            context, role, cluster.liveReplay(), scene, foot, this::isFocusElsewhere);
+    AlarmActions alarms =
         new AlarmActions(
-            display,
-            i18n,
-            action -> replay.isShowingHistory() || alarms.test(action),
-            this::openForAlarm,
-            this::showMessage);
-    AlarmBanner alarmBanner = new AlarmBanner(display, alarmActions, i18n);
-    status = new StatusBand(actions, display, i18n, alarmBanner, () -> run(ShellCommand.HEAL_ALL));
+            context, action -> replay.isShowingHistory() || cluster.alarms().test(action));
+    AlarmBanner alarmBanner = new AlarmBanner(display, alarms, i18n);
+    status = new StatusBand(context, alarmBanner, () -> run(ShellCommand.HEAL_ALL));
     healing =
         new HealingController(
             display,
             actions,
-            alarmActions::submit,
+            alarms::submit,
             this::canLockFaults,
             text -> showMessage(i18n.text(text)));
-    Panels all = new Panels(i18n, appearance, deck -> workspaceLayout().reveal(deck));
-    side = new SideTabs(all, display, actions, i18n, appearance, this::showMessage, healing);
-    ClusterPage.Handlers handlers =
-        new ClusterPage.Handlers(
-            side::showForm,
-            side::showLedger,
-            () -> run(ShellCommand.REPLAY_SLOWLY),
-            this::canReplay);
     panels =
         new ConsolePanels(
-            all,
-            display,
-            actions,
-            i18n,
-            appearance,
-            alarmActions,
-            policyController,
-            comparisons,
-            files,
-            side::openFaultForm,
-            handlers);
-    workspace = new WorkspaceLayout(panels.centre(), side.pane(), panels.dock());
+            context,
+            setup,
+            services,
+            new ConsolePanels.Handlers(
+                alarms,
+                healing,
+                processesOffer(),
+                () -> run(ShellCommand.REPLAY_SLOWLY),
+                this::canReplay));
     panels.centre().selectedProperty().subscribe(() -> alarmBanner.closeAdvice());
-    NavigationRail rail = new NavigationRail(panels.centre(), i18n, this::run);
+    rail = new NavigationRail(panels.centre(), RoleMarks.clusterSection(role), i18n, this::run);
+    rail.show(panels.pagesInUse(display.shown()));
     body =
         new WindowBody(
-            new WindowBody.Parts(rail, status, alarmBanner.advice(), workspace, foot, footer),
-            all,
+            new WindowBody.Parts(
+                rail, status, alarmBanner.advice(), panels.workspace(), foot, footer),
+            panels.registry(),
             display,
             appearance);
+    RoleMarks.apply(role, status, body, i18n);
     presentation =
-        new Presentation(scene, display, i18n, appearance, body, actions, this::showToSpeaker);
-    roleController =
-        new WindowRoleController(
-            i18n, appearance, panels, side, status, display, body, this::showMessage);
+        new Presentation(context, scene, body, cluster.recentFacts(), this::showToSpeaker);
     overlays =
         new Overlays(
             scene,
@@ -185,36 +158,30 @@ public final class ConsoleWindow {
             i18n,
             message,
             panels.registry()::describe,
-            paletteEntries(alarmActions)::entries,
-            () -> all.parts(display.shown()),
+            paletteEntries(alarms)::entries,
+            () -> panels.registry().parts(display.shown()),
             new TourHost(this::openForTour, presentation::isReplaying, actions::submitStep));
-    stageMenu = new StageMenu(display, overlays, i18n, files);
-    actions.setOnDataLoss(this::askBeforeDataLoss);
-    panels.events().setOnGlossaryLookup(overlays.glossary()::open);
+    stageMenu = new StageMenu(context, overlays, services.files(), role.otherClusters());
+    panels.dock().events().setOnGlossaryLookup(overlays.glossary()::open);
+    panels.drills().ifPresent(this::connectDrills);
+    classBanner =
+        Optional.ofNullable(setup.classroom()).map(it -> new ClassBanner(it.trainee(), i18n));
+    classBanner.ifPresent(this::addClassBanner);
     List<Node> covers =
         Stream.concat(overlays.nodes().stream(), presentation.topLayers().stream()).toList();
     commands =
         new CommandDispatcher(
-            new CommandDispatcher.Parts(
-                scene,
-                display,
-                actions,
-                i18n,
-                appearance,
-                workspace,
-                panels,
-                overlays,
-                alarmActions,
-                alarmBanner,
-                healing,
-                replay,
+            context,
+            role,
+            scene,
+            new CommandDispatcher.Parts(panels, overlays, alarms, alarmBanner, healing, replay),
+            new CommandDispatcher.StageParts(
                 presentation,
                 stageMenu,
-                new PictureSaver(root, body, covers, this::drawNow, files, i18n),
-                roleController));
+                new PictureSaver(root, body, covers, this::drawNow, services.files(), i18n)));
     frames =
         new FrameLoop(
-            () -> roleController.hidesCluster() ? ConsoleReducer.initial().state() : states.get(),
+            () -> hidesCluster() ? ConsoleReducer.initial().state() : cluster.states().get(),
             scene,
             display,
             panels,
@@ -234,29 +201,52 @@ public final class ConsoleWindow {
     bindAppearance();
   }
 
-  private PaletteEntries paletteEntries(AlarmActions alarmActions) {
+  private void connectDrills(DrillUiCoordinator drills) {
+    drills.frame().ifPresent(body::showAbovePage);
+    overlays.tour().setOnDrill(drills::startFirstDrill);
+  }
+
+  private void addClassBanner(ClassBanner banner) {
+    body.showAbovePage(banner);
+    overlays.repeatOnCover(banner.text());
+  }
+
+  private PaletteEntries paletteEntries(AlarmActions alarms) {
     FaultEntries faults =
-        new FaultEntries(actions, display, i18n, side::openFaultForm, side::showLedger);
+        new FaultEntries(context, panels.side()::openFaultForm, panels.side()::showLedger);
     return new PaletteEntries(
-        actions,
-        display,
-        i18n,
+        context,
         command -> commands.offers(command),
         this::run,
         command -> commands.injectByKey(command),
         healing,
         List.of(
             panels.registry()::paletteEntries,
-            () -> roleController.role().canInjectFaults() ? faults.entries() : List.of(),
-            panels::pageEntries,
+            () -> role.canInjectFaults() ? faults.entries() : List.of(),
+            panels::shortcuts,
             () -> stageMenu.entries(),
-            this::clusterEntries,
+            this::roleEntries,
             replay::entries,
-            roleController::entries,
-            alarmActions::entries));
+            () -> panels.drills().map(DrillUiCoordinator::entries).orElse(List.of()),
+            alarms::entries));
+  }
+
+  private List<PaletteEntry> roleEntries() {
+    if (role instanceof WindowRole.Viewer(_, RecordingOrigin origin)
+        && origin.backToLive() != null) {
+      return List.of(PaletteEntry.of(i18n.text(ReplayMsg.TO_LIVE), "", origin.backToLive()));
+    }
+    return role.otherClusters() == null
+        ? List.of()
+        : List.of(
+            PaletteEntry.of(i18n.text(UiMsg.NEW_CLUSTER_OPEN), "", () -> askForNewCluster(false)));
   }
 
   private void addLayoutTools() {
+    WorkspaceLayout workspace = panels.workspace();
+    if (role.otherClusters() != null) {
+      footer.addNewClusterLink(() -> askForNewCluster(false));
+    }
     footer.addTool(
         "toggle-dock", MaterialDesignD.DOCK_BOTTOM, UiMsg.CMD_TOGGLE_BOTTOM, workspace::toggleDock);
     footer.addTool(
@@ -269,6 +259,7 @@ public final class ConsoleWindow {
   }
 
   private void bindAppearance() {
+    Appearance appearance = context.appearance();
     Themes.apply(scene, appearance.theme(), appearance.textScale());
     Carets.stopBlinkingWhenUnfocused(scene);
     appearance
@@ -285,103 +276,33 @@ public final class ConsoleWindow {
             (o, was, is) -> {
               panels.ring().refresh();
               footer.show(display.shown());
-              stage.setTitle(roleController.title());
+              stage.setTitle(RoleMarks.title(role, i18n));
             });
   }
 
   private void restyle() {
-    Themes.apply(scene, appearance.theme(), appearance.textScale());
+    Themes.apply(scene, context.appearance().theme(), context.appearance().textScale());
     panels.registry().restyle();
     panels.ring().refresh();
   }
 
-  // The user of the window
+  // Other clusters
 
-  /**
-   * Turns this window permanently into the player of a recording.
-   *
-   * @param controller plays the recording
-   */
-  public void setRecording(RecordingReplay controller, RecordingOrigin origin) {
-    roleController.setRecording(origin);
-    replay.setRecording(controller);
+  private ProcessesOffer processesOffer() {
+    return role.otherClusters() == null
+        ? new ProcessesOffer(RoleMarks.whyNoProcesses(role), null)
+        : new ProcessesOffer(DeploymentMsg.HOSTS_TURN_ON_MEANS, () -> askForNewCluster(true));
   }
 
-  /** Adds the switch of the HTTP port to the Data page. */
-  public void setHttp(HttpGateway gateway) {
-    panels.setHttp(gateway);
-  }
-
-  /** Sets the source of slow-motion replays. */
-  public void setRecentFacts(RecentFacts facts) {
-    presentation.setRecentFacts(facts);
-  }
-
-  /** Lets the user rewind the live run while the display is frozen. */
-  public void setLiveReplay(LiveReplay controller) {
-    replay.setLiveReplay(controller);
-  }
-
-  /**
-   * Adds the Drills panel.
-   *
-   * @param trainee whether this is a trainee's window, where the tasks replace the Faults tab
-   */
-  public void setDrills(DrillController drills, boolean trainee) {
-    offerDrills(
-        roleController.setDrills(drills, trainee ? WindowRole.TRAINEE : roleController.role()));
-  }
-
-  /** Makes this the trainee's window in an instructor-led exercise. */
-  public void setInstructorLed(DrillController drills) {
-    offerDrills(roleController.setInstructorLed(drills));
-  }
-
-  /** Makes this the window of an instructor. */
-  public void setInstructor(InstructorController instructor, DrillController drills) {
-    offerDrills(roleController.setInstructor(instructor, drills));
-  }
-
-  private void offerDrills(DrillUiCoordinator coordinator) {
-    overlays.tour().setOnDrill(coordinator::startFirstDrill);
-  }
-
-  /**
-   * Lets the user put another cluster into this window.
-   *
-   * @param demonstrate opens a separate cluster for a demonstration
-   */
-  public void enableClusterSwitching(
-      Consumer<NewClusterSettings> start, Consumer<Demo> demonstrate) {
-    newCluster = () -> askForNewCluster(start, false);
-    panels.setProcessesOffer(
-        DeploymentMsg.HOSTS_TURN_ON_MEANS, () -> askForNewCluster(start, true));
-    footer.addNewClusterLink(newCluster);
-    stageMenu.setOnDemonstrate(demonstrate);
-  }
-
-  private void askForNewCluster(Consumer<NewClusterSettings> start, boolean processes) {
-    ConsoleState now = display.latest();
+  private void askForNewCluster(boolean wantsProcesses) {
     NewClusterView form =
         new NewClusterView(
             i18n,
-            new NewClusterSettings(
-                now.run().engine(),
-                now.members().voters().size(),
-                processes
-                    || (now.run().deployment().placement() != Placement.THREADS
-                        && !now.run().engine().isExternal()),
-                now.electionTimeoutMs()),
-            start,
+            NewClusterSettings.of(display.latest(), wantsProcesses),
+            Objects.requireNonNull(role.otherClusters()).start(),
             overlays::close);
     overlays.showForm(form);
     form.focus();
-  }
-
-  private List<PaletteEntry> clusterEntries() {
-    return newCluster == null
-        ? List.of()
-        : List.of(PaletteEntry.of(i18n.text(UiMsg.NEW_CLUSTER_OPEN), "", newCluster));
   }
 
   /**
@@ -422,25 +343,9 @@ public final class ConsoleWindow {
     display.presentingProperty().addListener((o, was, is) -> speaker.close());
   }
 
-  /** Lets the chooser offer a demonstration that was left before its end. */
-  public void offerToResume(Demo interrupted) {
-    stageMenu.setInterrupted(interrupted);
-  }
-
   /** Asks what to show on the stage. */
   public void openStageChooser() {
     stageMenu.toggle();
-  }
-
-  /** Adds the page of recordings, which is created when it is first shown. */
-  public void setRecordings(Supplier<RecordingsView> list) {
-    roleController.setRecordings(list);
-  }
-
-  /** Adds the Class page, which is created when it is first shown, and the class's banner. */
-  public void setClassroom(Supplier<ClassPage> page, ClassBanner banner) {
-    roleController.setClassroom(page, banner);
-    overlays.repeatOnCover(banner.text());
   }
 
   /** Asks a question that concerns the whole window. It is visible in a presentation too. */
@@ -450,18 +355,9 @@ public final class ConsoleWindow {
     question.ask(text, verb, action);
   }
 
-  /** Adds the Incidents page. Both actions replace the cluster in the window. */
-  public void setIncidents(Consumer<Drill> play, Consumer<Demo> demonstrate) {
-    roleController.setIncidents(play, demonstrate);
-  }
-
-  public void openPage(Page page) {
-    open(page.id());
-  }
-
   /** Whether faults can be locked, which only instructors and presenters may do. */
   private boolean canLockFaults() {
-    return roleController.role() == WindowRole.INSTRUCTOR || display.presentingProperty().get();
+    return role instanceof WindowRole.Instructor || display.presentingProperty().get();
   }
 
   // On the screen
@@ -475,7 +371,7 @@ public final class ConsoleWindow {
       root.setPrefSize(before.getWidth(), before.getHeight());
     }
     stage.setScene(scene);
-    stage.setTitle(roleController.title());
+    stage.setTitle(RoleMarks.title(role, i18n));
     stage.setMinWidth(1000);
     stage.setMinHeight(640);
     Screens.fit(stage);
@@ -483,7 +379,7 @@ public final class ConsoleWindow {
     stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
     stage.setFullScreenExitHint("");
     // The user's role decides which page is open. It must not change after the first frame.
-    roleController.show();
+    showDrillAndClass();
     stage.show();
     // A stage that is already showing lays out a new scene later. Until then the ring is not in it.
     root.applyCss();
@@ -504,18 +400,18 @@ public final class ConsoleWindow {
 
   /** The user's layout of this window. */
   public WindowLayout layout() {
-    return new WindowLayout(workspace, panels.registry(), side.moreActionsShown());
+    return new WindowLayout(
+        panels.workspace(), panels.registry(), panels.side().moreActionsShown());
   }
 
   /** What the user has selected. */
   public WindowSelection selection() {
     Map<String, String> chosen = panels.registry().selectedPanels();
     // A user who comes back from a drill wants to see the cluster, not the list of drills.
-    chosen.replaceAll(
-        (group, id) -> DrillUiCoordinator.PANEL.equals(id) ? ConsolePanels.CLUSTER : id);
+    chosen.replaceAll((group, id) -> DrillUiCoordinator.PAGE.equals(id) ? ClusterPage.ID : id);
     return new WindowSelection(
         display.selected(),
-        panels.events().openEventSequence(),
+        panels.dock().events().openEventSequence(),
         chosen,
         display.faultDurationMsProperty().get(),
         display.absoluteTimeProperty().get());
@@ -531,7 +427,7 @@ public final class ConsoleWindow {
     if (event != null) {
       // The explanation is written before the first frame has chosen the algorithm's terms.
       i18n.useTerminology(display.shown().run().engine());
-      panels.events().open(event);
+      panels.dock().events().open(event);
     }
   }
 
@@ -559,7 +455,7 @@ public final class ConsoleWindow {
     }
   }
 
-  /** Shows a line to the user. */
+  @Override
   public void showMessage(String text) {
     message.showMessage(text);
   }
@@ -567,7 +463,7 @@ public final class ConsoleWindow {
   private void askBeforeDataLoss(ActionItem action) {
     // The command may come from the window of a detached panel.
     stage.requestFocus();
-    DataLossOverlay.show(overlays, i18n, action, () -> actions.confirm(action.command()));
+    DataLossOverlay.show(overlays, i18n, action, () -> context.actions().confirm(action.command()));
   }
 
   private void onCommandRefused(Refusal refused) {
@@ -595,10 +491,26 @@ public final class ConsoleWindow {
     footer.show(display.latest());
     overlays.tour().show(display.latest());
     overlays.palette().showLock(display.latest().areFaultsLocked());
-    side.show(shown);
-    roleController.show();
+    rail.show(panels.pagesInUse(display.latest()));
+    policies.ifPresent(PolicyController::recordActivePolicy);
+    showDrillAndClass();
     panels.show(shown, now, frames.hasRecentEvent(now), frames.shouldSkipCostlyPanels());
     message.tick(now);
+  }
+
+  private void showDrillAndClass() {
+    panels
+        .drills()
+        .ifPresent(
+            drills -> {
+              drills.show();
+              body.setCover(drills.showCover());
+            });
+    classBanner.ifPresent(ClassBanner::show);
+  }
+
+  private boolean hidesCluster() {
+    return panels.drills().filter(DrillUiCoordinator::hidesCluster).isPresent();
   }
 
   /** Selects the first node initially, so that the faceplate is not empty. */
@@ -623,13 +535,13 @@ public final class ConsoleWindow {
   /** Opens the panel that a tour step describes. */
   private void openForTour(Tour current) {
     switch (current.step()) {
-      case DAMAGE, KILL, ELECTED, REPLAY, VOTES, OVERLOAD -> open(ConsolePanels.CLUSTER);
+      case DAMAGE, KILL, ELECTED, REPLAY, VOTES, OVERLOAD -> open(ClusterPage.ID);
       case RESTART -> {
         presentation.returnToLive();
-        open(ConsolePanels.CLUSTER);
+        open(ClusterPage.ID);
       }
-      case REPAIR -> open("replicas");
-      case POLICY_OFF, QUEUED, SHED -> open("traffic");
+      case REPAIR -> open(DataTab.REPLICAS.id());
+      case POLICY_OFF, QUEUED, SHED -> open(DegradationTab.TRAFFIC.id());
       case WELCOME, REPAIRED, DONE -> {}
     }
   }
@@ -639,18 +551,21 @@ public final class ConsoleWindow {
     overlays.tour().abandon();
   }
 
-  /** Opens a panel or a tab at the side, by its id. */
-  private void open(String id) {
-    panels.registry().select(panels.registry().has(id) ? id : ConsolePanels.CLUSTER);
-  }
+  // Navigation
 
-  private void openForAlarm(String id) {
-    open(id);
-    if (id.equals(AlarmActions.LIST)) {
+  @Override
+  public void open(String id) {
+    panels.registry().select(panels.registry().has(id) ? id : ClusterPage.ID);
+    if (id.equals(Dock.ALARMS)) {
       // A panel that has just been opened enters the scene when its skins are created.
       scene.getRoot().applyCss();
-      panels.focusAlarmList();
+      panels.dock().focusAlarmList();
     }
+  }
+
+  @Override
+  public void openEvent(long sequence) {
+    panels.dock().openEvent(sequence);
   }
 
   // Callbacks for components that are created before their targets
@@ -669,9 +584,5 @@ public final class ConsoleWindow {
 
   private boolean canReplay() {
     return presentation.canReplay();
-  }
-
-  private WorkspaceLayout workspaceLayout() {
-    return workspace;
   }
 }

@@ -1,34 +1,43 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.training.drill.DrillClock;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillStatus;
 import io.lifeboat.console.application.training.drill.Workplace;
+import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.application.training.oncall.OnCall;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Deck;
 import io.lifeboat.console.ui.kit.control.Lazy;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.panel.Page;
+import io.lifeboat.console.ui.kit.panel.Panel;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
-import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.pages.cluster.ClusterPage;
 import io.lifeboat.console.ui.pages.drills.DrillFrame;
 import io.lifeboat.console.ui.pages.drills.DrillPane;
 import io.lifeboat.console.ui.pages.drills.DrillPanel;
+import io.lifeboat.console.ui.pages.drills.InstructorPanel;
 import io.lifeboat.console.ui.pages.drills.TerminalOnlyPage;
 import io.lifeboat.console.ui.shell.frame.Panels;
+import io.lifeboat.console.ui.side.SideTabs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /** Manages the Drills panel and, during a drill, the task tab and the debrief. */
 final class DrillUiCoordinator {
-  static final String PANEL = "drills";
-  static final String TAB = "drill";
+  static final String PAGE = "drills";
 
   private final DrillController drills;
   private final Panels panels;
@@ -41,73 +50,84 @@ final class DrillUiCoordinator {
   private boolean shown;
   private boolean debriefed;
 
-  /**
-   * @param centre the deck of pages
-   * @param role the user's role
-   */
+  /** Adds the tab of a trainee or an instructor to the side. */
   DrillUiCoordinator(
-      DrillController drills,
-      Panels panels,
-      Deck centre,
-      I18n i18n,
-      Appearance appearance,
-      WindowRole role) {
+      ViewContext context, WindowRole role, DrillController drills, Panels panels, Deck side) {
     this.drills = drills;
     this.panels = panels;
     this.role = role;
-    this.i18n = i18n;
+    i18n = context.i18n();
     // The controller outlives the window, so an old panel must not receive the next drill's
     // updates.
     drills.setOnChange(() -> {});
-    // The palette and the tour can start a drill before the panel has been opened.
-    if (role == WindowRole.OPERATOR) {
+    pane = new Lazy<>(() -> createPane(context, drills, role));
+    cover = new Lazy<>(() -> new TerminalOnlyPage(drills, context.i18n()));
+    if (role instanceof WindowRole.Instructor instructor) {
+      addInstructorTab(side, instructor.exercise());
+    } else if (role.isTrainee()) {
+      addTasks(side, context.display());
+    } else {
+      // The palette and the tour can start a drill before the page has been opened.
       drills.refresh();
     }
-    pane = new Lazy<>(() -> pane(drills, role, i18n, appearance));
-    cover = new Lazy<>(() -> new TerminalOnlyPage(drills, i18n));
-    panels.add(centre, PANEL, DrillMsg.PANEL, pane, (s, now) -> pane.get().show());
   }
 
-  private static DrillPane pane(
-      DrillController drills, WindowRole role, I18n i18n, Appearance appearance) {
-    DrillPane made = new DrillPane(drills, i18n, appearance);
-    switch (role) {
-      case LED -> made.setInstructorLed(InstructorMsg.WAITING);
-      case INSTRUCTOR -> made.makeReadOnly();
-      case OPERATOR, RECORDING, TRAINEE -> {}
+  private static DrillPane createPane(
+      ViewContext context, DrillController drills, WindowRole role) {
+    DrillPane pane = new DrillPane(drills, context.i18n(), context.appearance());
+    if (role instanceof WindowRole.TeamMember) {
+      pane.setInstructorLed(InstructorMsg.WAITING);
+    } else if (role instanceof WindowRole.Instructor) {
+      pane.makeReadOnly();
     }
-    return made;
+    return pane;
   }
 
-  /** Adds the trainee's tasks to the side, and returns the frame that belongs above every page. */
-  Node addTasks(Deck side, Display display) {
-    boolean led = role == WindowRole.LED;
+  Page page() {
+    Panel panel = Panel.of(PAGE, DrillMsg.PANEL, pane, (view, _) -> view.show());
+    return new Page(
+        panel.withHelp(GlossaryMsg.ABOUT_DRILLS),
+        Page.Section.TRAIN,
+        MaterialDesignS.SCHOOL_OUTLINE);
+  }
+
+  /** A trainee's frame, which belongs above every page. */
+  Optional<Node> frame() {
+    return Optional.ofNullable(frame);
+  }
+
+  private void addInstructorTab(Deck side, InstructorController exercise) {
+    InstructorPanel view =
+        new InstructorPanel(
+            exercise, drills, i18n, () -> open(DrillPane.Page.CATALOGUE), this::edit);
+    Panel panel = Panel.of("instructor", InstructorMsg.TAB, () -> view, (_, _) -> view.show());
+    panels.add(side, panel);
+    side.select(panel.id());
+  }
+
+  private void addTasks(Deck side, Display display) {
+    boolean isLed = role instanceof WindowRole.TeamMember;
     DrillPanel tasks = new DrillPanel(drills, i18n);
-    if (led) {
+    if (isLed) {
       tasks.setPlaceholder(InstructorMsg.WAITING);
     }
     display.addPickListener(tasks::selectNode);
-    panels.add(
-        side,
-        TAB,
-        led ? InstructorMsg.EXERCISE : DrillMsg.MARK_DRILL,
-        tasks,
-        (s, now) -> tasks.show());
-    side.select(TAB);
+    MessageKey name = isLed ? InstructorMsg.EXERCISE : DrillMsg.MARK_DRILL;
+    panels.add(side, Panel.of(SideTabs.DRILL, name, () -> tasks, (_, _) -> tasks.show()));
+    side.select(SideTabs.DRILL);
     Runnable open =
         () -> {
-          panels.select(ConsolePanels.CLUSTER);
-          panels.select(TAB);
+          panels.select(ClusterPage.ID);
+          panels.select(SideTabs.DRILL);
         };
     focusDiagnosis =
         () -> {
           open.run();
           FxThread.later(tasks::focusDiagnosis);
         };
-    DrillFrame made =
-        new DrillFrame(drills, i18n, open, () -> hidesCluster() || panels.isOnScreen(TAB), !led);
-    frame = made;
-    return made;
+    frame =
+        new DrillFrame(
+            drills, i18n, open, () -> hidesCluster() || panels.isOnScreen(SideTabs.DRILL), !isLed);
   }
 
   /** Whether the window must show nothing of the cluster. */
@@ -128,9 +148,7 @@ final class DrillUiCoordinator {
   /** The palette entries that start drills. */
   List<PaletteEntry> entries() {
     List<PaletteEntry> all = new ArrayList<>();
-    if (role == WindowRole.OPERATOR
-        || role == WindowRole.TRAINEE
-        || role == WindowRole.INSTRUCTOR) {
+    if (!(role instanceof WindowRole.TeamMember)) {
       all.add(
           new PaletteEntry(
               i18n.text(OnCallMsg.TITLE),
@@ -148,7 +166,7 @@ final class DrillUiCoordinator {
                 () -> drills.start(offer.drill(), DrillController.randomSeed())));
       }
     }
-    if (role == WindowRole.TRAINEE && frame != null) {
+    if (role instanceof WindowRole.Trainee && frame != null) {
       all.add(
           PaletteEntry.of(
               i18n.text(DrillMsg.LEAVE), i18n.text(DrillMsg.LEAVE_MEANS), frame::askToLeave));
@@ -187,22 +205,22 @@ final class DrillUiCoordinator {
   }
 
   /** Opens a page of the panel. */
-  void open(DrillPane.Page page) {
-    panels.select(PANEL);
+  private void open(DrillPane.Page page) {
+    panels.select(PAGE);
     pane.get().openPage(page);
   }
 
   /** Opens the form with this draft of a drill. */
-  void edit(String text) {
+  private void edit(String text) {
     open(DrillPane.Page.EDITOR);
     pane.get().editDraft(text);
   }
 
   /** Updates the frame, and opens the debrief once there is one. Called ten times a second. */
   void show() {
-    if (!shown && role != WindowRole.OPERATOR) {
+    if (!shown && !(role instanceof WindowRole.Operator)) {
       shown = true;
-      panels.select("cluster");
+      panels.select(ClusterPage.ID);
     }
     if (frame == null) {
       return;

@@ -3,7 +3,8 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.fx.FrameClock;
-import io.lifeboat.console.ui.shell.frame.Panels;
+import io.lifeboat.console.ui.kit.panel.Panel;
+import io.lifeboat.console.ui.pages.cluster.ClusterPage;
 import io.lifeboat.console.ui.shell.status.HealingController;
 import io.lifeboat.console.ui.stage.Presentation;
 import java.util.function.BooleanSupplier;
@@ -25,7 +26,7 @@ final class FrameLoop {
   private final HealingController healing;
   private final Presentation presentation;
   private final BooleanSupplier isSeen;
-  private final Panels.Painter painter;
+  private final Panel.Painter painter;
   private final FrameClock clock = new FrameClock(this::onFrame);
   private final FrameRatePolicy pace = new FrameRatePolicy();
   private long lastFrame;
@@ -47,7 +48,7 @@ final class FrameLoop {
       HealingController healing,
       Presentation presentation,
       BooleanSupplier isSeen,
-      Panels.Painter painter) {
+      Panel.Painter painter) {
     this.states = states;
     this.display = display;
     this.panels = panels;
@@ -94,7 +95,7 @@ final class FrameLoop {
     presentation.onFrame(now);
     ConsoleState shown = display.shown();
     pace.recordState(shown, now);
-    boolean ring = panels.registry().isOnScreen(ConsolePanels.CLUSTER);
+    boolean ring = panels.registry().isOnScreen(ClusterPage.ID);
     boolean plays = replay.isPlaying() || presentation.isReplaying();
     if (plays) {
       pace.recordInput(now);

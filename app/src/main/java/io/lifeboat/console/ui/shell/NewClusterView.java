@@ -34,6 +34,7 @@ final class NewClusterView extends StackPane {
 
   private final I18n i18n;
   private final CheckBox processes = new CheckBox();
+  private final CheckBox encrypted = new CheckBox();
   private final ToggleGroup engines = new ToggleGroup();
   private final ComboBox<Integer> nodes = new ComboBox<>();
   private final ComboBox<Integer> timeout = new ComboBox<>();
@@ -44,6 +45,9 @@ final class NewClusterView extends StackPane {
     processes.setId("new-cluster-processes");
     processes.setText(i18n.text(DeploymentMsg.NEW_PROCESSES));
     processes.setSelected(now.processes());
+    encrypted.setId("new-cluster-encrypted");
+    encrypted.setText(i18n.text(DeploymentMsg.NEW_ENCRYPTED));
+    encrypted.setSelected(now.encrypted());
     setId("new-cluster");
     getStyleClass().add("overlay");
     nodes.setId("new-cluster-nodes");
@@ -64,6 +68,12 @@ final class NewClusterView extends StackPane {
             engines
                 .selectedToggleProperty()
                 .map(chosen -> ((EngineKind) chosen.getUserData()).isExternal()));
+    encrypted
+        .disableProperty()
+        .bind(
+            engines
+                .selectedToggleProperty()
+                .map(chosen -> !NewClusterSettings.canEncrypt((EngineKind) chosen.getUserData())));
     HBox buttons =
         new HBox(
             8,
@@ -78,6 +88,7 @@ final class NewClusterView extends StackPane {
             new HBox(24, new VBox(6, count, nodes), new VBox(6, wait, timeout)),
             pace,
             processes,
+            encrypted,
             label(UiMsg.NEW_CLUSTER_WARNING, "muted"),
             buttons);
     box.getStyleClass().add("overlay-box");
@@ -115,6 +126,7 @@ final class NewClusterView extends StackPane {
         (EngineKind) engines.getSelectedToggle().getUserData(),
         nodes.getValue(),
         processes.isSelected(),
+        encrypted.isSelected(),
         timeout.getValue());
   }
 

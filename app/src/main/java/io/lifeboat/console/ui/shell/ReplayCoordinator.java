@@ -1,19 +1,17 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.ReplayMsg;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
-import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.shell.replay.LiveReplay;
-import io.lifeboat.console.ui.shell.replay.RecordingReplay;
 import io.lifeboat.console.ui.shell.replay.ReplayBar;
 import io.lifeboat.console.ui.shell.replay.ReplayController;
 import io.lifeboat.console.ui.shell.replay.ReplayKeyHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import javafx.scene.Scene;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
@@ -22,61 +20,54 @@ import org.jspecify.annotations.Nullable;
 final class ReplayCoordinator {
   private final Scene scene;
   private final Pane foot;
+  private final ViewContext context;
   private final Display display;
   private final I18n i18n;
-  private final Appearance appearance;
-  private final Consumer<String> showMessage;
   private final BooleanSupplier keysElsewhere;
   private @Nullable ReplayBar bar;
   private @Nullable ReplayKeyHandler keys;
-  private @Nullable LiveReplay live;
-  private boolean recording;
+  private final @Nullable LiveReplay live;
+  private final boolean recording;
 
   /**
-   * Creates an instance without a replay source.
+   * Plays a viewer's recording, or lets other users rewind the live run.
    *
    * @param keysElsewhere whether another control currently has the keyboard
    */
   ReplayCoordinator(
+      ViewContext context,
+      WindowRole role,
+      @Nullable LiveReplay live,
       Scene scene,
       Pane foot,
-      Display display,
-      I18n i18n,
-      Appearance appearance,
-      Consumer<String> showMessage,
       BooleanSupplier keysElsewhere) {
+    this.context = context;
+    this.live = live;
     this.scene = scene;
     this.foot = foot;
-    this.display = display;
-    this.i18n = i18n;
-    this.appearance = appearance;
-    this.showMessage = showMessage;
     this.keysElsewhere = keysElsewhere;
+    display = context.display();
+    i18n = context.i18n();
+    recording = role instanceof WindowRole.Viewer;
+    if (role instanceof WindowRole.Viewer viewer) {
+      addReplayBar(viewer.replay());
+    } else if (live != null) {
+      display.frozenProperty().subscribe((_, isFrozen) -> addLiveBar(live, isFrozen));
+    }
   }
 
-  /** Makes the window play this recording permanently. */
-  void setRecording(RecordingReplay controller) {
-    recording = true;
-    addReplayBar(controller);
-  }
-
-  /** Enables rewinding of the live run. The bar is created on first use. */
-  void setLiveReplay(LiveReplay controller) {
-    live = controller;
-    display
-        .frozenProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (is && bar == null) {
-                ReplayBar added = addReplayBar(controller);
-                added.visibleProperty().bind(display.frozenProperty());
-                added.managedProperty().bind(display.frozenProperty());
-              }
-            });
+  /** The bar of a live run is created on first use. */
+  private void addLiveBar(LiveReplay controller, boolean isFrozen) {
+    if (isFrozen && bar == null) {
+      ReplayBar added = addReplayBar(controller);
+      added.visibleProperty().bind(display.frozenProperty());
+      added.managedProperty().bind(display.frozenProperty());
+    }
   }
 
   private ReplayBar addReplayBar(ReplayController controller) {
-    ReplayBar added = new ReplayBar(i18n, appearance, controller, showMessage);
+    ReplayBar added =
+        new ReplayBar(i18n, context.appearance(), controller, context.navigator()::showMessage);
     bar = added;
     foot.getChildren().addFirst(added);
     keys = new ReplayKeyHandler(scene, added, keysElsewhere);
@@ -91,7 +82,7 @@ final class ReplayCoordinator {
   /** Whether the displayed alarms are historical. */
   boolean isShowingHistory() {
     if (recording) {
-      showMessage.accept(i18n.text(ReplayMsg.ALARMS_OVER));
+      context.navigator().showMessage(i18n.text(ReplayMsg.ALARMS_OVER));
     }
     return recording;
   }

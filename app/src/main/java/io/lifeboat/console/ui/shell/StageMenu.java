@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.Talk;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.kit.i18n.I18n;
@@ -21,17 +22,24 @@ final class StageMenu {
   private final I18n i18n;
   private final FilePicker files;
   private @Nullable Consumer<Demo> demonstrate;
-  private @Nullable Demo interrupted;
+  private final @Nullable Demo interrupted;
   private @Nullable StageChooser chooser;
 
-  StageMenu(Display display, Overlays overlays, I18n i18n, FilePicker files) {
-    this.display = display;
+  /** Offers demonstrations if the window can open other clusters. */
+  StageMenu(
+      ViewContext context,
+      Overlays overlays,
+      FilePicker files,
+      WindowRole.@Nullable OtherClusters otherClusters) {
+    display = context.display();
+    i18n = context.i18n();
     this.overlays = overlays;
-    this.i18n = i18n;
     this.files = files;
+    demonstrate = otherClusters == null ? null : otherClusters.demonstrate();
+    interrupted = otherClusters == null ? null : otherClusters.interrupted();
   }
 
-  /** Offers demonstrations. Each needs a separate cluster, which not every window can open. */
+  /** Sets how a running talk opens another demonstration. */
   void setOnDemonstrate(Consumer<Demo> open) {
     demonstrate = open;
   }
@@ -48,10 +56,6 @@ final class StageMenu {
     StageChooser.Resume resume =
         left == null ? null : new StageChooser.Resume(left, () -> open.accept(left));
     show(new StageChooser(i18n, files, this::openFreeStage, resume, open, overlays::close));
-  }
-
-  void setInterrupted(Demo demo) {
-    interrupted = demo;
   }
 
   /** Asks over the stage whether to go on, so that one stray key does not end a talk. */

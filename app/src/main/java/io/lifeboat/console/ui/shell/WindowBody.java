@@ -2,9 +2,9 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.display.Display;
-import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.kit.theme.Themes;
+import io.lifeboat.console.ui.pages.cluster.ClusterPage;
 import io.lifeboat.console.ui.shell.frame.FooterView;
 import io.lifeboat.console.ui.shell.frame.NavigationRail;
 import io.lifeboat.console.ui.shell.frame.Panels;
@@ -90,14 +90,9 @@ final class WindowBody extends BorderPane implements PresentationHost {
     display.frozenProperty().subscribe(frozen -> pseudoClassStateChanged(FROZEN, frozen));
   }
 
-  /**
-   * Frames the window, with a banner at its top.
-   *
-   * @param section the rail's heading for the pages of the cluster
-   */
-  void markNotLive(Node banner, FrameMsg section) {
+  /** Frames the window, with a banner at its top. */
+  void markNotLive(Node banner) {
     setTop(banner);
-    rail.setClusterSection(section);
     pseudoClassStateChanged(PseudoClass.getPseudoClass("not-live"), true);
   }
 
@@ -149,8 +144,8 @@ final class WindowBody extends BorderPane implements PresentationHost {
 
   @Override
   public void showPicture(@Nullable Node picture) {
-    if (!panels.isOnScreen(ConsolePanels.CLUSTER) && picture == null) {
-      panels.select(ConsolePanels.CLUSTER);
+    if (!panels.isOnScreen(ClusterPage.ID) && picture == null) {
+      panels.select(ClusterPage.ID);
     }
     Node next = picture == null ? page : picture;
     if (!next.equals(stage.getCenter())) {

@@ -11,6 +11,7 @@ import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.StagePicture;
 import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.display.Clock;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
@@ -46,7 +47,7 @@ public final class Presentation {
   private final Region black = new Region();
   private final LaserPointer laser;
   private final SlowReplay replay;
-  private RecentFacts facts = new RecentFacts();
+  private final RecentFacts facts;
   private @Nullable Talk talk;
   private boolean asksAudience;
 
@@ -56,20 +57,19 @@ public final class Presentation {
    * @param scene the window's scene, over which the pointer is drawn
    */
   public Presentation(
+      ViewContext context,
       Scene scene,
-      Display display,
-      I18n i18n,
-      Appearance appearance,
       PresentationHost host,
-      Actions actions,
+      RecentFacts facts,
       Consumer<String> showMessage) {
-    this.display = display;
-    this.i18n = i18n;
-    this.appearance = appearance;
+    this.display = context.display();
+    this.i18n = context.i18n();
+    this.appearance = context.appearance();
+    this.actions = context.actions();
     this.host = host;
-    this.actions = actions;
+    this.facts = facts;
     this.showMessage = showMessage;
-    pictures = new StagePictures(host, actions, i18n, appearance);
+    pictures = new StagePictures(context, host);
     title = new TitleCard(i18n);
     card = new ClosingCard(i18n);
     black.setId("black-stage");
@@ -95,11 +95,6 @@ public final class Presentation {
   /** The demonstration on the stage; empty for the free stage. */
   public Optional<Talk> talk() {
     return Optional.ofNullable(talk);
-  }
-
-  /** Sets the source of slow-motion replays. */
-  public void setRecentFacts(RecentFacts recent) {
-    facts = recent;
   }
 
   StagePictures pictures() {

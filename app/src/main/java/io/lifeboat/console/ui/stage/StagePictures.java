@@ -4,10 +4,9 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.demo.DemoMetrics;
 import io.lifeboat.console.application.training.demo.StagePicture;
-import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Lazy;
 import io.lifeboat.console.ui.kit.i18n.I18n;
-import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.pages.data.log.SlotsPanel;
 import io.lifeboat.console.ui.pages.data.replicas.ReplicasPicture;
 import io.lifeboat.console.ui.pages.degradation.SwitchedTraffic;
@@ -32,12 +31,13 @@ final class StagePictures {
   private final Lazy<SwitchedTraffic> traffic;
   private StagePicture picture = StagePicture.RING;
 
-  StagePictures(PresentationHost host, Actions actions, I18n i18n, Appearance appearance) {
+  StagePictures(ViewContext context, PresentationHost host) {
+    I18n i18n = context.i18n();
     this.host = host;
-    figures = new Lazy<>(() -> new FigureColumn(i18n, appearance));
+    figures = new Lazy<>(() -> new FigureColumn(i18n, context.appearance()));
     slots = new Lazy<>(() -> nextToRing(new SlotsPanel(i18n)));
-    replicas = new Lazy<>(() -> fitText(new ReplicasPicture(actions, i18n)));
-    traffic = new Lazy<>(() -> fitText(new SwitchedTraffic(actions, i18n, appearance)));
+    replicas = new Lazy<>(() -> fitText(new ReplicasPicture(context.actions(), i18n)));
+    traffic = new Lazy<>(() -> fitText(new SwitchedTraffic(context)));
   }
 
   private SlotsPanel nextToRing(SlotsPanel panel) {

@@ -4,7 +4,6 @@ import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.scenario.Spread;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.failover.Reading.Known;
-import io.lifeboat.console.application.state.timeline.AxisScale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,20 +13,12 @@ import org.jspecify.annotations.Nullable;
  * The last failovers in a table.
  *
  * @param rows the rows, newest first
- * @param scaleMs the end of the common scale; a much longer failover exceeds it
  * @param spreads the distribution of each milestone; null when there are too few values
  */
-public record FailoverTable(
-    List<FailoverRow> rows,
-    int electionTimeoutMs,
-    double scaleMs,
-    List<MilestoneDistribution> spreads) {
+public record FailoverTable(List<FailoverRow> rows, List<MilestoneDistribution> spreads) {
 
   /** With fewer values a median is meaningless. */
   public static final int LEAST_VALUES = 3;
-
-  private static final int OUTLIER_MEDIANS = 4;
-  private static final int LEAST_TIMEOUTS = 2;
 
   /**
    * The distribution of one milestone over all failovers, in milliseconds.
@@ -54,13 +45,7 @@ public record FailoverTable(
     }
     List<MilestoneDistribution> spreads =
         Stream.of(Milestone.values()).map(milestone -> distribution(milestone, rows)).toList();
-    return new FailoverTable(
-        rows, state.electionTimeoutMs(), scale(rows, state.electionTimeoutMs()), spreads);
-  }
-
-  /** Whether there is any distribution to show. */
-  public boolean hasDistribution() {
-    return spreads.stream().anyMatch(spread -> spread.figures() != null);
+    return new FailoverTable(rows, spreads);
   }
 
   private static MilestoneDistribution distribution(Milestone milestone, List<FailoverRow> rows) {
@@ -79,14 +64,5 @@ public record FailoverTable(
                 spread.p90().orElseThrow(),
                 spread.max().orElseThrow());
     return new MilestoneDistribution(milestone, values.size(), figures);
-  }
-
-  /** One very long failover must not make the others invisible. */
-  private static double scale(List<FailoverRow> rows, int electionTimeoutMs) {
-    double least = Math.max(1, electionTimeoutMs) * (double) LEAST_TIMEOUTS;
-    List<Double> lengths = rows.stream().map(FailoverRow::durationMs).toList();
-    Spread spread = new Spread(lengths);
-    double limit = Math.max(least, spread.median().orElse(0) * OUTLIER_MEDIANS);
-    return AxisScale.roundUp(Math.clamp(spread.max().orElse(0), least, limit));
   }
 }

@@ -33,7 +33,7 @@ public final class DecisionCause {
       Text byPolicy =
           basis.before() == null
               ? Text.of(DegradationMsg.WHY_NEW_RULES)
-              : Text.of(DegradationMsg.WHY_POLICY, describeInputs(basis));
+              : Text.of(DegradationMsg.WHY_POLICY, describeChanges(basis, basis.before()));
       return changes.stream().anyMatch(change -> change.cause() == TreatmentCause.SWITCH)
           ? Text.of(DegradationMsg.WHY_PARTLY_SWITCH, byPolicy)
           : byPolicy;
@@ -60,46 +60,67 @@ public final class DecisionCause {
         });
   }
 
-  /** "queue 198 → 231", "queue 231" for the first answer of new rules, or "several inputs". */
+  /** "the queue went from 198 to 231 requests", "no leader is known". */
+  private static List<Text> describeChanges(DecisionBasis basis, Health before) {
+    if (basis.inputs().isEmpty()) {
+      return List.of(Text.of(DegradationMsg.SEVERAL_INPUTS_CHANGED));
+    }
+    return basis.inputs().stream()
+        .map(
+            input ->
+                isCondition(input)
+                    ? describeValue(input, basis.after())
+                    : Text.of(
+                        DegradationMsg.INPUT_WENT,
+                        INPUTS.text(input),
+                        describeValue(input, before),
+                        describeValue(input, basis.after())))
+        .toList();
+  }
+
+  /** "queue 231", "no leader is known" or "several inputs", for a line with little room. */
   public static List<Text> describeInputs(DecisionBasis basis) {
-    Health before = basis.before();
-    return basis.inputs().isEmpty()
-        ? List.of(Text.of(DegradationMsg.SEVERAL_INPUTS))
-        : basis.inputs().stream()
-            .map(
-                input -> {
-                  Text now = describeValue(input, basis.after());
-                  return INPUTS.text(
-                      input,
-                      before == null
-                          ? now
-                          : Text.of(
-                              DegradationMsg.VALUE_CHANGE, describeValue(input, before), now));
-                })
-            .toList();
+    if (basis.inputs().isEmpty()) {
+      return List.of(Text.of(DegradationMsg.SEVERAL_INPUTS));
+    }
+    return basis.inputs().stream()
+        .map(
+            input ->
+                isCondition(input)
+                    ? describeValue(input, basis.after())
+                    : Text.of(
+                        DegradationMsg.INPUT_IS,
+                        INPUTS.text(input),
+                        describeValue(input, basis.after())))
+        .toList();
+  }
+
+  /** Whether its value is a clause by itself. */
+  private static boolean isCondition(HealthInput input) {
+    return input == HealthInput.HAS_QUORUM
+        || input == HealthInput.LEADER_KNOWN
+        || input == HealthInput.CHECKSUM_OK;
   }
 
   private static Text describeValue(HealthInput input, Health health) {
     return switch (input) {
-      case HAS_QUORUM -> yesOrNo(health.hasQuorum());
-      case LEADER_KNOWN -> yesOrNo(health.leaderKnown());
+      case HAS_QUORUM ->
+          Text.of(health.hasQuorum() ? DegradationMsg.QUORUM_YES : DegradationMsg.QUORUM_NO);
+      case LEADER_KNOWN ->
+          Text.of(health.leaderKnown() ? DegradationMsg.LEADER_YES : DegradationMsg.LEADER_NO);
       case QUORUM_MARGIN -> Text.of(DegradationMsg.VALUE_COUNT, health.quorumMargin());
       case COMMIT_LAG -> Text.of(DegradationMsg.VALUE_COUNT, health.commitLag());
       case APPLY_LAG -> Text.of(DegradationMsg.VALUE_COUNT, health.applyLag());
       case QUEUE_DEPTH -> Text.of(DegradationMsg.VALUE_COUNT, health.queueDepth());
       case CHECKSUM_OK ->
           Text.of(health.checksumOk() ? DegradationMsg.VALUE_SOUND : DegradationMsg.VALUE_WRONG);
-      case P99_MILLIS -> Text.of(DegradationMsg.VALUE_COUNT, health.p99Millis());
+      case P99_MILLIS -> Text.of(DegradationMsg.VALUE_MILLIS, health.p99Millis());
       case ERROR_RATE -> Text.of(DegradationMsg.VALUE_SHARE, 100 * health.errorRate());
       case SAMPLES -> Text.of(DegradationMsg.VALUE_COUNT, health.samples());
-      case STALE_MILLIS -> Text.of(DegradationMsg.VALUE_COUNT, health.staleMillis());
+      case STALE_MILLIS -> Text.of(DegradationMsg.VALUE_MILLIS, health.staleMillis());
       case DISK_FREE_RATIO -> Text.of(DegradationMsg.VALUE_SHARE, 100 * health.diskFreeRatio());
       case LEVEL -> DegradationFormatter.of(health.level());
-      case LEVEL_AGE_MILLIS -> Text.of(DegradationMsg.VALUE_COUNT, health.levelAgeMillis());
+      case LEVEL_AGE_MILLIS -> Text.of(DegradationMsg.VALUE_MILLIS, health.levelAgeMillis());
     };
-  }
-
-  private static Text yesOrNo(boolean value) {
-    return Text.of(value ? DegradationMsg.VALUE_YES : DegradationMsg.VALUE_NO);
   }
 }

@@ -33,6 +33,8 @@ public final class DegradationFormatter {
   private static final long MINUTE = 60 * SECOND;
   private static final long HOUR = 60 * MINUTE;
   private static final int HASH_SHOWN = 8;
+  private static final KeysByName<Treatment> HANDLED =
+      KeysByName.of(Treatment.class, DegradationMsg.class, "handled-*");
   private static final KeysByName<ServiceLevel> LEVELS =
       KeysByName.of(ServiceLevel.class, DegradationMsg.class, "level-*");
   private static final KeysByName<ServiceLevel> LEVEL_MEANINGS =
@@ -210,7 +212,7 @@ public final class DegradationFormatter {
   }
 
   private static Text group(Text requests, Treatment to) {
-    return Text.of(DegradationMsg.TREATED_GROUP, requests, of(to));
+    return Text.of(DegradationMsg.TREATED_GROUP, requests, HANDLED.text(to));
   }
 
   /** The heading of a row in a policy's table. */

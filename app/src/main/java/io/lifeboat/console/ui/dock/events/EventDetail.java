@@ -53,12 +53,12 @@ final class EventDetail extends VBox {
     HBox head = new HBox(8, title, Buttons.close("detail-close", i18n, onClose));
     Label explanation = Labels.of(i18n.text(open.explanation()));
     explanation.setId("detail-explanation");
+    String time = Clock.formatAbsolute(open.atMicros());
     Label when =
         Labels.of(
-            i18n.text(
-                UiMsg.DETAIL_WHEN,
-                Clock.formatAbsolute(open.atMicros()),
-                Long.toString(open.sequence())),
+            FailoverSentences.isFailover(open)
+                ? time
+                : i18n.text(UiMsg.DETAIL_WHEN, time, Long.toString(open.sequence())),
             "muted");
     getChildren().addAll(head, when, explanation);
     Glossary glossary = Glossary.of(i18n.language());

@@ -1,11 +1,13 @@
 package io.lifeboat.console.ui.dock.events;
 
+import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.training.glossary.Term;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
@@ -14,6 +16,7 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.display.Clock;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.fx.FxThread;
+import io.lifeboat.console.ui.kit.i18n.FailoverMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import java.util.EnumMap;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.collections.FXCollections;
@@ -88,8 +92,24 @@ public final class EventLogView extends BorderPane {
   private final Set<Long> opened = new HashSet<>();
   private List<ClusterEvent> matching = List.of();
   private boolean replacingRows;
+  private final TopicChoice topics;
+  private final FailoverFooter failoverFooter;
+  private List<Failover> failovers = List.of();
 
-  public EventLogView(Display display, I18n i18n) {
+  /**
+   * Creates the log.
+   *
+   * @param showInterval shows the time between two moments, in microseconds, in the timeline
+   */
+  public EventLogView(Display display, I18n i18n, BiConsumer<Long, Long> showInterval) {
+    topics = new TopicChoice(i18n, this::onTopicChosen);
+    failoverFooter =
+        new FailoverFooter(
+            i18n,
+            () ->
+                Optional.ofNullable(selectedEvent())
+                    .ifPresent(
+                        event -> showInterval.accept(event.atMicros(), event.untilMicros())));
     this.display = display;
     this.i18n = i18n;
     this.state = display.shown();
@@ -128,7 +148,7 @@ public final class EventLogView extends BorderPane {
     list.setId("occurrence-list");
     list.getStyleClass().add("dense");
     list.setCellFactory(l -> new Cell());
-    list.setPlaceholder(Labels.line(i18n.bind(UiMsg.OCCURRENCES_EMPTY), "empty-words"));
+    showPlaceholder();
     list.getSelectionModel()
         .selectedItemProperty()
         .addListener(
@@ -238,8 +258,26 @@ public final class EventLogView extends BorderPane {
     FlowPane flow = new FlowPane(8, 6);
     flow.getStyleClass().add("occurrence-bar");
     flow.setRowValignment(VPos.CENTER);
-    flow.getChildren().addAll(filterField, toggles, onlySelected, absolute, follow, count);
+    flow.getChildren().addAll(topics, filterField, toggles, onlySelected, absolute, follow, count);
     return flow;
+  }
+
+  public void showTopic(EventTopic topic) {
+    topics.select(topic);
+  }
+
+  private void onTopicChosen() {
+    setBottom(topics.selected() == EventTopic.FAILOVERS ? failoverFooter : null);
+    showPlaceholder();
+    closeDetail();
+    follow.setSelected(true);
+    update();
+  }
+
+  private void showPlaceholder() {
+    MessageKey none =
+        topics.selected() == EventTopic.FAILOVERS ? FailoverMsg.NONE : UiMsg.OCCURRENCES_EMPTY;
+    list.setPlaceholder(Labels.line(i18n.bind(none), "empty-words"));
   }
 
   /** Sets the handler that looks up a term. */
@@ -304,10 +342,11 @@ public final class EventLogView extends BorderPane {
   /** The sequence number of the event whose explanation is open, or null. */
   public @Nullable Long openEventSequence() {
     ClusterEvent open = selectedEvent();
-    return open == null ? null : open.sequence();
+    return open == null || topics.selected() == EventTopic.FAILOVERS ? null : open.sequence();
   }
 
   private void showAll() {
+    topics.select(EventTopic.ALL);
     filterField.clear();
     onlySelected.setSelected(false);
     categories.values().forEach(button -> button.setSelected(true));
@@ -323,7 +362,7 @@ public final class EventLogView extends BorderPane {
 
   public void show(ConsoleState next) {
     state = next;
-    if (!Objects.equals(newest(next), last)) {
+    if (!Objects.equals(newest(next), last) || !next.failovers().equals(failovers)) {
       update();
     }
   }
@@ -345,7 +384,8 @@ public final class EventLogView extends BorderPane {
   }
 
   private void update() {
-    List<ClusterEvent> all = state.events();
+    List<ClusterEvent> all = topics.selected().eventsOf(state);
+    failovers = state.failovers();
     last = newest(state);
     Long origin = Clock.lastFaultMicros(state);
     boolean originMoved = !Objects.equals(origin, originMicros);
@@ -359,6 +399,7 @@ public final class EventLogView extends BorderPane {
       titles.clear();
     }
     showCount(all.size());
+    showFailoverFooter();
     if (follow.isSelected()) {
       scrollToEnd();
     }
@@ -368,7 +409,9 @@ public final class EventLogView extends BorderPane {
   private void showRows(@Nullable EventRow selected) {
     ClusterEvent before = selectedEvent();
     List<EventRow> next =
-        filter().equals(EventFilter.ALL) ? foldedRows(selected) : EventRow.flatRows(matching);
+        topics.selected() == EventTopic.ALL && filter().equals(EventFilter.ALL)
+            ? foldedRows(selected)
+            : EventRow.flatRows(matching);
     int same = 0;
     while (same < Math.min(rows.size(), next.size()) && rows.get(same).equals(next.get(same))) {
       same++;
@@ -412,7 +455,7 @@ public final class EventLogView extends BorderPane {
 
   private void showCount(int all) {
     count.setText(
-        state.droppedEventCount() == 0
+        state.droppedEventCount() == 0 || topics.selected() == EventTopic.FAILOVERS
             ? i18n.text(UiMsg.OCCURRENCES_COUNT, matching.size(), all)
             : i18n.text(
                 UiMsg.OCCURRENCES_COUNT_DROPPED, matching.size(), all, state.droppedEventCount()));
@@ -442,6 +485,13 @@ public final class EventLogView extends BorderPane {
     }
     display.momentProperty().set(open == null ? null : (Long) open.atMicros());
     detail.show(open, state);
+    showFailoverFooter();
+  }
+
+  private void showFailoverFooter() {
+    if (getBottom() != null) {
+      failoverFooter.show(state, selectedEvent() != null);
+    }
   }
 
   /** One row: time, severity, kind and title. */

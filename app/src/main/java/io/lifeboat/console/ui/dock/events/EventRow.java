@@ -41,7 +41,9 @@ sealed interface EventRow {
       case Single(var event, _) ->
           other instanceof Single(var later, _)
               && later.sequence() == event.sequence()
-              && (later.equals(event) || later.count() != event.count());
+              && (later.equals(event)
+                  || later.count() != event.count()
+                  || FailoverSentences.isFailover(event));
     };
   }
 }

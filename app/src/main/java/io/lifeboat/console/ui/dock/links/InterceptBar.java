@@ -10,6 +10,7 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
@@ -43,10 +44,10 @@ final class InterceptBar extends FlowPane {
   private NodeId sender = NodeId.of(1);
   private NodeId receiver = NodeId.of(2);
 
-  InterceptBar(Display display, Actions actions, I18n i18n) {
-    this.display = display;
-    this.actions = actions;
-    this.i18n = i18n;
+  InterceptBar(ViewContext context) {
+    this.display = context.display();
+    this.actions = context.actions();
+    this.i18n = context.i18n();
     setId("catch-bar");
     getStyleClass().add("catch-bar");
     kind =

@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.dock.links;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.NemesisMsg;
-import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
@@ -39,15 +39,15 @@ public final class LinksPane extends BorderPane {
    *
    * @param onSetUp opens the fault form for the selected links
    */
-  public LinksPane(Display display, Actions actions, I18n i18n, Consumer<FaultForm> onSetUp) {
-    this.display = display;
-    this.i18n = i18n;
+  public LinksPane(ViewContext context, Consumer<FaultForm> onSetUp) {
+    this.display = context.display();
+    this.i18n = context.i18n();
     setId("links");
     getStyleClass().add("links");
     matrix = new LinkMatrixView(i18n, this::onSelectionChanged);
-    selection = new SelectionPanel(display, actions, i18n, onSetUp);
-    flights = new InFlightMessageList(actions, i18n);
-    catchBar = new InterceptBar(display, actions, i18n);
+    selection = new SelectionPanel(context, onSetUp);
+    flights = new InFlightMessageList(context.actions(), i18n);
+    catchBar = new InterceptBar(context);
     Label legend = Labels.bound(i18n.bind(NemesisMsg.LINKS_LEGEND), "caption");
     legend.setId("links-legend");
     selection.getChildren().add(legend);

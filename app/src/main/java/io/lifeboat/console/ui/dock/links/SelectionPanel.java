@@ -8,6 +8,7 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
@@ -53,10 +54,10 @@ final class SelectionPanel extends VBox {
   private List<ActionItem> revertItems = List.of();
   private List<String> lastFacts = List.of();
 
-  SelectionPanel(Display display, Actions actions, I18n i18n, Consumer<FaultForm> onSetUp) {
-    this.display = display;
-    this.actions = actions;
-    this.i18n = i18n;
+  SelectionPanel(ViewContext context, Consumer<FaultForm> onSetUp) {
+    this.display = context.display();
+    this.actions = context.actions();
+    this.i18n = context.i18n();
     setId("link-selection");
     getStyleClass().add("link-selection");
     title.setId("link-title");

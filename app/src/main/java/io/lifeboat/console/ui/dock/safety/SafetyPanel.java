@@ -10,6 +10,7 @@ import io.lifeboat.console.application.state.SafetyState.Verdict;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Labels;
@@ -50,14 +51,12 @@ public final class SafetyPanel extends BorderPane {
   private final List<GuardRow> guards;
   private @Nullable SafetyPanelModel shown;
 
-  /**
-   * Creates the panel with unknown verdicts.
-   *
-   * @param onOpen opens the explanation of the event with this sequence number
-   */
-  public SafetyPanel(Display display, Actions actions, I18n i18n, LongConsumer onOpen) {
-    this.display = display;
-    this.i18n = i18n;
+  /** Creates the panel with unknown verdicts. */
+  public SafetyPanel(ViewContext context) {
+    LongConsumer onOpen = context.navigator()::openEvent;
+    this.display = context.display();
+    Actions actions = context.actions();
+    this.i18n = context.i18n();
     this.onOpen = onOpen;
     setId("safety");
     getStyleClass().add("safety");

@@ -8,6 +8,7 @@ import io.lifeboat.console.ui.dock.timeline.LaneRows.Kind;
 import io.lifeboat.console.ui.dock.timeline.LaneRows.Row;
 import io.lifeboat.console.ui.dock.timeline.TimelinePainter.Frame;
 import io.lifeboat.console.ui.dock.timeline.TimelinePainter.Scene;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Canvases;
 import io.lifeboat.console.ui.kit.control.HoverCard;
 import io.lifeboat.console.ui.kit.control.Keystrokes;
@@ -63,15 +64,12 @@ public final class TimelineChart extends Region {
   private double draggedToX;
   private boolean dragging;
 
-  /**
-   * Creates a timeline of the displayed state.
-   *
-   * @param onOpen opens the explanation of the event with this sequence number
-   */
-  public TimelineChart(Display display, I18n i18n, Appearance appearance, LongConsumer onOpen) {
-    this.display = display;
-    this.i18n = i18n;
-    this.appearance = appearance;
+  /** Creates a timeline of the displayed state. */
+  public TimelineChart(ViewContext context) {
+    LongConsumer onOpen = context.navigator()::openEvent;
+    this.display = context.display();
+    this.i18n = context.i18n();
+    this.appearance = context.appearance();
     this.onOpen = onOpen;
     this.state = display.shown();
     this.tools =

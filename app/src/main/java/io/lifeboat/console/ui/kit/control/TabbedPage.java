@@ -5,7 +5,9 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -16,6 +18,7 @@ import javafx.scene.layout.Region;
 public final class TabbedPage {
   private final TabGroup tabs;
   private final List<Consumer<ConsoleState>> painters = new ArrayList<>();
+  private final Map<String, Runnable> places = new LinkedHashMap<>();
   private final Display display;
   private final I18n i18n;
 
@@ -25,6 +28,11 @@ public final class TabbedPage {
     String id();
 
     MessageKey title();
+
+    /** Its id, and the names that its content had in older versions. */
+    default List<String> names() {
+      return List.of(id());
+    }
   }
 
   public TabbedPage(String id, Display display, I18n i18n) {
@@ -61,6 +69,12 @@ public final class TabbedPage {
         });
     place.sceneProperty().addListener((o, was, is) -> show(display.shown()));
     tabs.add(tab.id(), i18n.bind(tab.title()), place);
+    tab.names().forEach(name -> places.put(name, () -> tabs.select(tab.id())));
+  }
+
+  /** What opens each tab, by its names. */
+  public Map<String, Runnable> places() {
+    return Map.copyOf(places);
   }
 
   public TabGroup tabs() {

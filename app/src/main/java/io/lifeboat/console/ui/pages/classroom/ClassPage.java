@@ -2,18 +2,25 @@ package io.lifeboat.console.ui.pages.classroom;
 
 import io.lifeboat.console.application.classroom.InstructorClassController;
 import io.lifeboat.console.application.classroom.TraineeClassController;
+import io.lifeboat.console.application.text.ClassMsg;
+import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.panel.Page;
+import io.lifeboat.console.ui.kit.panel.Panel;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /** The Class page: how to open or join a class, or the class that this console teaches. */
 public final class ClassPage extends StackPane {
+  public static final String ID = "class";
+
   private final InstructorClassController instructor;
   private final ClassStartView start;
   private final Supplier<ClassRosterView> newRoster;
@@ -37,6 +44,25 @@ public final class ClassPage extends StackPane {
     rosterPlace.setFitToHeight(true);
     rosterPlace.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     show();
+  }
+
+  public static Page page(I18n i18n, ClassControllers controllers, FilePicker files) {
+    Panel panel =
+        Panel.of(
+            ID,
+            ClassMsg.PAGE,
+            () ->
+                new ClassPage(
+                    controllers.instructor(),
+                    controllers.trainee(),
+                    controllers.drills(),
+                    files,
+                    i18n),
+            (view, _) -> view.show());
+    return new Page(
+        panel.withHelp(GlossaryMsg.ABOUT_CLASS),
+        Page.Section.TRAIN,
+        MaterialDesignA.ACCOUNT_GROUP_OUTLINE);
   }
 
   /** Updates the page several times a second while it is visible. */

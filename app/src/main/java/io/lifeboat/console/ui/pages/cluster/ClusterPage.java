@@ -1,12 +1,15 @@
 package io.lifeboat.console.ui.pages.cluster;
 
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.application.text.GlossaryMsg;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
-import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import io.lifeboat.console.ui.kit.panel.Page;
+import io.lifeboat.console.ui.kit.panel.Panel;
 import io.lifeboat.console.ui.side.faults.FaultChips;
 import io.lifeboat.console.ui.side.faults.FaultStrip;
 import java.util.function.BooleanSupplier;
@@ -15,9 +18,12 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /** The picture of the cluster, with the active faults and the strip of faults below it. */
 public final class ClusterPage extends BorderPane {
+  public static final String ID = "cluster";
+
   private static final double GAP = 8;
 
   private final I18n i18n;
@@ -38,31 +44,32 @@ public final class ClusterPage extends BorderPane {
   public record Handlers(
       Runnable openForm, Runnable openList, Runnable replay, BooleanSupplier mayReplay) {}
 
-  public ClusterPage(
-      RingView picture,
-      Display display,
-      Actions actions,
-      I18n i18n,
-      Handlers handlers,
-      Runnable openReplicas) {
+  public ClusterPage(ViewContext context, RingView picture, Handlers handlers) {
+    this.i18n = context.i18n();
     this.picture = picture;
-    this.i18n = i18n;
     mayReplay = handlers.mayReplay;
-    strip = new FaultStrip(display, actions, i18n, handlers.openForm, openReplicas);
-    chips = new FaultChips(actions, i18n, handlers.openList);
+    strip = new FaultStrip(context, handlers.openForm);
+    chips = new FaultChips(context.actions(), i18n, handlers.openList);
     replay = new ActionButton("replay-slowly", handlers.replay, "small");
     replay.setMinWidth(USE_PREF_SIZE);
     HBox.setHgrow(chips, Priority.ALWAYS);
     strip.managedProperty().bind(strip.visibleProperty());
     below = Boxes.column("below-picture", new HBox(8, chips, replay), strip);
     below.setMinWidth(0);
-    below.visibleProperty().bind(display.presentingProperty().not());
+    below.visibleProperty().bind(context.display().presentingProperty().not());
     below.managedProperty().bind(below.visibleProperty());
     Label preview = strip.preview();
     preview.setManaged(false);
     setCenter(picture);
     setBottom(below);
     getChildren().add(preview);
+  }
+
+  public Page asPage() {
+    Panel panel = Panel.of(ID, UiMsg.PANEL_CLUSTER, () -> this, ClusterPage::show);
+    return new Page(
+            panel.withHelp(GlossaryMsg.ABOUT_CLUSTER), Page.Section.LIVE, MaterialDesignL.LAN)
+        .withSideAndDock();
   }
 
   /** The preview lies directly above the strip, where it covers the chips and no node. */

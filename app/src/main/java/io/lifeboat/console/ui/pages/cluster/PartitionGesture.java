@@ -8,6 +8,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.action.Endpoints;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.pages.cluster.RingCut.Stroke;
@@ -28,11 +29,10 @@ final class PartitionGesture {
   private @Nullable Stroke stroke;
   private boolean pressed;
 
-  PartitionGesture(
-      Display display, Actions actions, I18n i18n, CutLayer layer, Supplier<RingLayout> layout) {
-    this.display = display;
-    this.actions = actions;
-    this.i18n = i18n;
+  PartitionGesture(ViewContext context, CutLayer layer, Supplier<RingLayout> layout) {
+    this.display = context.display();
+    this.actions = context.actions();
+    this.i18n = context.i18n();
     this.layer = layer;
     this.layout = layout;
   }

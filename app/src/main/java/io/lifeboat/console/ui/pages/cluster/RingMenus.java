@@ -14,6 +14,7 @@ import io.lifeboat.console.ui.dock.links.LinkActions;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.action.Endpoints;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tooltips;
@@ -43,10 +44,10 @@ final class RingMenus {
   private Consumer<FaultForm> onSetUp = form -> {};
   private Consumer<Set<Link>> onOpenLinks = links -> {};
 
-  RingMenus(Display display, Actions actions, I18n i18n) {
-    this.display = display;
-    this.actions = actions;
-    this.i18n = i18n;
+  RingMenus(ViewContext context) {
+    this.display = context.display();
+    this.actions = context.actions();
+    this.i18n = context.i18n();
   }
 
   void setOnOpenFaultForm(Consumer<FaultForm> listener) {

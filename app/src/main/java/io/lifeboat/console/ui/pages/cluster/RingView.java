@@ -5,7 +5,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.display.Display;
@@ -79,13 +79,14 @@ public final class RingView extends Region {
   private List<Object> drawnSides = List.of();
   private List<Object> drawnPreview = List.of();
 
-  public RingView(Display display, Actions actions, I18n i18n, Palette palette) {
-    this.display = display;
-    this.i18n = i18n;
+  public RingView(ViewContext context) {
+    Palette palette = context.appearance().theme().palette();
+    this.display = context.display();
+    this.i18n = context.i18n();
     this.palette = palette;
-    this.drawing = new PartitionGesture(display, actions, i18n, cutLayer, () -> layout);
+    this.drawing = new PartitionGesture(context, cutLayer, () -> layout);
     this.hover = new LinkHover(i18n, display::shown);
-    this.menus = new RingMenus(display, actions, i18n);
+    this.menus = new RingMenus(context);
     this.gauge = new ClientGauge(i18n);
     this.electionLayer = new ElectionLayer(i18n);
     sideLayer = new SideLayer("side", i18n);

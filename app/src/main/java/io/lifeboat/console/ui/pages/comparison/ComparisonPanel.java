@@ -3,13 +3,18 @@ package io.lifeboat.console.ui.pages.comparison;
 import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.scenario.comparison.ComparisonResults;
 import io.lifeboat.console.application.text.ComparisonMsg;
+import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.Lazy;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.panel.Page;
+import io.lifeboat.console.ui.kit.panel.Panel;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import java.util.List;
 import javafx.css.PseudoClass;
@@ -22,9 +27,12 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /** Runs one scenario against several clusters. The form is above the results. */
 public final class ComparisonPanel extends BorderPane {
+  public static final String ID = "comparison";
+
   private static final PseudoClass ERROR = PseudoClass.getPseudoClass("error");
 
   private final ComparisonController comparisons;
@@ -82,6 +90,19 @@ public final class ComparisonPanel extends BorderPane {
     comparisons.setOnChange(this::refresh);
     i18n.languageProperty().addListener((o, was, is) -> refresh());
     refresh();
+  }
+
+  public static Page page(ViewContext context, ComparisonController comparisons, FilePicker files) {
+    Lazy<ComparisonPanel> view =
+        new Lazy<>(
+            () -> new ComparisonPanel(comparisons, context.i18n(), context.appearance(), files));
+    Panel panel = Panel.of(ID, ComparisonMsg.PANEL, view, (shown, _) -> shown.show());
+    return new Page(
+            panel.withHelp(GlossaryMsg.ABOUT_COMPARISON),
+            Page.Section.REVIEW,
+            MaterialDesignS.SCALE_BALANCE)
+        .withShortcut(ComparisonMsg.CMD_OPEN, () -> view.get().focusForm())
+        .withShortcut(ComparisonMsg.RAFT_AND_PAXOS, () -> view.get().compareAlgorithms());
   }
 
   /** Updates the panel while it is visible. */

@@ -10,12 +10,12 @@ import io.lifeboat.console.application.state.DetectionState.BackupState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Card;
 import io.lifeboat.console.ui.kit.control.CommandButton;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Sheet;
-import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.ArrayList;
@@ -41,10 +41,10 @@ final class BackupsTab extends Sheet {
 
   private record Row(Label facts, ProgressBar bar, CommandButton verify, CommandButton restore) {}
 
-  BackupsTab(Display display, Actions actions, I18n i18n) {
+  BackupsTab(ViewContext context) {
     super("backups");
-    this.actions = actions;
-    this.i18n = i18n;
+    this.actions = context.actions();
+    this.i18n = context.i18n();
     backUp = new CommandButton("backups-back-up", actions, i18n, "kit-primary");
     schedule = new AutomaticSwitch(SwitchName.SCHEDULED_BACKUP, actions, i18n);
     grid.getStyleClass().add("backup-grid");

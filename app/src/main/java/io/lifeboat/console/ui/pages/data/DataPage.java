@@ -1,38 +1,57 @@
 package io.lifeboat.console.ui.pages.data;
 
+import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.application.text.GlossaryMsg;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.TabbedPage;
-import io.lifeboat.console.ui.kit.display.Display;
-import io.lifeboat.console.ui.kit.i18n.I18n;
-import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.kit.i18n.DetectionPanelMsg;
+import io.lifeboat.console.ui.kit.panel.Page;
+import io.lifeboat.console.ui.kit.panel.Panel;
 import io.lifeboat.console.ui.pages.data.log.LogTab;
 import io.lifeboat.console.ui.pages.data.replicas.ReplicasTab;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 
-/** The Data page. */
+/** The Data page: what each node stores. */
 public final class DataPage {
+  public static final String ID = "data";
+
   private DataPage() {}
 
-  public static TabbedPage create(
-      Display display, Actions actions, I18n i18n, Appearance appearance) {
-    TabbedPage page = new TabbedPage("data", display, i18n);
-    for (DataTab tab : DataTab.values()) {
-      switch (tab) {
-        case REPLICAS ->
-            page.add(tab, () -> new ReplicasTab(display, actions, i18n), ReplicasTab::show);
-        case FILES -> page.add(tab, () -> new FilesTab(display, actions, i18n), FilesTab::show);
-        case LOG ->
-            page.add(tab, () -> new LogTab(display, actions, i18n, appearance), LogTab::show);
-        case BACKUPS ->
-            page.add(tab, () -> new BackupsTab(display, actions, i18n), BackupsTab::show);
-        case LAB -> page.add(tab, () -> new LabTab(display, i18n), LabTab::show);
-      }
-    }
-    return page;
+  /**
+   * Describes the page.
+   *
+   * @param http the port that the page can open; null in a window without one
+   */
+  public static Page page(ViewContext context, @Nullable HttpGateway http) {
+    TabbedPage tabs = new TabbedPage(ID, context.display(), context.i18n());
+    tabs.add(DataTab.REPLICAS, () -> new ReplicasTab(context), ReplicasTab::show);
+    tabs.add(DataTab.FILES, () -> new FilesTab(context), FilesTab::show);
+    tabs.add(DataTab.LOG, () -> new LogTab(context), LogTab::show);
+    tabs.add(DataTab.BACKUPS, () -> new BackupsTab(context), BackupsTab::show);
+    tabs.add(DataTab.LAB, () -> new LabTab(context.display(), context.i18n()), LabTab::show);
+    Optional<HttpBar> bar =
+        Optional.ofNullable(http).map(gateway -> new HttpBar(gateway, tabs.tabs(), context.i18n()));
+    Panel panel =
+        Panel.of(
+            ID,
+            DetectionPanelMsg.PANEL,
+            tabs::tabs,
+            (_, state) -> {
+              tabs.show(state);
+              bar.ifPresent(HttpBar::show);
+            });
+    return new Page(
+            panel.withHelp(GlossaryMsg.ABOUT_DATA),
+            Page.Section.LIVE,
+            MaterialDesignD.DATABASE_OUTLINE)
+        .withTabs(tabs)
+        .withBadge(DataPage::countDamagedNodes);
   }
 
-  /** How many nodes have known damage, whether the page is on the screen or not. */
-  public static long countDamagedNodes(ConsoleState state) {
+  static long countDamagedNodes(ConsoleState state) {
     return FilesModel.of(state).stream()
         .filter(
             each -> each.condition().isTrouble() || state.detection().isDamaged(each.node().node()))

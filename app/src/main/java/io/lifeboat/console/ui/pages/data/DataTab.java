@@ -28,7 +28,7 @@ public enum DataTab implements TabbedPage.Tab {
     return TITLES.key(this);
   }
 
-  /** Its names in preferences and demonstrations, with those of the pages of older versions. */
+  @Override
   public List<String> names() {
     return switch (this) {
       case REPLICAS -> List.of(id(), "detection");

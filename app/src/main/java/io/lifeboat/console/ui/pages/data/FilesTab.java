@@ -7,6 +7,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionGroup;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.CommandButton;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.ResponsiveColumns;
@@ -31,15 +32,15 @@ final class FilesTab extends Sheet {
   private List<NodeId> nodes = List.of();
   private List<FilesCard> cards = List.of();
 
-  FilesTab(Display display, Actions actions, I18n i18n) {
+  FilesTab(ViewContext context) {
     super("files");
-    this.display = display;
-    this.actions = actions;
-    this.i18n = i18n;
+    this.display = context.display();
+    this.actions = context.actions();
+    this.i18n = context.i18n();
     scanAll = new CommandButton("files-scan-all", actions, i18n);
     addTools(scanAll);
     addPicture(tiles);
-    JournalView records = new JournalView(display, actions, i18n);
+    JournalView records = new JournalView(context);
     journal =
         addDetail("journal", i18n.bind(DetectionPanelMsg.DETAIL_JOURNAL), records, records::show);
     List<AutomaticSwitch> switches =

@@ -9,7 +9,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeScans;
 import io.lifeboat.console.application.state.narration.RecoveryFormatter;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.display.Display;
@@ -33,11 +33,11 @@ final class JournalView extends VBox {
   private final RecordInspector inspector;
   private List<Object> listed = List.of();
 
-  JournalView(Display display, Actions actions, I18n i18n) {
+  JournalView(ViewContext context) {
     super(8);
-    this.display = display;
-    this.i18n = i18n;
-    inspector = new RecordInspector(actions, i18n);
+    this.display = context.display();
+    this.i18n = context.i18n();
+    inspector = new RecordInspector(context.actions(), i18n);
     live = Labels.bound(i18n.bind(DetectionPanelMsg.RECORDS_LIVE), "muted");
     live.setId("records-live");
     headline.setId("journal-headline");

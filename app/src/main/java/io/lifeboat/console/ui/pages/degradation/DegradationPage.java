@@ -1,50 +1,69 @@
 package io.lifeboat.console.ui.pages.degradation;
 
+import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState;
-import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.application.text.GlossaryMsg;
+import io.lifeboat.console.application.text.PolicyMsg;
+import io.lifeboat.console.ui.kit.context.ViewContext;
+import io.lifeboat.console.ui.kit.control.Lazy;
 import io.lifeboat.console.ui.kit.control.TabbedPage;
-import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.files.FilePicker;
+import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
-import io.lifeboat.console.ui.kit.theme.Appearance;
-import io.lifeboat.console.ui.pages.degradation.policy.PolicyPanel;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
+import io.lifeboat.console.ui.kit.panel.Page;
+import io.lifeboat.console.ui.kit.panel.Panel;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/** The Degradation page. */
+/**
+ * The Degradation page: what happens to requests, and the switches and the policy that decide it.
+ */
 public final class DegradationPage {
+  private static final String ID = "degradation";
+
   private DegradationPage() {}
 
   /**
-   * Creates the page.
+   * Describes the page.
    *
-   * @param onOpen opens the explanation of the event with this sequence number
+   * @param policies null for a recording, which has no use for the editor
    */
-  public static TabbedPage create(
-      Display display,
-      Actions actions,
-      I18n i18n,
-      Appearance appearance,
-      Supplier<PolicyPanel> editor,
-      LongConsumer onOpen) {
-    TabbedPage page = new TabbedPage("degradation", display, i18n);
-    for (DegradationTab tab : DegradationTab.values()) {
-      switch (tab) {
-        case TRAFFIC ->
-            page.add(
-                tab, () -> new TrafficTab(display, actions, i18n, appearance), TrafficTab::show);
-        case POLICIES -> page.add(tab, () -> new PolicyTab(editor.get(), i18n), PolicyTab::show);
-        case DECISIONS -> page.add(tab, () -> new DecisionsTab(i18n, onOpen), DecisionsTab::show);
-        case DETAILS -> page.add(tab, () -> new DetailsTab(actions, i18n), DetailsTab::show);
-      }
+  public static Page page(
+      ViewContext context, @Nullable PolicyController policies, FilePicker files) {
+    I18n i18n = context.i18n();
+    TabbedPage tabs = new TabbedPage(ID, context.display(), i18n);
+    Panel panel =
+        Panel.of(ID, DegradationPanelMsg.PANEL, tabs::tabs, (_, state) -> tabs.show(state));
+    Page page =
+        new Page(
+                panel.withHelp(GlossaryMsg.ABOUT_DEGRADATION),
+                Page.Section.LIVE,
+                MaterialDesignT.TUNE)
+            .withTabs(tabs)
+            .withBadge(DegradationPage::countActiveSwitches);
+    tabs.add(DegradationTab.TRAFFIC, () -> new TrafficTab(context), TrafficTab::show);
+    if (policies == null) {
+      tabs.add(
+          DegradationTab.POLICIES, () -> new PolicyInForceView(context), PolicyInForceView::show);
+      return page;
     }
-    return page;
+    Lazy<PolicyTab> policy = new Lazy<>(() -> new PolicyTab(context, policies, files));
+    tabs.add(DegradationTab.POLICIES, policy, PolicyTab::show);
+    return page.withShortcut(
+        PolicyMsg.CMD_OPEN,
+        () -> {
+          tabs.tabs().select(DegradationTab.POLICIES.id());
+          policy.get().openEditor();
+        });
   }
 
-  /** How many switches are on, whether the page is on the screen or not. */
-  public static long countActiveSwitches(ConsoleState state) {
-    return state.degradation().switches().values().stream()
-        .filter(DegradationState.SwitchState::isTurnedOn)
-        .count();
+  /** Before the first leader, the policy turns on switches that need no attention. */
+  private static long countActiveSwitches(ConsoleState state) {
+    return state.run().isStarting()
+        ? 0
+        : state.degradation().switches().values().stream()
+            .filter(DegradationState.SwitchState::isTurnedOn)
+            .count();
   }
 }

@@ -2,14 +2,13 @@ package io.lifeboat.console.ui.pages.degradation;
 
 import io.lifeboat.console.ui.kit.control.TabbedPage;
 import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
+import java.util.List;
 import java.util.Locale;
 
 /** The tabs of the Degradation page, in their order. */
 public enum DegradationTab implements TabbedPage.Tab {
   TRAFFIC(DegradationPanelMsg.TAB_TRAFFIC),
-  POLICIES(DegradationPanelMsg.TAB_POLICY),
-  DECISIONS(DegradationPanelMsg.TAB_DECISIONS),
-  DETAILS(DegradationPanelMsg.TAB_DETAILS);
+  POLICIES(DegradationPanelMsg.TAB_POLICY);
 
   private final DegradationPanelMsg title;
 
@@ -25,5 +24,10 @@ public enum DegradationTab implements TabbedPage.Tab {
   @Override
   public DegradationPanelMsg title() {
     return title;
+  }
+
+  @Override
+  public List<String> names() {
+    return this == POLICIES ? List.of(id(), "details") : List.of(id());
   }
 }

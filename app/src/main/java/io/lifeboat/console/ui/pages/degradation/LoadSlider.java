@@ -10,6 +10,7 @@ import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Converters;
 import io.lifeboat.console.ui.kit.control.Labels;
@@ -57,10 +58,10 @@ final class LoadSlider extends VBox {
 
   private boolean updating;
 
-  LoadSlider(Display display, Actions actions, I18n i18n) {
-    this.display = display;
-    this.actions = actions;
-    this.i18n = i18n;
+  LoadSlider(ViewContext context) {
+    this.display = context.display();
+    this.actions = context.actions();
+    this.i18n = context.i18n();
     getStyleClass().add("load-slider");
     slider.setId("load-factor");
     slider.accessibleTextProperty().bind(i18n.bind(DegradationPanelMsg.LOAD));

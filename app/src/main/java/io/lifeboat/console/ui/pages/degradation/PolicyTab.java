@@ -1,25 +1,34 @@
 package io.lifeboat.console.ui.pages.degradation;
 
+import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.context.ViewContext;
+import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.pages.degradation.policy.PolicyPanel;
 import io.lifeboat.console.ui.pages.degradation.traffic.OutcomeStrip;
 import javafx.scene.layout.BorderPane;
 
-/** The policy editor above what is happening to requests. */
+/** The editor and the policy in force, above what is happening to requests. */
 final class PolicyTab extends BorderPane {
+  private final PolicyInForceView inForce;
   private final PolicyPanel editor;
   private final OutcomeStrip outcomes;
 
-  PolicyTab(PolicyPanel editor, I18n i18n) {
-    this.editor = editor;
-    outcomes = new OutcomeStrip(i18n);
+  PolicyTab(ViewContext context, PolicyController policies, FilePicker files) {
+    inForce = new PolicyInForceView(context);
+    editor = new PolicyPanel(policies, context.i18n(), files, inForce);
+    outcomes = new OutcomeStrip(context.i18n());
     setCenter(editor);
     setBottom(outcomes);
   }
 
+  void openEditor() {
+    editor.openEditor();
+  }
+
   void show(ConsoleState state) {
     editor.show();
+    inForce.show(state);
     outcomes.show(state);
   }
 }

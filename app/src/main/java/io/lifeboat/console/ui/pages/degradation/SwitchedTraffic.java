@@ -3,12 +3,11 @@ package io.lifeboat.console.ui.pages.degradation;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.TrafficSummary;
-import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Card;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
-import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.pages.degradation.traffic.TrafficPicture;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +20,13 @@ public final class SwitchedTraffic extends HBox {
   private final TrafficPicture picture;
   private final List<SwitchRow> rows = new ArrayList<>();
 
-  public SwitchedTraffic(Actions actions, I18n i18n, Appearance appearance) {
+  public SwitchedTraffic(ViewContext context) {
+    I18n i18n = context.i18n();
     setId("stage-traffic");
-    picture = new TrafficPicture(i18n, appearance);
+    picture = new TrafficPicture(i18n, context.appearance());
     setHgrow(picture, Priority.ALWAYS);
     OverrideOptions options =
-        new OverrideOptions("stage", actions, i18n, DegradationPanelMsg.SWITCHES);
+        new OverrideOptions("stage", context.actions(), i18n, DegradationPanelMsg.SWITCHES);
     Card side = new Card();
     side.getStyleClass().add("traffic-side");
     for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {

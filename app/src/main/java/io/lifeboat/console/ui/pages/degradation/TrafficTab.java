@@ -6,14 +6,12 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
-import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Card;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
-import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
-import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.pages.degradation.traffic.TrafficPicture;
 import java.util.Arrays;
 import java.util.List;
@@ -33,13 +31,13 @@ final class TrafficTab extends HBox {
   private final CommandChoice tolerance;
   private final Label toleranceNote = Labels.wrapping("tolerance-notes");
 
-  TrafficTab(Display display, Actions actions, I18n i18n, Appearance appearance) {
-    this.i18n = i18n;
+  TrafficTab(ViewContext context) {
+    this.i18n = context.i18n();
     setId("traffic");
-    picture = new TrafficPicture(i18n, appearance);
+    picture = new TrafficPicture(i18n, context.appearance());
     setHgrow(picture, Priority.ALWAYS);
     OverrideOptions options =
-        new OverrideOptions("flip", actions, i18n, DegradationPanelMsg.SWITCHES);
+        new OverrideOptions("flip", context.actions(), i18n, DegradationPanelMsg.SWITCHES);
     rows =
         Arrays.stream(DegradeSwitch.values())
             .map(degradeSwitch -> new SwitchRow(degradeSwitch, options, i18n))
@@ -52,8 +50,8 @@ final class TrafficTab extends HBox {
     scroll.setMinHeight(0);
     scroll.setPrefHeight(0);
     VBox.setVgrow(scroll, Priority.ALWAYS);
-    load = new LoadSlider(display, actions, i18n);
-    tolerance = new CommandChoice(actions, i18n);
+    load = new LoadSlider(context);
+    tolerance = new CommandChoice(context.actions(), i18n);
     tolerance.setId("tolerance-choice");
     for (ToleranceLevel level : ToleranceLevel.values()) {
       tolerance.add(

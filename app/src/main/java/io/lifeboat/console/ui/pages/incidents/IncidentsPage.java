@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.pages.incidents;
 
+import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.Drill;
@@ -10,6 +11,8 @@ import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.panel.Page;
+import io.lifeboat.console.ui.kit.panel.Panel;
 import java.util.Map;
 import java.util.function.Consumer;
 import javafx.scene.Node;
@@ -23,9 +26,12 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignN;
 
 /** The list of incidents, and the card of the selected one. */
 public final class IncidentsPage extends BorderPane {
+  public static final String ID = "incidents";
+
   private final I18n i18n;
   private final ListView<Incident> list = new ListView<>();
   private final Label title = Labels.wrapping("incident-title");
@@ -81,6 +87,16 @@ public final class IncidentsPage extends BorderPane {
               list.refresh();
               showCard();
             });
+  }
+
+  /** Both actions replace the cluster in the window. */
+  public static Page page(I18n i18n, Consumer<Drill> onPlay, Consumer<Demo> onDemonstrate) {
+    Panel panel =
+        Panel.of(ID, IncidentMsg.PAGE, () -> new IncidentsPage(i18n, onPlay, onDemonstrate));
+    return new Page(
+        panel.withHelp(GlossaryMsg.ABOUT_INCIDENTS),
+        Page.Section.TRAIN,
+        MaterialDesignN.NEWSPAPER_VARIANT_OUTLINE);
   }
 
   /** Ctrl+click can clear the selection. */

@@ -17,13 +17,17 @@ import io.lifeboat.console.ui.kit.control.Inputs;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tables;
 import io.lifeboat.console.ui.kit.files.FilePicker;
+import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.panel.Page;
+import io.lifeboat.console.ui.kit.panel.Panel;
 import java.nio.file.Path;
 import java.time.format.FormatStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javafx.animation.PauseTransition;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
@@ -40,9 +44,12 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
 /** Lists the recordings and their actions. */
 public final class RecordingsView extends BorderPane {
+  public static final String ID = "recordings";
+
   private static final double DETAILS_FROM_EMS = 97;
 
   private final I18n i18n;
@@ -83,6 +90,11 @@ public final class RecordingsView extends BorderPane {
     i18n.languageProperty().addListener((o, was, is) -> show());
     sceneProperty().subscribe(scene -> refreshIfShown());
     nextRefresh.setOnFinished(e -> refreshIfShown());
+  }
+
+  public static Page page(Supplier<RecordingsView> create) {
+    return new Page(
+        Panel.of(ID, FrameMsg.RECORDINGS, create), Page.Section.REVIEW, MaterialDesignF.FILMSTRIP);
   }
 
   private void refreshIfShown() {

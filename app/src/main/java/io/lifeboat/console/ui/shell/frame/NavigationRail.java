@@ -12,8 +12,11 @@ import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.kit.keys.ShellCommand;
+import io.lifeboat.console.ui.kit.panel.Page;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
@@ -54,9 +57,18 @@ public final class NavigationRail extends VBox {
   private final I18n i18n;
   private final Consumer<ShellCommand> run;
   private final VBox entries = new VBox();
-  private FrameMsg clusterSection = FrameMsg.SECTION_LIVE;
+  private final FrameMsg clusterSection;
+  private final Map<Page, Node> buttons = new HashMap<>();
+  private List<Page> listed = List.of();
 
-  public NavigationRail(Deck pages, I18n i18n, Consumer<ShellCommand> run) {
+  /**
+   * Creates a rail without pages.
+   *
+   * @param clusterSection the heading of the cluster's pages, which says whether they are live
+   */
+  public NavigationRail(
+      Deck pages, FrameMsg clusterSection, I18n i18n, Consumer<ShellCommand> run) {
+    this.clusterSection = clusterSection;
     this.pages = pages;
     this.i18n = i18n;
     this.run = run;
@@ -85,36 +97,34 @@ public final class NavigationRail extends VBox {
                 "open-palette", MaterialDesignM.MAGNIFY, FrameMsg.SEARCH, ShellCommand.PALETTE),
             language,
             createSettingsButton());
-    pages.entries().subscribe(this::rebuildEntries);
-    rebuildEntries();
   }
 
   public void setNarrow(boolean narrow) {
     pseudoClassStateChanged(NARROW, narrow);
   }
 
-  /** Replaces the heading of the cluster's pages, in a window that is not live. */
-  public void setClusterSection(FrameMsg heading) {
-    clusterSection = heading;
-    rebuildEntries();
-  }
-
-  private void rebuildEntries() {
-    entries.getChildren().clear();
-    FrameMsg section = null;
-    for (Page page : Page.values()) {
-      Optional<Deck.Entry> entry =
-          pages.entries().stream().filter(each -> each.id().equals(page.id())).findFirst();
-      if (entry.isPresent()) {
-        if (page.section() != section) {
-          section = page.section();
-          entries
-              .getChildren()
-              .add(heading(section == FrameMsg.SECTION_LIVE ? clusterSection : section));
-        }
-        entries.getChildren().add(entry(page, entry.get()));
-      }
+  /** Lists these pages, under the headings of their sections. */
+  public void show(List<Page> inUse) {
+    if (inUse.equals(listed)) {
+      return;
     }
+    listed = inUse;
+    List<Node> rows = new ArrayList<>();
+    Page.Section section = null;
+    for (Page page : inUse) {
+      if (page.section() != section) {
+        section = page.section();
+        rows.add(
+            heading(
+                switch (section) {
+                  case LIVE -> clusterSection;
+                  case TRAIN -> FrameMsg.SECTION_TRAIN;
+                  case REVIEW -> FrameMsg.SECTION_REVIEW;
+                }));
+      }
+      rows.add(buttons.computeIfAbsent(page, this::entry));
+    }
+    entries.getChildren().setAll(rows);
   }
 
   private Label heading(FrameMsg section) {
@@ -124,7 +134,8 @@ public final class NavigationRail extends VBox {
   }
 
   /** The badge lies on top of the button, so that it moves nothing. */
-  private Node entry(Page page, Deck.Entry entry) {
+  private Node entry(Page page) {
+    Deck.Entry entry = pages.entry(page.id()).orElseThrow();
     ToggleButton button = pages.button(entry);
     StackPane both =
         new StackPane(

@@ -1,13 +1,12 @@
 package io.lifeboat.console.ui.shell.frame;
 
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.kit.control.Deck;
 import io.lifeboat.console.ui.kit.control.Foldable;
-import io.lifeboat.console.ui.kit.control.Lazy;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import io.lifeboat.console.ui.kit.panel.Panel;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.shell.glossary.GlossaryView;
@@ -16,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.scene.Node;
@@ -27,21 +25,14 @@ public final class Panels {
   private final I18n i18n;
   private final Appearance appearance;
   private final Map<String, Deck> decks = new LinkedHashMap<>();
-  private final Map<String, Panel> panels = new LinkedHashMap<>();
+  private final Map<String, Slot> panels = new LinkedHashMap<>();
   private final Map<String, Place> places = new LinkedHashMap<>();
   private final Consumer<Deck> reveal;
   private Consumer<Scene> onDetach = scene -> {};
 
-  /** Draws a state; called ten times a second at most, with the time of the frame. */
-  @FunctionalInterface
-  public interface Painter {
-    void show(ConsoleState state, long nowNanos);
-  }
-
   private record Place(String panel, Runnable open) {}
 
-  private record Panel(
-      String id, MessageKey name, Deck deck, DetachablePanel place, Painter painter) {}
+  private record Slot(Panel panel, Deck deck, DetachablePanel place) {}
 
   /**
    * Creates a registry without decks.
@@ -67,21 +58,15 @@ public final class Panels {
 
   /** Moves a panel to a separate window, or back. */
   public void toggleDetached(String id) {
-    panel(id).place().toggle();
+    slot(id).place.toggle();
   }
 
-  /** Puts a view into a deck. */
-  public void add(Deck deck, String id, MessageKey name, Node view, Painter painter) {
-    add(deck, id, name, new Lazy<>(() -> view), painter);
-  }
-
-  /** Adds a view that is created when first selected. */
-  public void add(
-      Deck deck, String id, MessageKey name, Lazy<? extends Node> view, Painter painter) {
+  public void add(Deck deck, Panel panel) {
     DetachablePanel place =
-        new DetachablePanel(view, name, i18n, appearance, scene -> onDetach.accept(scene));
-    panels.put(id, new Panel(id, name, deck, place, painter));
-    deck.add(id, i18n.bind(name), place);
+        new DetachablePanel(
+            panel.view(), panel.name(), i18n, appearance, scene -> onDetach.accept(scene));
+    panels.put(panel.id(), new Slot(panel, deck, place));
+    deck.add(panel.id(), i18n.bind(panel.name()), place);
   }
 
   /** Names a place inside a panel, such as a tab, so that it can be selected like a panel. */
@@ -99,15 +84,6 @@ public final class Panels {
     return place.panel();
   }
 
-  /** Removes a panel or a place that does not apply to this window. */
-  public void remove(String id) {
-    places.remove(id);
-    Panel panel = panels.remove(id);
-    if (panel != null) {
-      panel.deck().remove(id);
-    }
-  }
-
   /** Whether there is a panel or a place with this id. */
   public boolean has(String id) {
     return panels.containsKey(id) || places.containsKey(id);
@@ -115,30 +91,30 @@ public final class Panels {
 
   /** Selects the panel, or brings its detached window to the front. */
   public void select(String id) {
-    Panel panel = panel(enter(id));
-    if (!panel.place().raise()) {
-      reveal.accept(panel.deck());
-      panel.deck().select(panel.id());
+    Slot slot = slot(enter(id));
+    if (!slot.place.raise()) {
+      reveal.accept(slot.deck);
+      slot.deck.select(slot.panel.id());
     }
   }
 
   /** Draws the visible panels. */
   public void show(ConsoleState state, long nowNanos, Set<String> except) {
-    for (Panel panel : panels.values()) {
-      if (isOnScreen(panel.id()) && !except.contains(panel.id())) {
-        panel.painter().show(state, nowNanos);
+    for (Slot slot : panels.values()) {
+      if (isOnScreen(slot.panel.id()) && !except.contains(slot.panel.id())) {
+        slot.panel.painter().show(state, nowNanos);
       }
     }
   }
 
   /** Whether the panel is selected or in a separate window. */
   public boolean isOnScreen(String id) {
-    return panel(id).place().isOnScreen();
+    return slot(id).place.isOnScreen();
   }
 
   /** Whether any panel has a separate window that is not minimised. */
   public boolean hasVisibleDetachedWindow() {
-    return panels.values().stream().anyMatch(panel -> panel.place().hasVisibleWindow());
+    return panels.values().stream().anyMatch(slot -> slot.place.hasVisibleWindow());
   }
 
   /** The selected panel of each deck. */
@@ -163,70 +139,54 @@ public final class Panels {
         (name, id) -> {
           Deck deck = decks.get(name);
           if (deck != null) {
-            deck.select(name.equals(WindowLayout.PAGES) ? enter(id) : idIn(deck, id));
+            deck.select(name.equals(WindowLayout.PAGES) ? enter(id) : enterWithin(name, deck, id));
           }
         });
   }
 
-  /** A place stands for its panel in that panel's deck. */
-  private String idIn(Deck deck, String name) {
+  /**
+   * Opens a place that lies in this deck or in the page of its name, and returns the id to select.
+   */
+  private String enterWithin(String deckName, Deck deck, String name) {
     Place place = places.get(name);
-    Panel panel = place == null ? null : panels.get(place.panel());
-    return panel != null && panel.deck().equals(deck) ? panel.id() : name;
+    Slot slot = place == null ? null : panels.get(place.panel());
+    // The place of the link matrix would leave the saved page.
+    boolean isInside =
+        slot != null
+            && !name.equals(slot.panel.id())
+            && (slot.deck.equals(deck) || slot.panel.id().equals(deckName));
+    return isInside ? enter(name) : name;
   }
 
   /** The descriptions of the visible panels. */
   public List<GlossaryView.PanelDescription> describe() {
     List<GlossaryView.PanelDescription> about = new ArrayList<>();
-    for (Panel panel : panels.values()) {
-      if (isOnScreen(panel.id())) {
-        describe(panel.id())
-            .ifPresent(text -> about.add(new GlossaryView.PanelDescription(panel.name(), text)));
+    for (Slot slot : panels.values()) {
+      MessageKey help = slot.panel.help();
+      if (help != null && slot.place.isOnScreen()) {
+        about.add(new GlossaryView.PanelDescription(slot.panel.name(), help));
       }
     }
     return about;
   }
 
-  private static Optional<GlossaryMsg> describe(String id) {
-    return Optional.ofNullable(
-        switch (id) {
-          case "cluster" -> GlossaryMsg.ABOUT_CLUSTER;
-          case "hosts" -> GlossaryMsg.ABOUT_HOSTS;
-          case "security" -> GlossaryMsg.ABOUT_SECURITY;
-          case "data" -> GlossaryMsg.ABOUT_DATA;
-          case "links" -> GlossaryMsg.ABOUT_LINKS;
-          case "degradation" -> GlossaryMsg.ABOUT_DEGRADATION;
-          case "comparison" -> GlossaryMsg.ABOUT_COMPARISON;
-          case "clients" -> GlossaryMsg.ABOUT_CLIENTS;
-          case "timeline" -> GlossaryMsg.ABOUT_TIMELINE;
-          case "occurrences" -> GlossaryMsg.ABOUT_OCCURRENCES;
-          case "failovers" -> GlossaryMsg.ABOUT_FAILOVERS;
-          case "alarms" -> GlossaryMsg.ABOUT_ALARMS;
-          case "safety" -> GlossaryMsg.ABOUT_SAFETY;
-          case "incidents" -> GlossaryMsg.ABOUT_INCIDENTS;
-          case "class" -> GlossaryMsg.ABOUT_CLASS;
-          case "drills" -> GlossaryMsg.ABOUT_DRILLS;
-          default -> null;
-        });
-  }
-
   public void restyle() {
-    panels.values().forEach(panel -> panel.place().restyle());
+    panels.values().forEach(slot -> slot.place.restyle());
   }
 
   public void attachAll() {
-    panels.values().forEach(panel -> panel.place().attach());
+    panels.values().forEach(slot -> slot.place.attach());
   }
 
   /** Palette entries that show or detach each panel. */
   public List<PaletteEntry> paletteEntries() {
     List<PaletteEntry> entries = new ArrayList<>();
-    for (Panel panel : panels.values()) {
-      entries.add(PaletteEntry.of(i18n.text(panel.name()), "", () -> select(panel.id())));
+    for (Slot slot : panels.values()) {
+      entries.add(PaletteEntry.of(i18n.text(slot.panel.name()), "", () -> select(slot.panel.id())));
     }
-    for (Panel panel : panels.values()) {
-      String name = i18n.text(UiMsg.CMD_DETACH, panel.name());
-      entries.add(PaletteEntry.of(name, "", panel.place()::toggle));
+    for (Slot slot : panels.values()) {
+      String name = i18n.text(UiMsg.CMD_DETACH, slot.panel.name());
+      entries.add(PaletteEntry.of(name, "", slot.place::toggle));
     }
     return entries;
   }
@@ -234,15 +194,16 @@ public final class Panels {
   /** Creates all panels and draws this state, so that their buttons have labels. */
   public List<Foldable.Part> parts(ConsoleState state) {
     List<Foldable.Part> parts = new ArrayList<>();
-    for (Panel panel : List.copyOf(panels.values())) {
-      Node view = panel.place().content();
-      panel.painter().show(state, System.nanoTime());
-      parts.add(new Foldable.Part(i18n.text(panel.name()), view, () -> select(panel.id())));
+    for (Slot slot : List.copyOf(panels.values())) {
+      Node view = slot.place.content();
+      slot.panel.painter().show(state, System.nanoTime());
+      parts.add(
+          new Foldable.Part(i18n.text(slot.panel.name()), view, () -> select(slot.panel.id())));
     }
     return parts;
   }
 
-  private Panel panel(String id) {
+  private Slot slot(String id) {
     return Objects.requireNonNull(panels.get(id), id);
   }
 }

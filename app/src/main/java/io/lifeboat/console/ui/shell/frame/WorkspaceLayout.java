@@ -17,9 +17,6 @@ import javafx.scene.layout.Region;
  * shows or hides.
  */
 public final class WorkspaceLayout {
-  private static final Set<String> WITH_FAULTS =
-      Set.of(Page.CLUSTER.id(), Page.SECURITY.id(), Page.HOSTS.id());
-
   /** The link matrix of five nodes, and a few messages in flight. */
   private static final double LINKS_HEIGHT = 384;
 
@@ -30,11 +27,20 @@ public final class WorkspaceLayout {
   private final Region dock;
   private final StableSplitPane withDock;
   private final StableSplitPane withSide;
-  private final Set<String> pagesWithSide = new HashSet<>(WITH_FAULTS);
-  private final Set<String> pagesWithDock = new HashSet<>(WITH_FAULTS);
+  private final Set<String> madeForPanels;
+  private final Set<String> pagesWithSide;
+  private final Set<String> pagesWithDock;
   private boolean presenting;
 
-  public WorkspaceLayout(Deck pages, Region side, Deck dock) {
+  /**
+   * Arranges the parts.
+   *
+   * @param madeForPanels the ids of the pages that start with the side and the dock
+   */
+  public WorkspaceLayout(Deck pages, Region side, Deck dock, Set<String> madeForPanels) {
+    this.madeForPanels = Set.copyOf(madeForPanels);
+    pagesWithSide = new HashSet<>(madeForPanels);
+    pagesWithDock = new HashSet<>(madeForPanels);
     this.pages = pages;
     this.side = side;
     this.dock = dock;
@@ -101,7 +107,7 @@ public final class WorkspaceLayout {
     show(withSide, side, pagesWithSide);
     show(withDock, dock, pagesWithDock);
     boolean hasPanel = withSide.getItems().size() > 1 || withDock.getItems().size() > 1;
-    setCrowded(hasPanel && !WITH_FAULTS.contains(pages.selected()));
+    setCrowded(hasPanel && !madeForPanels.contains(pages.selected()));
   }
 
   /** A page that is made for the whole window scrolls when the panels leave it too little room. */

@@ -49,7 +49,7 @@ public final class GlossaryView extends SearchOverlay {
   private Set<Term> here = EnumSet.noneOf(Term.class);
 
   /** The name and description of a visible panel. */
-  public record PanelDescription(MessageKey panel, GlossaryMsg about) {}
+  public record PanelDescription(MessageKey panel, MessageKey about) {}
 
   private sealed interface Row {
     record Heading(GlossaryMsg text) implements Row {}

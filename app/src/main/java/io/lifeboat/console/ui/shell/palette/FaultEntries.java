@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
@@ -25,11 +26,10 @@ public final class FaultEntries {
   private final Consumer<FaultForm> setUp;
   private final Runnable showLedger;
 
-  public FaultEntries(
-      Actions actions, Display display, I18n i18n, Consumer<FaultForm> setUp, Runnable showLedger) {
-    this.actions = actions;
-    this.display = display;
-    this.i18n = i18n;
+  public FaultEntries(ViewContext context, Consumer<FaultForm> setUp, Runnable showLedger) {
+    this.actions = context.actions();
+    this.display = context.display();
+    this.i18n = context.i18n();
     this.setUp = setUp;
     this.showLedger = showLedger;
   }

@@ -14,6 +14,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionGroup;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
@@ -47,17 +48,15 @@ public final class PaletteEntries {
    * @param ofParts the entries that the window's components add, in order
    */
   public PaletteEntries(
-      Actions actions,
-      Display display,
-      I18n i18n,
+      ViewContext context,
       Predicate<ShellCommand> offered,
       Consumer<ShellCommand> run,
       Consumer<Command> byKeyAlone,
       HealingController healing,
       List<Supplier<List<PaletteEntry>>> ofParts) {
-    this.actions = actions;
-    this.display = display;
-    this.i18n = i18n;
+    this.actions = context.actions();
+    this.display = context.display();
+    this.i18n = context.i18n();
     this.offered = offered;
     this.run = run;
     this.byKeyAlone = byKeyAlone;

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.dock.alarms.AlarmBanner;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
@@ -71,11 +72,10 @@ public final class StatusBand extends VBox {
   private final HBox marks = Boxes.row("status-marks", past);
   private final SteadyButton action = new SteadyButton();
 
-  public StatusBand(
-      Actions actions, Display display, I18n i18n, AlarmBanner alarm, Runnable healAll) {
-    this.actions = actions;
-    this.display = display;
-    this.i18n = i18n;
+  public StatusBand(ViewContext context, AlarmBanner alarm, Runnable healAll) {
+    this.actions = context.actions();
+    this.display = context.display();
+    this.i18n = context.i18n();
     this.alarm = alarm;
     setId("status-band");
     getStyleClass().add("status-band");

@@ -14,6 +14,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionGroup;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.action.NodeIdAllocator;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
@@ -63,10 +64,10 @@ final class FaultFormView extends BorderPane {
   private FaultForm form = FaultForm.of(CommandKind.KILL);
   private List<Command> commands = List.of();
 
-  FaultFormView(Display display, Actions actions, I18n i18n) {
-    this.display = display;
-    this.actions = actions;
-    this.i18n = i18n;
+  FaultFormView(ViewContext context) {
+    this.display = context.display();
+    this.actions = context.actions();
+    this.i18n = context.i18n();
     setId("fault-form");
     type =
         new Choice<>(

@@ -3,6 +3,8 @@ package io.lifeboat.console.ui.side.faults;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.Navigator;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.display.Display;
@@ -22,7 +24,7 @@ public final class FaultStrip extends HBox {
   private final I18n i18n;
   private final Map<QuickFault, ActionButton> buttons = new EnumMap<>(QuickFault.class);
   private final ActionButton custom;
-  private final Runnable openReplicas;
+  private final Navigator navigator;
   private final Label preview = Labels.plain("cut-words");
   private @Nullable QuickFault previewed;
 
@@ -30,14 +32,12 @@ public final class FaultStrip extends HBox {
    * Creates the strip.
    *
    * @param openForm opens the form with all kinds of faults
-   * @param openReplicas shows the replicas, where damaged data can be seen
    */
-  public FaultStrip(
-      Display display, Actions actions, I18n i18n, Runnable openForm, Runnable openReplicas) {
-    this.openReplicas = openReplicas;
-    this.display = display;
-    this.actions = actions;
-    this.i18n = i18n;
+  public FaultStrip(ViewContext context, Runnable openForm) {
+    this.display = context.display();
+    this.actions = context.actions();
+    this.i18n = context.i18n();
+    navigator = context.navigator();
     setId("fault-strip");
     getStyleClass().add("fault-strip");
     for (QuickFault fault : QuickFault.values()) {
@@ -74,7 +74,7 @@ public final class FaultStrip extends HBox {
     item(fault).ifPresent(item -> actions.submit(item.command()));
     setHovered(fault, false);
     if (fault == QuickFault.DAMAGE_DATA) {
-      openReplicas.run();
+      navigator.open("replicas");
     }
   }
 

@@ -4,7 +4,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.training.demo.Demo.Part;
-import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Foldable;
@@ -28,11 +28,11 @@ public final class FaultsPanel extends BorderPane implements Foldable {
   private final FaultFormView form;
   private final LedgerView ledger;
 
-  public FaultsPanel(Display display, Actions actions, HealingController healing, I18n i18n) {
-    this.display = display;
-    this.i18n = i18n;
-    form = new FaultFormView(display, actions, i18n);
-    ledger = new LedgerView(actions, healing, i18n);
+  public FaultsPanel(ViewContext context, HealingController healing) {
+    this.display = context.display();
+    this.i18n = context.i18n();
+    form = new FaultFormView(context);
+    ledger = new LedgerView(context.actions(), healing, i18n);
     setId("nemesis");
     getStyleClass().addAll("panel", "nemesis");
     Buttons.withText(setUpPage, "faults-set-up", i18n.bind(NemesisMsg.PAGE_SET_UP));

@@ -8,6 +8,7 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
@@ -103,10 +104,10 @@ public final class NodePanel extends VBox implements Foldable {
   private @Nullable Language arrangedIn;
   private @Nullable NodePanelModel last;
 
-  public NodePanel(Display display, Actions actions, I18n i18n, Node durationChooser) {
-    this.display = display;
-    this.actions = actions;
-    this.i18n = i18n;
+  public NodePanel(ViewContext context, Node durationChooser) {
+    this.display = context.display();
+    this.actions = context.actions();
+    this.i18n = context.i18n();
     setId("faceplate");
     getStyleClass().add("panel");
     empty = Labels.bound(i18n.bind(UiMsg.FACE_EMPTY), "empty-words");

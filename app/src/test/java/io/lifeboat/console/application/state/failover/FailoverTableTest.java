@@ -88,7 +88,7 @@ class FailoverTableTest {
   }
 
   @Test
-  void computesMedianAndExcludesOutlierFromScale() {
+  void computesMedianFromThreeFailoversOn() {
     Facts facts = Facts.healthy(3);
     long[] pauses = {500, 600, 700, 60_000};
     for (int i = 0; i < pauses.length; i++) {
@@ -97,15 +97,13 @@ class FailoverTableTest {
       facts.add(new Fact.NodeStarting(NodeId.of(leader)));
       facts.add(new Fact.NodeStarted(NodeId.of(leader), i + 2, 1));
       if (i == 1) {
-        assertThat(table(facts).hasDistribution()).as("two are too few").isFalse();
+        assertThat(table(facts).spreads().get(1).figures()).as("two are too few").isNull();
       }
     }
     FailoverTable table = table(facts);
-    assertThat(table.hasDistribution()).isTrue();
     assertThat(table.spreads().get(1).figures())
         .isEqualTo(new FailoverTable.Percentiles(603, 60_003, 60_003));
     assertThat(table.spreads().get(3).figures()).as("no client wrote").isNull();
-    assertThat(table.scaleMs()).isLessThan(10_000);
     assertThat(table.rows().getFirst().failover().number()).as("newest first").isEqualTo(4);
   }
 

@@ -3,15 +3,12 @@ package io.lifeboat.console.ui.pages.degradation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.HealthInput;
-import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
-import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -23,7 +20,6 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class DegradationModelsTest {
@@ -158,24 +154,5 @@ class DegradationModelsTest {
         .isEqualTo("No valid rules for 0 s: nil (conservative:2)");
     facts.add(new Fact.PolicyRecovered("conservative"));
     assertThat(DegradationTexts.policyFault(facts.state())).isEmpty();
-  }
-
-  @Test
-  void showsGatewayCountsAsRates() {
-    Facts facts = Facts.healthy(3).add(new Fact.NodeKilled(NodeId.of(3)));
-    assertThat(GatewayModel.of(facts.state().degradation().gateway()).figures()).isNull();
-    facts.add(Degradations.figures(25, 3));
-    GatewayModel model = GatewayModel.of(facts.state().degradation().gateway());
-    assertThat(Objects.requireNonNull(model.breaker()).state()).isEqualTo(BreakerState.CLOSED);
-    GatewayModel.Statistics figures = Objects.requireNonNull(model.figures());
-    assertThat(figures.rows())
-        .extracting(row -> row.of().priority())
-        .containsExactly(RequestPriority.CRITICAL, RequestPriority.NORMAL, RequestPriority.BATCH);
-    GatewayModel.Row normal = figures.rows().get(1);
-    assertThat(normal.p99Ms()).isEqualTo(21);
-    assertThat(normal.share()).isEqualTo(3 / 16.0);
-    assertThat(figures.rows().get(2).p99Ms()).isNull();
-    assertThat(figures.retriesPerSecond()).isEqualTo(8);
-    assertThat(figures.inFlightShare()).isEqualTo(17 / 64.0);
   }
 }

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.OperatorCommand.CompactLog;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Card;
 import io.lifeboat.console.ui.kit.control.CommandButton;
@@ -15,7 +16,6 @@ import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.LogMsg;
-import io.lifeboat.console.ui.kit.theme.Appearance;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -40,13 +40,13 @@ final class LogPanel extends Sheet {
   private final Label hint = Labels.withId(Labels.plain("data-warning"), "log-index-hint");
   private final Button difference;
 
-  LogPanel(Display display, Actions actions, I18n i18n, Appearance appearance) {
+  LogPanel(ViewContext context) {
     super("log");
-    this.display = display;
-    this.actions = actions;
-    this.i18n = i18n;
+    this.display = context.display();
+    this.actions = context.actions();
+    this.i18n = context.i18n();
     Label key = Labels.bound(i18n.bind(LogMsg.KEY_LINE), "muted");
-    canvas = new LogCanvas(i18n, appearance, key.fontProperty());
+    canvas = new LogCanvas(i18n, context.appearance(), key.fontProperty());
     compact = new CommandButton("log-compact", actions, i18n);
     FlowPane bar = createToolbar();
     difference =
@@ -75,7 +75,7 @@ final class LogPanel extends Sheet {
     canvas.setOnSelectionChanged(this::onEntrySelected);
     canvas.selectCell(null, 0);
     display.selectedProperty().addListener((o, was, is) -> highlightNode(is));
-    appearance.themeProperty().addListener((o, was, is) -> canvas.paint());
+    context.appearance().themeProperty().addListener((o, was, is) -> canvas.paint());
     highlightNode(display.selected());
   }
 

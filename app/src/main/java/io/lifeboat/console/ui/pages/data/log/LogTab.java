@@ -1,11 +1,8 @@
 package io.lifeboat.console.ui.pages.data.log;
 
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Lazy;
-import io.lifeboat.console.ui.kit.display.Display;
-import io.lifeboat.console.ui.kit.i18n.I18n;
-import io.lifeboat.console.ui.kit.theme.Appearance;
 import javafx.scene.layout.BorderPane;
 
 /** Shows the logs in the way that suits the cluster's algorithm. */
@@ -13,10 +10,10 @@ public final class LogTab extends BorderPane {
   private final Lazy<LogPanel> raft;
   private final Lazy<SlotsPanel> paxos;
 
-  public LogTab(Display display, Actions actions, I18n i18n, Appearance appearance) {
-    raft = new Lazy<>(() -> new LogPanel(display, actions, i18n, appearance));
-    paxos = new Lazy<>(() -> new SlotsPanel(i18n));
-    show(display.shown());
+  public LogTab(ViewContext context) {
+    raft = new Lazy<>(() -> new LogPanel(context));
+    paxos = new Lazy<>(() -> new SlotsPanel(context.i18n()));
+    show(context.display().shown());
   }
 
   public void show(ConsoleState state) {

@@ -12,6 +12,7 @@ import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Card;
@@ -42,11 +43,11 @@ final class BreakCard extends Card {
   private final HBox steps = new HBox();
   private List<DamageStep> shown = List.of();
 
-  BreakCard(Display display, Actions actions, I18n i18n) {
-    super(i18n.bind(ReplicasMsg.BREAK_IT));
-    this.display = display;
-    this.actions = actions;
-    this.i18n = i18n;
+  BreakCard(ViewContext context) {
+    super(context.i18n().bind(ReplicasMsg.BREAK_IT));
+    this.display = context.display();
+    this.actions = context.actions();
+    this.i18n = context.i18n();
     setId("break-it");
     HBox form = Boxes.row("card-form", new LabelledField(i18n.bind(ReplicasMsg.VICTIM), victim));
     for (ReplicasMsg fault :

@@ -2,11 +2,10 @@ package io.lifeboat.console.ui.pages.data.replicas;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
-import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.List;
 import javafx.scene.control.ScrollPane;
@@ -22,13 +21,14 @@ public final class ReplicasTab extends BorderPane {
   private final TryCard tryIt;
   private final BreakCard breakIt;
 
-  public ReplicasTab(Display display, Actions actions, I18n i18n) {
+  public ReplicasTab(ViewContext context) {
+    I18n i18n = context.i18n();
     setId("replicas");
-    Runnable redraw = () -> show(display.shown());
+    Runnable redraw = () -> show(context.display().shown());
 
-    tryIt = new TryCard(actions, i18n, redraw);
-    table = new ReplicaTable(KeyRows.MAX_ROWS, actions, i18n, redraw, tryIt::setKey);
-    breakIt = new BreakCard(display, actions, i18n);
+    tryIt = new TryCard(context.actions(), i18n, redraw);
+    table = new ReplicaTable(KeyRows.MAX_ROWS, context.actions(), i18n, redraw, tryIt::setKey);
+    breakIt = new BreakCard(context);
     ScrollPane scroll = LiveScrollPane.fitted(table);
     scroll.setId("replica-view");
     scroll.setFitToHeight(true);

@@ -39,6 +39,7 @@ public final class PolicyPanel extends BorderPane implements Foldable {
   private final PolicyController policies;
   private final EditorPage editor;
   private final DryRunPage dryRun;
+  private final Node inForce;
   private final VersionsPage versions;
   private final ActivationStep step;
   private final Map<Page, ToggleButton> buttons = new EnumMap<>(Page.class);
@@ -55,15 +56,17 @@ public final class PolicyPanel extends BorderPane implements Foldable {
   public enum Page {
     TEXT,
     DRY_RUN,
+    IN_FORCE,
     VERSIONS
   }
 
   /**
    * Creates the panel.
    *
-   * @param picker asks for files
+   * @param inForce shows what the active policy does now
    */
-  public PolicyPanel(PolicyController policies, I18n i18n, FilePicker picker) {
+  public PolicyPanel(PolicyController policies, I18n i18n, FilePicker picker, Node inForce) {
+    this.inForce = inForce;
     this.policies = policies;
     setId("policies");
     getStyleClass().add("policies");
@@ -155,6 +158,7 @@ public final class PolicyPanel extends BorderPane implements Foldable {
     return switch (wanted) {
       case TEXT -> editor;
       case DRY_RUN -> dryRunScroll;
+      case IN_FORCE -> inForce;
       case VERSIONS -> versions;
     };
   }

@@ -15,13 +15,14 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.deployment.ActionGrid;
+import io.lifeboat.console.ui.kit.deployment.NodeTable;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
-import io.lifeboat.console.ui.pages.hosts.ActionGrid;
-import io.lifeboat.console.ui.pages.hosts.NodeTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +57,10 @@ public final class EtcdPanel extends ScrollPane {
   private final ActionGrid buttons;
   private final NodeTable table;
 
-  public EtcdPanel(Display display, Actions actions, I18n i18n) {
-    this.display = display;
-    this.actions = actions;
-    this.i18n = i18n;
+  public EtcdPanel(ViewContext context) {
+    this.display = context.display();
+    this.actions = context.actions();
+    this.i18n = context.i18n();
     setId("etcd");
     table =
         new NodeTable(

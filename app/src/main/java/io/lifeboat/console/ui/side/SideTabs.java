@@ -1,19 +1,20 @@
-package io.lifeboat.console.ui.shell;
+package io.lifeboat.console.ui.side;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.Navigator;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Lazy;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.control.TabGroup;
-import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.PictureMsg;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
-import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.kit.panel.Panel;
+import io.lifeboat.console.ui.pages.data.DataPage;
 import io.lifeboat.console.ui.pages.data.DataTab;
 import io.lifeboat.console.ui.pages.data.log.LogTailsView;
 import io.lifeboat.console.ui.shell.frame.Panels;
@@ -24,7 +25,6 @@ import io.lifeboat.console.ui.side.faults.FaultForm;
 import io.lifeboat.console.ui.side.faults.FaultsPanel;
 import io.lifeboat.console.ui.side.load.WorkloadView;
 import io.lifeboat.console.ui.side.node.NodePanel;
-import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
@@ -34,71 +34,69 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** The side of the window: tabs for the selected node, faults and the load, above the logs. */
-final class SideTabs {
+public final class SideTabs {
   /** Below this height, in font sizes, a drill's task and checklist need the room of the logs. */
   private static final double HEIGHT_FOR_DRILL_AND_LOGS = 44;
 
-  private final VBox logs;
-  static final String NODE = "node";
-  static final String FAULTS = "faults";
-  static final String LOAD = "load";
+  public static final String NODE = "node";
+  public static final String FAULTS = "faults";
+  public static final String LOAD = "load";
+  public static final String DRILL = "drill";
 
   private final Panels panels;
   private final I18n i18n;
-  private final Consumer<String> showMessage;
+  private final Navigator navigator;
   private final TabGroup tabs;
   private final NodePanel nodePanel;
   private final Lazy<FaultsPanel> faults;
   private final Hyperlink openLog = new Hyperlink();
   private final LogTailsView logEnds;
+  private final VBox logs;
   private final VBox pane;
 
   /**
-   * Creates the tabs.
+   * Registers the tabs.
    *
-   * @param showMessage shows a line
+   * @param hasFaults false for a trainee, who must find the faults
    */
-  SideTabs(
-      Panels panels,
-      Display display,
-      Actions actions,
-      I18n i18n,
-      Appearance appearance,
-      Consumer<String> showMessage,
-      HealingController healing) {
+  public SideTabs(
+      ViewContext context, Panels panels, HealingController healing, boolean hasFaults) {
     this.panels = panels;
-    this.i18n = i18n;
-    this.showMessage = showMessage;
+    i18n = context.i18n();
+    navigator = context.navigator();
     nodePanel =
-        new NodePanel(
-            display, actions, i18n, DurationChooser.create("face-duration", display, i18n));
+        new NodePanel(context, DurationChooser.create("face-duration", context.display(), i18n));
     nodePanel.setOnOpenFaultForm(node -> openFaultForm(FaultForm.withTargetNode(node)));
-    faults = new Lazy<>(() -> new FaultsPanel(display, actions, healing, i18n));
+    faults = new Lazy<>(() -> new FaultsPanel(context, healing));
     Lazy<WorkloadView> workload =
         new Lazy<>(
             () -> {
-              WorkloadView view = new WorkloadView(actions, i18n);
+              WorkloadView view = new WorkloadView(context.actions(), i18n);
               view.setOnOpenFaultForm(this::openFaultForm);
               return view;
             });
     tabs = panels.registerDeck(WindowLayout.SIDE, new TabGroup(WindowLayout.SIDE));
     panels.add(
         tabs,
-        NODE,
-        UiMsg.PANEL_NODE,
-        LiveScrollPane.vertical(nodePanel),
-        (s, now) -> nodePanel.show(s));
-    panels.add(tabs, FAULTS, UiMsg.PANEL_FAULTS, faults, (s, now) -> faults.get().show(s));
+        Panel.of(
+            NODE,
+            UiMsg.PANEL_NODE,
+            () -> LiveScrollPane.vertical(nodePanel),
+            (_, state) -> nodePanel.show(state)));
+    if (hasFaults) {
+      panels.add(tabs, Panel.of(FAULTS, UiMsg.PANEL_FAULTS, faults, FaultsPanel::show));
+    }
     panels.add(
         tabs,
-        LOAD,
-        UiMsg.PANEL_LOAD,
-        new Lazy<>(() -> LiveScrollPane.vertical(workload.get())),
-        (s, now) -> workload.get().show(s));
+        Panel.of(
+            LOAD,
+            UiMsg.PANEL_LOAD,
+            () -> LiveScrollPane.vertical(workload.get()),
+            (_, state) -> workload.get().show(state)));
     tabs.setMinSize(0, 0);
     tabs.setPrefHeight(0);
     VBox.setVgrow(tabs, Priority.ALWAYS);
-    logEnds = new LogTailsView("log-ends", i18n, appearance);
+    logEnds = new LogTailsView("log-ends", i18n, context.appearance());
     logs = createLogsSection();
     pane = new VBox(tabs, logs);
     pane.setId("side");
@@ -117,29 +115,28 @@ final class SideTabs {
     return box;
   }
 
-  Region pane() {
+  public Region pane() {
     return pane;
   }
 
-  TabGroup tabs() {
+  public TabGroup tabs() {
     return tabs;
   }
 
   /** Whether the advanced actions are shown. */
-  BooleanProperty moreActionsShown() {
+  public BooleanProperty moreActionsShown() {
     return nodePanel.moreShownProperty();
   }
 
-  void show(ConsoleState shown) {
+  public void show(ConsoleState shown) {
     if (pane.getScene() != null) {
       boolean isLow = pane.getHeight() < HEIGHT_FOR_DRILL_AND_LOGS * openLog.getFont().getSize();
-      boolean showsDrill =
-          panels.has(DrillUiCoordinator.TAB) && panels.isOnScreen(DrillUiCoordinator.TAB);
+      boolean showsDrill = panels.has(DRILL) && panels.isOnScreen(DRILL);
       Labels.setShown(logs, !(isLow && showsDrill));
       logEnds.show(shown);
       openLog.setDisable(
-          panels.isOnScreen(ConsolePanels.DATA)
-              && DataTab.LOG.id().equals(panels.selectedPanels().get(ConsolePanels.DATA)));
+          panels.isOnScreen(DataPage.ID)
+              && DataTab.LOG.id().equals(panels.selectedPanels().get(DataPage.ID)));
     }
   }
 
@@ -148,27 +145,27 @@ final class SideTabs {
     if (panels.has(FAULTS)) {
       panels.select(FAULTS);
     } else {
-      showMessage.accept(i18n.text(DrillMsg.FAULTS_NOT_YOURS));
+      navigator.showMessage(i18n.text(DrillMsg.FAULTS_NOT_YOURS));
     }
     return panels.has(FAULTS);
   }
 
   /** Opens and focuses the fault form with these contents. */
-  void openFaultForm(FaultForm form) {
+  public void openFaultForm(FaultForm form) {
     if (openFaults()) {
       faults.get().openForm(form);
     }
   }
 
   /** Opens the fault form as the user left it. */
-  void showForm() {
+  public void showForm() {
     if (openFaults()) {
       faults.get().showForm();
     }
   }
 
   /** Shows the list of active faults. */
-  void showLedger() {
+  public void showLedger() {
     if (openFaults()) {
       faults.get().showLedger();
     }

@@ -1,4 +1,4 @@
-package io.lifeboat.console.ui.pages.hosts;
+package io.lifeboat.console.ui.kit.deployment;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.DeploymentMsg;

@@ -9,11 +9,11 @@ import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Card;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
-import io.lifeboat.console.ui.kit.control.ResponsiveColumns;
 import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.Map;
@@ -24,18 +24,19 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** The service level, the handling of each class of requests, and the gateway's limits. */
-final class DetailsTab extends BorderPane {
+/** The policy in force, its service level, and how it handles each class of requests. */
+final class PolicyInForceView extends BorderPane {
   private final I18n i18n;
   private final CommandChoice levels;
   private final Label level = Labels.wrapping();
   private final Label policy = Labels.wrapping("muted");
   private final Label fault = Labels.wrapping("policy-fault");
   private final TreatmentMatrix matrix;
-  private final GatewayDetails gateway;
 
-  DetailsTab(Actions actions, I18n i18n) {
-    this.i18n = i18n;
+  PolicyInForceView(ViewContext context) {
+    Actions actions = context.actions();
+    i18n = context.i18n();
+    setId("policy-in-force");
     OverrideOptions options =
         new OverrideOptions("level", actions, i18n, DegradationPanelMsg.LEVEL);
     levels = new CommandChoice(actions, i18n);
@@ -53,15 +54,11 @@ final class DetailsTab extends BorderPane {
     policy.setId("degradation-policy");
     fault.setId("degradation-fault");
     matrix = new TreatmentMatrix(i18n);
-    gateway = new GatewayDetails(i18n);
     VBox content =
         Boxes.column(
-            "sheet-body",
-            new Card(options, levels, level, policy, fault),
-            new ResponsiveColumns(430, new Card(matrix), new Card(gateway)));
+            "sheet-body", new Card(options, levels, level, policy, fault), new Card(matrix));
     ScrollPane scroll = LiveScrollPane.fitted(content, "sheet");
     setCenter(scroll);
-    i18n.languageProperty().subscribe((was, is) -> gateway.refresh());
   }
 
   private static Command choose(@Nullable ServiceLevel level, OverrideOptions options) {
@@ -83,6 +80,5 @@ final class DetailsTab extends BorderPane {
     matrix.show(
         degradation.treatments(),
         TrafficSummary.of(state).map(TrafficSummary::classes).orElse(Map.of()));
-    gateway.show(state);
   }
 }

@@ -1,4 +1,4 @@
-package io.lifeboat.console.ui.pages.hosts;
+package io.lifeboat.console.ui.kit.deployment;
 
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Labels;

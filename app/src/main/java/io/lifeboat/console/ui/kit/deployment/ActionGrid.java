@@ -1,4 +1,4 @@
-package io.lifeboat.console.ui.pages.hosts;
+package io.lifeboat.console.ui.kit.deployment;
 
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.console.ui.kit.action.ActionItem;
