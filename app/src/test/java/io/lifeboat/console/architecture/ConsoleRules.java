@@ -100,7 +100,7 @@ final class ConsoleRules {
         .that(not(ofEtcd))
         .and()
         .haveNameNotMatching(
-            root + ".(application.engine.EngineAdapter|cli.Subcommands|ui.shell.HostsPage)")
+            root + ".(application.engine.wiring.EngineAdapters|cli.Subcommands|ui.shell.HostsPage)")
         .should()
         .dependOnClassesThat(ofEtcd)
         .because("each layer connects an engine in one class");

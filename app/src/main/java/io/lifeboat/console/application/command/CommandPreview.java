@@ -7,7 +7,7 @@ import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.console.application.engine.EngineAdapter;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -37,7 +37,7 @@ final class CommandPreview {
     Text effect = describeEffect(commands, state);
     List<String> lines =
         commands.stream()
-            .flatMap(command -> EngineAdapter.of(state).terminalLines(command, state).stream())
+            .flatMap(command -> EngineAdapters.of(state).terminalLines(command, state).stream())
             .toList();
     return lines.isEmpty()
         ? effect

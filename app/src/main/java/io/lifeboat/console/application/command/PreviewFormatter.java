@@ -20,7 +20,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.quorum.Topology;
-import io.lifeboat.console.application.engine.EngineAdapter;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.state.narration.CommandKey;
@@ -240,7 +240,7 @@ final class PreviewFormatter {
             ? Text.of(
                 CommandMsg.PREVIEW_ADD_RAISES_QUORUM, Wording.of(dead), topology.quorum(), raised)
             : Text.of(CommandMsg.PREVIEW_ADD_WITH_ABSENT, Wording.of(dead));
-    return withConsequence(joinSentences(what, warning), EngineAdapter.of(state).refusalToAdd());
+    return withConsequence(joinSentences(what, warning), EngineAdapters.of(state).refusalToAdd());
   }
 
   private static Text withConsequence(Text what, @Nullable Text consequence) {

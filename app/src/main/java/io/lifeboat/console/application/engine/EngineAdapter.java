@@ -3,13 +3,10 @@ package io.lifeboat.console.application.engine;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.EngineKind;
-import io.lifeboat.console.application.etcd.EtcdAdapter;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.MessageKey;
-import io.lifeboat.console.application.text.PaxosMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.function.Function;
@@ -17,18 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What an engine adds to the console. The defaults suit the engines that Lifeboat contains. */
 public interface EngineAdapter {
-  static EngineAdapter of(EngineKind engine) {
-    return switch (engine) {
-      case ATOMIX -> () -> PaxosMsg.RAFT_LEADS;
-      case PAXOS -> () -> PaxosMsg.PAXOS_LEADS;
-      case ETCD -> new EtcdAdapter();
-    };
-  }
-
-  static EngineAdapter of(ConsoleState state) {
-    return of(state.run().engine());
-  }
-
   /** The line that introduces the engine where users choose one. */
   MessageKey introduction();
 

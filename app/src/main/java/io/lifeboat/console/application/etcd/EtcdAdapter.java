@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The rest of the console reaches this package only through this class. */
+/** What etcd adds to the console, and the only way into this package from its layer. */
 public final class EtcdAdapter implements EngineAdapter {
   @Override
   public MessageKey introduction() {

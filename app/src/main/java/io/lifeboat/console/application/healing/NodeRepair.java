@@ -7,7 +7,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.console.application.engine.EngineAdapter;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ public final class NodeRepair {
     if (state.isIsolated(node)) {
       return new RejoinNode(id);
     }
-    return state.isDamaged(node) || EngineAdapter.of(state).hasLostFiles(node)
+    return state.isDamaged(node) || EngineAdapters.of(state).hasLostFiles(node)
         ? new RebuildNode(id)
         : null;
   }

@@ -10,7 +10,7 @@ import io.lifeboat.cluster.scenario.Target;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.DataLoss;
 import io.lifeboat.console.application.command.OperatorName;
-import io.lifeboat.console.application.engine.EngineAdapter;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
@@ -79,7 +79,7 @@ public final class TerminalService {
       case PREVIEW, STEP, CONFIRMED_STEP -> answerStep(request, messages);
       case ENGINE ->
           TerminalReply.done(
-              EngineAdapter.of(engine)
+              EngineAdapters.of(engine)
                   .answerTerminal(
                       String.join("", request.words()),
                       observed.state(),

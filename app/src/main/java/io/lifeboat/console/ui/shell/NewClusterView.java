@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.command.NewClusterSettings;
-import io.lifeboat.console.application.engine.EngineAdapter;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.control.Buttons;
@@ -122,7 +122,7 @@ final class NewClusterView extends StackPane {
     Optional<Text> unavailable = NewClusterSettings.unavailableReason(engine);
     RadioButton option =
         new RadioButton(
-            i18n.text(unavailable.orElse(Text.of(EngineAdapter.of(engine).introduction()))));
+            i18n.text(unavailable.orElse(Text.of(EngineAdapters.of(engine).introduction()))));
     option.setDisable(unavailable.isPresent());
     option.setId("new-cluster-" + engine.title().toLowerCase(Locale.ROOT));
     option.setWrapText(true);

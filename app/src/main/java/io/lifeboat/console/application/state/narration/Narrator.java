@@ -3,7 +3,7 @@ package io.lifeboat.console.application.state.narration;
 import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.console.application.engine.EngineAdapter;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.narration.NarrationHistory.NarrationState;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -123,7 +123,7 @@ public final class Narrator {
           Fact.KeysDeleted _,
           Fact.KeysOverwritten _,
           Fact.HistoryRestarted _ ->
-          EngineAdapter.of(context.after()).describe(fact);
+          EngineAdapters.of(context.after()).describe(fact);
       case Fact.HistoryResumed f -> DetectionEvents.historyResumed(f);
       case Fact.DiskSpace f -> ProcessEvents.diskSpaceChanged(context, f);
       case Fact.VoteRefused f -> VoteEvents.describeGuardRejection(context, f);

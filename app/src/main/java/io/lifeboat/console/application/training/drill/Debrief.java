@@ -5,7 +5,7 @@ import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.engine.EngineAdapter;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
@@ -149,7 +149,7 @@ public record Debrief(
         progress.tasks(),
         effects(reducer.actualState(), progress),
         progress.store().changes().stream().map(change -> describe(change, progress)).toList(),
-        EngineAdapter.of(reducer.actualState())
+        EngineAdapters.of(reducer.actualState())
             .forInstalledVersion(progress.drill().solution(), reducer.actualState()));
   }
 

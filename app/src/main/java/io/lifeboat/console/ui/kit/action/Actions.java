@@ -47,7 +47,7 @@ import io.lifeboat.console.application.command.ClientPlacement;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.DataLoss;
 import io.lifeboat.console.application.command.OperatorName;
-import io.lifeboat.console.application.engine.EngineAdapter;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.healing.HealingProcedure;
 import io.lifeboat.console.application.healing.NodeRepair;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -235,7 +235,7 @@ public final class Actions {
   public List<String> terminalLinesOf(ActionItem item) {
     ConsoleState state = latest.get();
     return item.isPossible()
-        ? EngineAdapter.of(state).terminalLines(item.command(), state)
+        ? EngineAdapters.of(state).terminalLines(item.command(), state)
         : List.of();
   }
 

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
-import io.lifeboat.console.application.engine.EngineAdapter;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.etcd.EtcdTerminal;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
@@ -112,7 +112,7 @@ final class TerminalPlay {
   private static void runInShell(List<String> typed, ConsoleState state, Path home)
       throws Exception {
     List<String> lines =
-        EngineAdapter.of(state)
+        EngineAdapters.of(state)
             .forInstalledVersion(Stream.concat(PROLOGUE.lines(), typed.stream()).toList(), state);
     EtcdTerminal.Result result =
         EtcdTerminal.runShell(String.join("\n", lines), home, LIMIT.dividedBy(2));

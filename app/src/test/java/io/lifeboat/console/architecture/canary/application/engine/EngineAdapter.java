@@ -1,6 +1,0 @@
-package io.lifeboat.console.architecture.canary.application.engine;
-
-import io.lifeboat.console.architecture.canary.application.etcd.Endpoints;
-
-/** Right: the class that connects the engine. */
-public record EngineAdapter(Endpoints endpoints) {}
