@@ -79,6 +79,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the parts of a cluster and wires them together. */
 final class ClusterComponents {
@@ -116,6 +117,8 @@ final class ClusterComponents {
   final CommandHandlers handlers;
   final ClusterSampler sampler;
   final ValueSampler values;
+  final SilentProcessMonitor silent;
+  final @Nullable ExternalParts external;
 
   /** May be read from any thread. */
   final Set<SwitchName> switchesOn = ConcurrentHashMap.newKeySet();
@@ -271,11 +274,12 @@ final class ClusterComponents {
     ProcessFaults processFaults = new ProcessFaults(context, faults, processes);
     NewMemberFault newMember = new NewMemberFault(processFaults);
     membership.onAdded(newMember::onVoterAdded);
-    ExternalParts external = null;
-    if (program != null) {
+    if (program == null) {
+      this.external = null;
+    } else {
       program.cluster.setHistoryListener(
           new HistoryRestarts(context, client, gateway, writes, operations, settings));
-      external =
+      this.external =
           new ExternalParts(
               program.cluster,
               new ExternalMembers(context, program.cluster, processes, membership),
@@ -283,38 +287,47 @@ final class ClusterComponents {
               new StoreFaults(context, faults, program.cluster),
               new HashComparison(context, program.cluster));
     }
+    this.silent = new SilentProcessMonitor(context);
+    ClientSide clientSide = new ClientSide(workload, clients, values);
+    IdentityFaults identities = new IdentityFaults(context, faults, security);
+    QuorumRecovery quorum =
+        new QuorumRecovery(
+            context, processes, client, writes, kept -> onQuorumRecovered(settings, kept));
+    OperatorCommands operator =
+        new OperatorCommands(
+            context,
+            new OperatorCommands.Members(
+                processes, rollingRestart, new LeadershipTransfers(context), membership),
+            clientSide,
+            new LogCommands(context, compactions, scans, states),
+            new OperatorCommands.Recovery(scans, comparison, repairs, backups, quorum),
+            identities,
+            external);
+    NemesisCommands nemesis =
+        new NemesisCommands(
+            context,
+            faults,
+            new NemesisCommands.Nodes(
+                processFaults,
+                newMember,
+                new MachineFaults(context, faults, processes, processFaults),
+                silent),
+            new NemesisCommands.Network(
+                links, new ConnectionFaults(context, faults, links), identities),
+            new NemesisCommands.Storage(
+                fileFaults,
+                stateFaults,
+                new DiskFaults(context, faults, processes, processFaults, copies)),
+            leadership,
+            load,
+            clientSide,
+            external);
     this.handlers =
         new CommandHandlers(
             context,
-            processes,
-            rollingRestart,
-            new LeadershipTransfers(context),
-            new LogCommands(context, compactions, scans, states),
-            workload,
-            clients,
-            values,
-            membership,
-            scans,
-            comparison,
-            repairs,
-            backups,
-            new QuorumRecovery(
-                context, processes, client, writes, kept -> onQuorumRecovered(settings, kept)),
-            faults,
-            links,
-            processFaults,
-            newMember,
-            leadership,
-            load,
-            fileFaults,
-            stateFaults,
-            new DiskFaults(context, faults, processes, processFaults, copies),
-            new ConnectionFaults(context, faults, links),
-            new MachineFaults(context, faults, processes, processFaults),
-            new IdentityFaults(context, faults, security),
-            new SwitchCommands(context, switchesOn, degradation, security),
-            new SilentProcessMonitor(context),
-            external);
+            operator,
+            nemesis,
+            new SwitchCommands(context, switchesOn, degradation, security));
     addMembers(members);
     switchesOn.addAll(NotOffered.switchesOf(config.engine(), config.tolerance()));
     if (config.strategies().contains(Strategy.BACKUP) && program == null) {

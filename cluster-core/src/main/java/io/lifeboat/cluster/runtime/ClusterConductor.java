@@ -69,7 +69,12 @@ final class ClusterConductor implements AutoCloseable {
     parts = new ClusterComponents(config, facts, data, threads);
     inbox =
         new CommandInbox(
-            threads.conductor, parts.handlers, parts.faults, parts.gateway, parts.idleMode);
+            threads.conductor,
+            parts.handlers,
+            parts.processes,
+            parts.faults,
+            parts.gateway,
+            parts.idleMode);
   }
 
   /** Starts every node and the load; completes when every node has joined. */
@@ -118,7 +123,7 @@ final class ClusterConductor implements AutoCloseable {
                 parts.idleMode.throttled(
                     () -> parts.disks.sample(parts.context.facts.nowMicros())));
           }
-          ExternalParts external = parts.handlers.external();
+          ExternalParts external = parts.external;
           if (external != null) {
             threads.scheduleEvery(LEVELS_MS, external.members()::reconcile);
           }
@@ -140,7 +145,7 @@ final class ClusterConductor implements AutoCloseable {
           parts.degradation.setStrategies(config.strategies());
           threads.scheduleEvery(DIGESTS_MS, parts.security::report);
           threads.scheduleEvery(DIGESTS_MS, parts.nodes::sample);
-          threads.scheduleEvery(DIGESTS_MS, parts.handlers.silent()::check);
+          threads.scheduleEvery(DIGESTS_MS, parts.silent::check);
           CompletableFuture.allOf(starting)
               .whenComplete(
                   (done, error) -> {
@@ -170,7 +175,7 @@ final class ClusterConductor implements AutoCloseable {
 
   /** Only an external engine has other clients. */
   CompletableFuture<Void> auditKeys() {
-    ExternalParts external = parts.handlers.external();
+    ExternalParts external = parts.external;
     return external == null
         ? CompletableFuture.completedFuture(null)
         : external.cluster().auditKeys();

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.nemesis.FaultLifecycle;
 import io.lifeboat.cluster.node.NoSuchNodeException;
 import io.lifeboat.cluster.node.Outcomes;
@@ -38,6 +39,7 @@ final class CommandInbox {
   CommandInbox(
       ScheduledExecutorService thread,
       CommandHandlers handlers,
+      NodeProcesses processes,
       FaultLifecycle faults,
       Gateway gateway,
       IdleMode idleMode) {
@@ -50,7 +52,7 @@ final class CommandInbox {
         new PendingCommands(
             handlers.context().effects,
             (ms, task) -> thread.schedule(task, ms, TimeUnit.MILLISECONDS));
-    handlers.processes().onEnded(open::onNodeTerminated);
+    processes.onEnded(open::onNodeTerminated);
   }
 
   CompletionStage<Outcome> submit(CommandId id, Command command) {
