@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.console.application.state.alarm.AlarmContext.Phase;
 import io.lifeboat.console.application.state.alarm.AlarmContext.Replica;
+import io.lifeboat.console.application.state.alarm.AlarmContext.Voters;
 import io.lifeboat.console.application.text.Text;
 import java.util.Collections;
 import java.util.HashMap;
@@ -122,15 +123,16 @@ record AlarmConditionMonitor(
           after);
     }
 
+    Voters voters = after.voters();
     SignalCollector collector =
-        new SignalCollector(signals, after.electionTimeoutMs(), from, nextPauses, at);
-    collector.addClusterCondition(AlarmKind.NO_LEADER, !after.isLed());
-    collector.addClusterCondition(AlarmKind.QUORUM_LOST, after.margin() < 0);
+        new SignalCollector(signals, after.timing().electionTimeoutMs(), from, nextPauses, at);
+    collector.addClusterCondition(AlarmKind.NO_LEADER, !after.service().isLed());
+    collector.addClusterCondition(AlarmKind.QUORUM_LOST, voters.margin() < 0);
     collector.addClusterCondition(
-        AlarmKind.QUORUM_MARGIN_ZERO, after.margin() == 0 && after.available() < after.members());
-    collector.addServiceUnavailable(after.unservedSinceMicros());
-    after.down().forEach(node -> collector.addNodeDown(node, after.margin()));
-    for (NodeId node : after.silent()) {
+        AlarmKind.QUORUM_MARGIN_ZERO, voters.margin() == 0 && voters.available() < voters.count());
+    collector.addServiceUnavailable(after.service().unservedSinceMicros());
+    voters.down().forEach(node -> collector.addNodeDown(node, voters.margin()));
+    for (NodeId node : voters.silent()) {
       AlarmKey down = new AlarmKey(AlarmKind.NODE_DOWN, new AlarmSubject.Node(node));
       collector.setTitle(down, Text.of(AlarmMsg.NODE_SILENT, node));
     }
@@ -157,16 +159,13 @@ record AlarmConditionMonitor(
                     .ifPresent(title -> collector.setTitle(key(subject), title));
               });
     }
-    FailingRequests failing = after.failing();
+    FailingRequests failing = after.service().failing();
     if (failing != null) {
       failing.addSignalTo(collector);
     }
     after.damage().addSignalsTo(collector);
     after.degradation().addSignalsTo(collector);
-    after.fullDisks().forEach(collector::addDiskFull);
-    collector.addClusterCondition(AlarmKind.NO_SPACE, after.isOutOfSpace());
-    collector.addStoreAlarms(after.storeAlarms());
-    after.slowDisks().forEach(node -> collector.addNodeCondition(AlarmKind.SLOW_DISK, node, true));
+    after.storage().addSignalsTo(collector);
     collector.addClusterCondition(
         AlarmKind.CERTIFICATE_REFUSED, !after.certificates().refused().isEmpty());
     NetworkGroups.commonNode(after.certificates().refused())
@@ -233,7 +232,8 @@ record AlarmConditionMonitor(
       return signals;
     }
     SignalCollector collector =
-        new SignalCollector(signals, context.electionTimeoutMs(), from, pauses, next.atMicros());
+        new SignalCollector(
+            signals, context.timing().electionTimeoutMs(), from, pauses, next.atMicros());
     collector.keepAllExcept(ProgressSignals.KINDS);
     next.addSignalsTo(collector);
     return reuseIfEqual(collector.signals());
@@ -294,9 +294,10 @@ record AlarmConditionMonitor(
   /** The start is over with the first service, or when too many nodes have ended to get there. */
   private Long startupEndMicros(AlarmContext context, long at) {
     long limit = settledMicros == null ? at + START_LIMIT_MICROS : settledMicros;
+    Voters voters = context.voters();
     boolean hasFailed =
-        !context.down().isEmpty()
-            && Quorum.margin(context.members(), context.members() - context.down().size()) < 0;
+        !voters.down().isEmpty()
+            && Quorum.margin(voters.count(), voters.count() - voters.down().size()) < 0;
     return (context.phase() == Phase.RUNNING || hasFailed) && !settled
         ? Math.min(limit, at)
         : limit;

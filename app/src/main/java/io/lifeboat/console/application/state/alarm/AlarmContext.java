@@ -12,47 +12,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * The part of the console's state on which the conditions of alarms depend.
  *
- * @param isLed whether a node leads the highest term and reaches a majority
- * @param leader that node, or null, also while all nodes are stopped on purpose
- * @param available members that run and can work together
- * @param margin how many more may fail; negative when the quorum is lost
- * @param unservedSinceMicros when client requests stopped being acknowledged, or null
- * @param down members whose processes have ended
  * @param cut the links that are cut, including the client's
  * @param broken properties that are known to be violated; they stay in the list
- * @param damage the known damage
- * @param degradation the known degradation
- * @param fullDisks disks without space for a node's log
- * @param slowDisks running nodes that report slow writes
- * @param isOutOfSpace whether the engine refuses writes for lack of space
- * @param storeAlarms the other conditions that it reports
- * @param silent those of {@code down} that may run, but do not answer
- * @param failing null while clients get their answers
  * @param symptomsOnly whether alarms that name a cause are left out
  */
 public record AlarmContext(
     Phase phase,
-    int electionTimeoutMs,
-    int heartbeatMs,
-    boolean isLed,
-    @Nullable NodeId leader,
-    int members,
-    int available,
-    int margin,
-    @Nullable Long unservedSinceMicros,
+    Timing timing,
+    Service service,
+    Voters voters,
     List<Replica> replicas,
-    Set<NodeId> down,
     Set<Link> cut,
     List<ViolatedProperty> broken,
     DamageConditions damage,
     DegradationConditions degradation,
-    Set<AlarmSubject.Disk> fullDisks,
-    Set<NodeId> slowDisks,
-    boolean isOutOfSpace,
-    List<Fact.StoreAlarm> storeAlarms,
+    StorageConditions storage,
     Fact.Certificates certificates,
-    Set<NodeId> silent,
-    @Nullable FailingRequests failing,
     boolean symptomsOnly) {
 
   /** The phases of a run. */
@@ -64,6 +39,37 @@ public record AlarmContext(
     RUNNING,
     /** The run has ended, so its conditions can no longer change. */
     OVER
+  }
+
+  /** The protocol's timers, which scale the delays and thresholds of alarms. */
+  public record Timing(int electionTimeoutMs, int heartbeatMs) {}
+
+  /**
+   * Who leads, and whether clients are served.
+   *
+   * @param isLed whether a node leads the highest term and reaches a majority
+   * @param leader that node, or null, also while all nodes are stopped on purpose
+   * @param unservedSinceMicros when client requests stopped being acknowledged, or null
+   * @param failing null while clients get their answers
+   */
+  public record Service(
+      boolean isLed,
+      @Nullable NodeId leader,
+      @Nullable Long unservedSinceMicros,
+      @Nullable FailingRequests failing) {}
+
+  /**
+   * The members that count for the quorum.
+   *
+   * @param available how many run and can work together
+   * @param margin how many more may fail; negative when the quorum is lost
+   * @param down those whose processes have ended
+   * @param silent those of {@code down} that may run, but do not answer
+   */
+  public record Voters(int count, int available, int margin, Set<NodeId> down, Set<NodeId> silent) {
+    public Voters {
+      down = NodeSet.copyOf(down);
+    }
   }
 
   /**
@@ -84,9 +90,7 @@ public record AlarmContext(
 
   public AlarmContext {
     replicas = List.copyOf(replicas);
-    down = NodeSet.copyOf(down);
     cut = Set.copyOf(cut);
     broken = List.copyOf(broken);
-    fullDisks = Set.copyOf(fullDisks);
   }
 }

@@ -112,7 +112,7 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
   }
 
   private LinkHealth evaluate(AlarmContext context, ValidSince validSince) {
-    long slow = slowThresholdMicros(context.heartbeatMs() * MICROS_PER_MS);
+    long slow = slowThresholdMicros(context.timing().heartbeatMs() * MICROS_PER_MS);
     Set<Link> nowBad = new HashSet<>();
     for (Link link : periods.links()) {
       LinkWindow counted = window(link);
@@ -137,7 +137,7 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
    */
   private boolean awaitsResponse(Link link, AlarmContext context) {
     return bad.contains(link)
-        && link.from().equals(context.leader())
+        && link.from().equals(context.service().leader())
         && window(link).averageResponseMicros() < 0;
   }
 

@@ -13,6 +13,7 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.DetectionState;
 import io.lifeboat.console.application.state.NodeScans;
 import io.lifeboat.console.application.state.ObservedNode;
@@ -22,6 +23,7 @@ import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.alarm.AlarmContext;
 import io.lifeboat.console.application.state.alarm.AlarmContext.Replica;
 import io.lifeboat.console.application.state.alarm.AlarmContext.ViolatedProperty;
+import io.lifeboat.console.application.state.alarm.AlarmContext.Voters;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmMsg;
 import io.lifeboat.console.application.state.alarm.AlarmState;
@@ -30,6 +32,7 @@ import io.lifeboat.console.application.state.alarm.AlarmSummary;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.alarm.DamageConditions;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
+import io.lifeboat.console.application.state.alarm.StorageConditions;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.KeysByName;
@@ -60,30 +63,35 @@ final class AlarmDataExtractor {
               state.run().isStarting() ? AlarmContext.Phase.STARTING : AlarmContext.Phase.RUNNING;
           case STOPPED -> AlarmContext.Phase.OVER;
         },
-        state.electionTimeoutMs(),
-        state.heartbeatMs(),
-        rests || service.leader() != null,
-        service.leader(),
-        service.voters(),
-        rests ? service.voters() : service.available(),
-        rests ? Quorum.margin(service.voters(), service.voters()) : service.margin(),
-        rests ? null : service.downSinceMicros(),
+        new AlarmContext.Timing(state.electionTimeoutMs(), state.heartbeatMs()),
+        rests
+            ? new AlarmContext.Service(true, service.leader(), null, null)
+            : new AlarmContext.Service(
+                service.leader() != null,
+                service.leader(),
+                service.downSinceMicros(),
+                RequestAlarms.extract(state)),
+        voters(state, rests),
         replicas(state),
-        rests ? Set.of() : downNodes(state),
         state.cutLinks(),
         violatedProperties(state.safety()),
         damage(state),
         DegradationAlarms.extract(state.degradation()),
-        fullDisks(state),
-        state.run().deployment().slowDisks(),
-        state.run().deployment().external().isOutOfSpace(),
-        state.run().deployment().external().alarms(),
+        storage(state),
         state.run().deployment().certificates(),
+        state.ledger().symptomsOnly());
+  }
+
+  private static Voters voters(ConsoleState state, boolean rests) {
+    ServiceState service = state.service();
+    int count = service.voters();
+    Set<NodeId> silent =
         nodes(
             state,
-            node -> node.canParticipate() && state.cluster().links().isUnresponsive(node.node())),
-        rests ? null : RequestAlarms.extract(state),
-        state.ledger().symptomsOnly());
+            node -> node.canParticipate() && state.cluster().links().isUnresponsive(node.node()));
+    return rests
+        ? new Voters(count, count, Quorum.margin(count, count), Set.of(), silent)
+        : new Voters(count, service.available(), service.margin(), downNodes(state), silent);
   }
 
   /** Members whose processes have ended, except quarantined ones, which have their own alarm. */
@@ -135,6 +143,15 @@ final class AlarmDataExtractor {
       }
     }
     return scanned;
+  }
+
+  private static StorageConditions storage(ConsoleState state) {
+    DeploymentState deployment = state.run().deployment();
+    return new StorageConditions(
+        fullDisks(state),
+        deployment.slowDisks(),
+        deployment.external().isOutOfSpace(),
+        deployment.external().alarms());
   }
 
   private static Set<AlarmSubject.Disk> fullDisks(ConsoleState state) {

@@ -7,23 +7,18 @@ import io.lifeboat.cluster.command.LogbookCommand.Housekeeping;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.SafetyState;
 import io.lifeboat.console.application.state.alarm.AlarmContext;
 import io.lifeboat.console.application.state.alarm.AlarmContext.ViolatedProperty;
 import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
-import io.lifeboat.console.application.state.alarm.DamageConditions;
-import io.lifeboat.console.application.state.alarm.DegradationConditions;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,17 +40,17 @@ class AlarmDataExtractorTest {
             .add(new Fact.NodeStopped(NodeId.of(1)))
             .add(new Fact.NodeStopped(NodeId.of(2)));
     AlarmContext resting = AlarmDataExtractor.situation(stopped.state());
-    assertThat(resting.isLed()).isTrue();
-    assertThat(resting.margin()).isEqualTo(1);
-    assertThat(resting.available()).isEqualTo(3);
+    assertThat(resting.service().isLed()).isTrue();
+    assertThat(resting.voters().margin()).isEqualTo(1);
+    assertThat(resting.voters().available()).isEqualTo(3);
 
     AlarmContext after =
         AlarmDataExtractor.situation(
             stopped
                 .add(new Fact.CommandRequested(new CommandId("h2"), new Housekeeping(false)))
                 .state());
-    assertThat(after.isLed()).isFalse();
-    assertThat(after.margin()).isNegative();
+    assertThat(after.service().isLed()).isFalse();
+    assertThat(after.voters().margin()).isNegative();
   }
 
   @ParameterizedTest
@@ -73,27 +68,16 @@ class AlarmDataExtractorTest {
     AlarmContext bad =
         new AlarmContext(
             fine.phase(),
-            fine.electionTimeoutMs(),
-            fine.heartbeatMs(),
-            fine.isLed(),
-            fine.leader(),
-            fine.members(),
-            fine.available(),
-            fine.margin(),
-            null,
+            fine.timing(),
+            fine.service(),
+            fine.voters(),
             fine.replicas(),
-            Set.of(),
-            Set.of(),
+            fine.cut(),
             broken,
-            new DamageConditions(Set.of(), Set.of(), Set.of(), Set.of(), false, Set.of(), Map.of()),
-            new DegradationConditions(false, false, false, List.of(), null, false),
-            Set.of(),
-            Set.of(),
-            false,
-            List.of(),
-            DeploymentState.NONE.certificates(),
-            Set.of(),
-            null,
+            fine.damage(),
+            fine.degradation(),
+            fine.storage(),
+            fine.certificates(),
             false);
     Fact told = new Fact.ReplicaDigest(NodeId.of(1), 7, "00");
     AlarmEngine controller =
