@@ -111,14 +111,14 @@ final class Metrics {
     gauge(
         "node_up",
         "1 while the node runs and responds.",
-        perNode(nodes, node -> node.isAvailable() && !node.silent() ? 1 : 0));
+        perNode(nodes, node -> node.isAvailable() && !node.contact().silent() ? 1 : 0));
     gauge("node_term", "The node's term or ballot.", perNode(nodes, ObservedNode::term));
     gauge(
         "node_commit_index", "The node's commit index.", perNode(nodes, ObservedNode::commitIndex));
     gauge(
         "node_applied_index",
         "The last index that the node applied.",
-        perNode(nodes, ObservedNode::appliedIndex));
+        perNode(nodes, node -> node.indexes().applied()));
   }
 
   private static Stream<GaugeDataPointSnapshot> roles(ObservedNode node) {

@@ -248,7 +248,7 @@ public record ConsoleState(
    */
   public boolean isIsolated(ObservedNode node) {
     return ledger.hidden()
-        ? node.cutOff() || node.partlyCut()
+        ? node.cutOff() || node.contact().partlyCut()
         : isolationOf(node.node()).isPresent();
   }
 

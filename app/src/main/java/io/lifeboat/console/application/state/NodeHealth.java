@@ -26,7 +26,7 @@ public record NodeHealth(Answer runs, Answer reports, Answer isHeard) {
     if (node.status() != NodeStatus.RUNNING && node.status() != NodeStatus.FROZEN) {
       return new NodeHealth(Answer.NO, Answer.NO, Answer.NO);
     }
-    boolean reports = node.status() == NodeStatus.RUNNING && !node.silent();
+    boolean reports = node.status() == NodeStatus.RUNNING && !node.contact().silent();
     return new NodeHealth(Answer.YES, Answer.of(reports), isHeardByLeader(state, node));
   }
 

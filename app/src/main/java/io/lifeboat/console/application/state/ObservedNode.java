@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.quorum.NodeState;
 import io.lifeboat.cluster.text.Phrase;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,10 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param leaderBelief the leader according to this node; null when it knows of none
  * @param staleLeader whether it still claims to lead an earlier term
  * @param ready whether it leads and has committed an entry of its term
- * @param cutOff whether all its links to other nodes are cut
- * @param partlyCut whether some of its links are cut
- * @param unreachable whether its process runs but does not respond, for an unknown reason
- * @param silent whether its process runs but no longer reports its status
  * @param votesGranted the nodes that granted their vote or pre-vote in the current round
  * @param statusReason why it was not started or has exited, or null
  * @param digestIndex the index at which digests are shown, the same for all nodes
@@ -32,19 +29,39 @@ public record ObservedNode(
     @Nullable NodeId leaderBelief,
     boolean staleLeader,
     boolean ready,
-    boolean cutOff,
-    boolean partlyCut,
-    boolean unreachable,
-    boolean silent,
-    java.util.List<NodeId> votesGranted,
-    long commitIndex,
-    long appliedIndex,
-    long lastLogIndex,
+    Contact contact,
+    List<NodeId> votesGranted,
+    Indexes indexes,
     long digestIndex,
     @Nullable String digest,
     @Nullable Phrase statusReason) {
   public ObservedNode {
-    votesGranted = java.util.List.copyOf(votesGranted);
+    votesGranted = List.copyOf(votesGranted);
+  }
+
+  /**
+   * How far the node is out of touch with the others and with the console.
+   *
+   * @param cutOff whether all its links to other nodes are cut
+   * @param partlyCut whether some of its links are cut
+   * @param unreachable whether its process runs but does not respond, for an unknown reason
+   * @param silent whether its process runs but no longer reports its status
+   */
+  public record Contact(boolean cutOff, boolean partlyCut, boolean unreachable, boolean silent) {
+    public static final Contact FULL = new Contact(false, false, false, false);
+  }
+
+  /** The last entries that the node has committed, applied and appended to its log. */
+  public record Indexes(long commit, long applied, long lastLog) {
+    public static final Indexes NONE = new Indexes(0, 0, 0);
+
+    public Indexes withCommitAtLeast(long index) {
+      return new Indexes(Math.max(commit, index), applied, lastLog);
+    }
+
+    public Indexes withLastLog(long index) {
+      return new Indexes(commit, applied, index);
+    }
   }
 
   /** Whether it can take part in Raft now. */
@@ -54,6 +71,22 @@ public record ObservedNode(
 
   /** Whether it can contribute to a majority, as far as is known. */
   public boolean isAvailable() {
-    return canParticipate() && !unreachable;
+    return canParticipate() && !unreachable();
+  }
+
+  public boolean cutOff() {
+    return contact.cutOff();
+  }
+
+  public boolean unreachable() {
+    return contact.unreachable();
+  }
+
+  public long commitIndex() {
+    return indexes.commit();
+  }
+
+  public long lastLogIndex() {
+    return indexes.lastLog();
   }
 }

@@ -83,10 +83,10 @@ public record ReplicaChecksum(Standing standing, @Nullable String digits, long b
                   .mapToLong(ObservedNode::commitIndex)
                   .max()
                   .orElse(0)
-              - node.appliedIndex();
+              - node.indexes().applied();
       boolean lacksIndex =
           state.run().engine().has(EngineKind.Trait.REVISIONS)
-              || node.appliedIndex() < node.digestIndex();
+              || node.indexes().applied() < node.digestIndex();
       return lacksIndex && behind > 0 && node.digestIndex() > 0
           ? new ReplicaChecksum(Standing.BEHIND, null, behind)
           : new ReplicaChecksum(Standing.NOT_COMPARED, null, 0);

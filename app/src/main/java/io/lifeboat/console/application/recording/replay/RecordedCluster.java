@@ -78,7 +78,7 @@ public final class RecordedCluster implements Cluster {
         node.term(),
         node.leaderBelief(),
         node.commitIndex(),
-        node.appliedIndex(),
+        node.indexes().applied(),
         node.lastLogIndex());
   }
 

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.quorum.NodeState;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.ObservedNode.Contact;
 import io.lifeboat.console.application.state.timeline.TimelineReducer;
 import java.util.HashSet;
 import java.util.Objects;
@@ -37,10 +38,13 @@ record DerivedState(StateBuilder builder) {
     card.ready = cluster.isReady(id);
     card.staleLeader =
         node.isAlive() && node.role() == Role.LEADER && node.term() < cluster.highestWonTerm();
-    card.cutOff = topology.isCutOff(id);
-    card.partlyCut = !card.cutOff && topology.isPartlyCut(id);
-    card.unreachable = cluster.links().isUnreachable(id);
-    card.silent = isSilent(id);
+    boolean cutOff = topology.isCutOff(id);
+    card.contact =
+        new Contact(
+            cutOff,
+            !cutOff && topology.isPartlyCut(id),
+            cluster.links().isUnreachable(id),
+            isSilent(id));
   }
 
   private void updateService() {
@@ -89,7 +93,7 @@ record DerivedState(StateBuilder builder) {
         before.isComplete() != builder.reachability.isComplete()
             || !before.unreachable().equals(builder.reachability.unreachable())
             || builder.nodes.views().stream()
-                .anyMatch(node -> node.silent() != isSilent(node.node()));
+                .anyMatch(node -> node.contact().silent() != isSilent(node.node()));
   }
 
   private boolean isSilent(NodeId node) {

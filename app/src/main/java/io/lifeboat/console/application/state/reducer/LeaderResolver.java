@@ -94,7 +94,9 @@ public final class LeaderResolver {
           case NEW, STOPPED, KILLED, QUARANTINED, REMOVED -> false;
         };
     IsolationSpan cut =
-        node.cutOff() ? IsolationSpan.FULLY : node.partlyCut() ? IsolationSpan.PARTLY : null;
+        node.cutOff()
+            ? IsolationSpan.FULLY
+            : node.contact().partlyCut() ? IsolationSpan.PARTLY : null;
     return new NodeMoment(
         node.node(),
         node.status(),

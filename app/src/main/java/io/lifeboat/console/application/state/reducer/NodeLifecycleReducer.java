@@ -12,6 +12,7 @@ import io.lifeboat.console.application.state.ElectionsState;
 import io.lifeboat.console.application.state.LogsState;
 import io.lifeboat.console.application.state.NodeLog;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.ObservedNode.Indexes;
 import io.lifeboat.console.application.state.RunInfo;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import java.util.Set;
@@ -60,7 +61,7 @@ final class NodeLifecycleReducer {
     builder.nodes.update(
         f.node(),
         card -> {
-          card.lastLogIndex = f.lastLogIndex();
+          card.indexes = card.indexes.withLastLog(f.lastLogIndex());
           card.statusReason = null;
         });
   }
@@ -91,9 +92,7 @@ final class NodeLifecycleReducer {
         node,
         card -> {
           card.statusReason = null;
-          card.commitIndex = 0;
-          card.appliedIndex = 0;
-          card.lastLogIndex = 0;
+          card.indexes = Indexes.NONE;
         });
   }
 
@@ -111,13 +110,7 @@ final class NodeLifecycleReducer {
     builder.logs = LogsState.NONE;
     builder.elections = ElectionsState.NONE;
     for (ObservedNode node : builder.nodes.views()) {
-      builder.nodes.update(
-          node.node(),
-          card -> {
-            card.commitIndex = 0;
-            card.appliedIndex = 0;
-            card.lastLogIndex = 0;
-          });
+      builder.nodes.update(node.node(), card -> card.indexes = Indexes.NONE);
     }
     builder.addMark(TimelineMark.Kind.REPAIR, f.node());
   }

@@ -5,6 +5,8 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.ObservedNode.Contact;
+import io.lifeboat.console.application.state.ObservedNode.Indexes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +19,9 @@ final class NodeViewBuilder {
   @Nullable NodeId leaderBelief;
   boolean staleLeader;
   boolean ready;
-  boolean cutOff;
-  boolean partlyCut;
-  boolean unreachable;
-  boolean silent;
+  Contact contact = Contact.FULL;
   List<NodeId> votesGranted = List.of();
-  long commitIndex;
-  long appliedIndex;
-  long lastLogIndex;
+  Indexes indexes = Indexes.NONE;
   long digestIndex;
   @Nullable String digest;
   @Nullable Phrase statusReason;
@@ -41,14 +38,9 @@ final class NodeViewBuilder {
     card.leaderBelief = observed.leaderBelief();
     card.staleLeader = observed.staleLeader();
     card.ready = observed.ready();
-    card.cutOff = observed.cutOff();
-    card.partlyCut = observed.partlyCut();
-    card.unreachable = observed.unreachable();
-    card.silent = observed.silent();
+    card.contact = observed.contact();
     card.votesGranted = observed.votesGranted();
-    card.commitIndex = observed.commitIndex();
-    card.appliedIndex = observed.appliedIndex();
-    card.lastLogIndex = observed.lastLogIndex();
+    card.indexes = observed.indexes();
     card.digestIndex = observed.digestIndex();
     card.digest = observed.digest();
     card.statusReason = observed.statusReason();
@@ -64,14 +56,9 @@ final class NodeViewBuilder {
         leaderBelief,
         staleLeader,
         ready,
-        cutOff,
-        partlyCut,
-        unreachable,
-        silent,
+        contact,
         votesGranted,
-        commitIndex,
-        appliedIndex,
-        lastLogIndex,
+        indexes,
         digestIndex,
         digest,
         statusReason);

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
+import io.lifeboat.console.application.state.ObservedNode.Indexes;
 import io.lifeboat.console.application.state.VoteRound;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 
@@ -38,7 +39,7 @@ final class RaftReducer {
       builder.run = builder.run.withPhase(Phase.RUNNING);
     }
     builder.nodes.update(
-        f.node(), card -> card.commitIndex = Math.max(card.commitIndex, f.index()));
+        f.node(), card -> card.indexes = card.indexes.withCommitAtLeast(f.index()));
   }
 
   static void onSteppedDown(StateBuilder builder, NodeId node) {
@@ -52,9 +53,7 @@ final class RaftReducer {
     }
     NodeViewBuilder card = builder.nodes.builderFor(f.node());
     card.leaderBelief = f.leader();
-    card.commitIndex = f.commitIndex();
-    card.appliedIndex = f.appliedIndex();
-    card.lastLogIndex = f.lastLogIndex();
+    card.indexes = new Indexes(f.commitIndex(), f.appliedIndex(), f.lastLogIndex());
   }
 
   static void onLogCompacted(StateBuilder builder, Fact.LogCompacted f) {

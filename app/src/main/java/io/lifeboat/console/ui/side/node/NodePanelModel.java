@@ -154,7 +154,10 @@ record NodePanelModel(
     boolean known = hasIndexes(node);
     return List.of(
         row("commit", UiMsg.FACE_COMMIT, index(known, Math.max(proved, node.commitIndex()))),
-        row("applied", UiMsg.FACE_APPLIED, index(known, Math.max(proved, node.appliedIndex()))),
+        row(
+            "applied",
+            UiMsg.FACE_APPLIED,
+            index(known, Math.max(proved, node.indexes().applied()))),
         row("last", UiMsg.FACE_LAST, index(known, Math.max(proved, node.lastLogIndex()))));
   }
 
@@ -164,7 +167,7 @@ record NodePanelModel(
 
   private static List<Row> rows(ConsoleState state, ObservedNode node) {
     List<Row> rows = new ArrayList<>();
-    if (hasIndexes(node) && (node.status() != NodeStatus.RUNNING || node.silent())) {
+    if (hasIndexes(node) && (node.status() != NodeStatus.RUNNING || node.contact().silent())) {
       rows.add(row("figures", UiMsg.FACE_FIGURES, Text.of(UiMsg.FACE_FIGURES_OLD)));
     }
     DeploymentRows.process(state, node.node())

@@ -171,7 +171,7 @@ class ConsoleReducerTest {
     assertThat(node(facts, 1).ready()).isFalse();
     assertThat(node(facts, 1).term()).isEqualTo(1);
     assertThat(node(facts, 1).cutOff()).isTrue();
-    assertThat(node(facts, 2).partlyCut()).isTrue();
+    assertThat(node(facts, 2).contact().partlyCut()).isTrue();
     assertThat(node(facts, 2).cutOff()).isFalse();
     assertThat(node(facts, 2).staleLeader()).isFalse();
     facts.add(new Fact.RoleChanged(N1, Role.FOLLOWER, 2));
@@ -184,7 +184,7 @@ class ConsoleReducerTest {
     assertThat(facts.state().cutLinks()).contains(new Link(N1, N3), new Link(N3, N1)).hasSize(2);
     facts.healed(N1, N3);
     assertThat(facts.state().cutLinks()).isEmpty();
-    assertThat(node(facts, 3).partlyCut()).isFalse();
+    assertThat(node(facts, 3).contact().partlyCut()).isFalse();
   }
 
   @Test
