@@ -69,12 +69,12 @@ public final class ReportCommand extends BaseCommand {
 
   /** Omissions are printed separately, because a table has no place for them. */
   private int reportOutcome(RunReport report, Path file) {
-    Text notesProblem = report.notesProblem();
+    Text notesProblem = report.sideNotes().problem();
     if (notesProblem != null) {
       String notes = String.valueOf(SideNotes.fileFor(file).getFileName());
       UserErrorPrinter.print(terminal, messages.get(ReportMsg.NOTES_NOT_READ, notes, notesProblem));
     }
-    HistoryDamagedException.Damage damage = report.damage();
+    HistoryDamagedException.Damage damage = report.completeness().damage();
     if (damage == null) {
       return ExitCode.HOLDS;
     }
@@ -82,7 +82,7 @@ public final class ReportCommand extends BaseCommand {
         terminal,
         messages.get(
             ReportMsg.DAMAGED,
-            report.name(),
+            report.recording().name(),
             damage.line(),
             damage.column(),
             Phrases.toText(PlainLine.abbreviate(damage.phrase()))));

@@ -47,7 +47,7 @@ final class CsvReport {
   }
 
   private List<Line> collectLines(RunReport report) {
-    for (ClusterEvent one : report.occurrences()) {
+    for (ClusterEvent one : report.eventLog().events()) {
       String nodes = String.join(" ", one.nodes().stream().map(Object::toString).sorted().toList());
       add(one.atMicros(), kebabCase(one.category()), nodes, null, formatter.format(one.title()));
     }

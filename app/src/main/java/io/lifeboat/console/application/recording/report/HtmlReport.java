@@ -62,29 +62,35 @@ public final class HtmlReport {
   }
 
   private String render() {
-    String heading = report.title().isEmpty() ? formatter.get(ReportMsg.TITLE) : report.title();
+    String heading =
+        report.recording().title().isEmpty()
+            ? formatter.get(ReportMsg.TITLE)
+            : report.recording().title();
     DrillReport drill = report.drill();
     String title =
-        drill == null ? heading + " – " + report.name() : HtmlDebrief.title(drill, messages);
+        drill == null
+            ? heading + " – " + report.recording().name()
+            : HtmlDebrief.title(drill, messages);
     String space = messages.language() == Language.CHINESE ? "" : " ";
     return new HtmlPage("report.html", title, messages)
         .with("debrief", drill == null ? null : HtmlDebrief.of(drill, messages))
         .with("fullReport", ReportMsg.DEBRIEF_FULL)
         .with("heading", heading)
-        .with("name", report.name())
+        .with("name", report.recording().name())
         .with("summary", String.join(space, formatter.summary(report)))
         .with("facts", overview())
         .with("timeline", new TimelineSvg(formatter, report).draw())
         .with("sections", sections())
-        .with("footer", Text.of(ReportMsg.FOOT, report.name()))
+        .with("footer", Text.of(ReportMsg.FOOT, report.recording().name()))
         .render();
   }
 
   private List<Property> overview() {
     return List.of(
         new Property(
-            ReportMsg.STARTED, Objects.requireNonNullElse(report.startedAt(), ReportMsg.NOT_TOLD)),
-        new Property(ReportMsg.LENGTH, timestamp(report.lengthMicros())),
+            ReportMsg.STARTED,
+            Objects.requireNonNullElse(report.recording().startedAt(), ReportMsg.NOT_TOLD)),
+        new Property(ReportMsg.LENGTH, timestamp(report.recording().lengthMicros())),
         new Property(ReportMsg.CLUSTER, formatter.cluster(report)),
         new Property(ReportMsg.FACTS, formatter.factCount(report)),
         new Property(ReportMsg.STATE, formatter.state(report)));
@@ -96,7 +102,7 @@ public final class HtmlReport {
             ReportMsg.SERVICE, null, formatter.service(report.service(), report.requests()), null);
     List<Section> sections =
         new ArrayList<>(List.of(failovers(), service, alarms(), repairs(), commands(), safety()));
-    if (!report.notes().isEmpty()) {
+    if (!report.sideNotes().all().isEmpty()) {
       sections.add(notes());
     }
     sections.add(events());
@@ -221,18 +227,21 @@ public final class HtmlReport {
 
   private Section notes() {
     HtmlTable table = table(NO_FIGURES);
-    report.notes().forEach(one -> table.addRow("", timestamp(one.atMicros()), one.text()));
+    report
+        .sideNotes()
+        .all()
+        .forEach(one -> table.addRow("", timestamp(one.atMicros()), one.text()));
     return new Section(ReportMsg.NOTES, table, List.of(), null);
   }
 
   private Section events() {
     HtmlTable table = table(NO_FIGURES, ReportMsg.COLUMN_AT, ReportMsg.COLUMN_SENTENCE);
-    for (ClusterEvent one : report.occurrences()) {
+    for (ClusterEvent one : report.eventLog().events()) {
       String style =
           one.severity() == ClusterEvent.Severity.NORMAL ? "" : kebabCase(one.severity());
       table.addRow(style, timestamp(one.atMicros()), one.title());
     }
-    long leftOut = report.occurrencesLeftOut();
+    long leftOut = report.eventLog().leftOut();
     List<Text> notes =
         leftOut > 0 ? List.of(Text.of(ReportMsg.STORY_LEFT_OUT, leftOut)) : List.of();
     return new Section(ReportMsg.STORY, table, notes, null);

@@ -39,10 +39,12 @@ final class JsonReport {
   private Map<String, @Nullable Object> toTree(RunReport report) {
     Map<String, @Nullable Object> tree = new LinkedHashMap<>();
     tree.put("lifeboatReport", VERSION);
-    tree.put("recording", report.name());
-    tree.put("title", report.title());
-    tree.put("startedAt", report.startedAt() == null ? null : report.startedAt().toString());
-    tree.put("lengthMs", ms(report.lengthMicros()));
+    tree.put("recording", report.recording().name());
+    tree.put("title", report.recording().title());
+    tree.put(
+        "startedAt",
+        report.recording().startedAt() == null ? null : report.recording().startedAt().toString());
+    tree.put("lengthMs", ms(report.recording().lengthMicros()));
     tree.put("nodes", report.nodes().stream().map(Object::toString).toList());
     if (!report.last().run().engine().isImplied()) {
       tree.put("engine", report.last().run().engine().word());
@@ -50,10 +52,10 @@ final class JsonReport {
     tree.put("electionTimeoutMs", report.last().electionTimeoutMs());
     tree.put("heartbeatMs", report.last().heartbeatMs());
     tree.put("seed", report.last().seed());
-    tree.put("facts", report.facts());
-    tree.put("factsMissing", report.missing());
-    tree.put("end", kebabCase(report.end()));
-    tree.put("damage", damage(report.damage()));
+    tree.put("facts", report.completeness().facts());
+    tree.put("factsMissing", report.completeness().missing());
+    tree.put("end", kebabCase(report.completeness().end()));
+    tree.put("damage", damage(report.completeness().damage()));
     if (report.drill() != null) {
       tree.put("drill", drill(report.drill()));
     }
@@ -69,12 +71,12 @@ final class JsonReport {
     tree.put("repairs", report.repairs().stream().map(JsonReport::repair).toList());
     tree.put("commands", report.deeds().stream().map(this::command).toList());
     tree.put("safety", report.last().safety().judgements().stream().map(this::verdict).toList());
-    tree.put("notes", report.notes().stream().map(JsonReport::note).toList());
-    if (report.notesProblem() != null) {
+    tree.put("notes", report.sideNotes().all().stream().map(JsonReport::note).toList());
+    if (report.sideNotes().problem() != null) {
       tree.put("notesAreRead", false);
     }
-    tree.put("occurrences", report.occurrences().stream().map(this::event).toList());
-    tree.put("occurrencesLeftOut", report.occurrencesLeftOut());
+    tree.put("occurrences", report.eventLog().events().stream().map(this::event).toList());
+    tree.put("occurrencesLeftOut", report.eventLog().leftOut());
     return tree;
   }
 

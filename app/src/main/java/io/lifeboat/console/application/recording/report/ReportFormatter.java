@@ -102,7 +102,7 @@ final class ReportFormatter {
         get(
             ReportMsg.SUMMARY_RUN,
             report.nodes().size(),
-            timestamp(report.lengthMicros()),
+            timestamp(report.recording().lengthMicros()),
             faults));
     List<Failover> failovers = report.failovers();
     if (failovers.isEmpty()) {
@@ -129,7 +129,7 @@ final class ReportFormatter {
             ? get(ReportMsg.SUMMARY_ALARMS_NONE)
             : get(ReportMsg.SUMMARY_ALARMS, report.alarms().size(), answered));
     said.add(get(safety(report.last().safety())));
-    if (report.shortOfSpace()) {
+    if (report.completeness().shortOfSpace()) {
       said.add(get(ReportMsg.SUMMARY_SHORT_OF_SPACE));
     }
     return said;
@@ -204,25 +204,30 @@ final class ReportFormatter {
   }
 
   String state(RunReport report) {
-    if (report.damage() != null) {
+    if (report.completeness().damage() != null) {
       return get(
           ReportMsg.STATE_DAMAGED,
-          report.damage().line(),
-          report.damage().column(),
-          Phrases.toText(report.damage().phrase()));
+          report.completeness().damage().line(),
+          report.completeness().damage().column(),
+          Phrases.toText(report.completeness().damage().phrase()));
     }
     return get(
-        switch (report.end()) {
+        switch (report.completeness().end()) {
           case CLOSED ->
-              report.shortOfSpace() ? ReportMsg.STATE_SHORT_OF_SPACE : ReportMsg.STATE_WHOLE;
+              report.completeness().shortOfSpace()
+                  ? ReportMsg.STATE_SHORT_OF_SPACE
+                  : ReportMsg.STATE_WHOLE;
           case OPEN, TORN, DAMAGED -> ReportMsg.STATE_TORN;
         });
   }
 
   String factCount(RunReport report) {
-    return report.missing() == 0
-        ? number((double) report.facts(), 0)
-        : get(ReportMsg.FACTS_MISSING, report.facts() + report.missing(), report.missing());
+    return report.completeness().missing() == 0
+        ? number((double) report.completeness().facts(), 0)
+        : get(
+            ReportMsg.FACTS_MISSING,
+            report.completeness().facts() + report.completeness().missing(),
+            report.completeness().missing());
   }
 
   String cluster(RunReport report) {

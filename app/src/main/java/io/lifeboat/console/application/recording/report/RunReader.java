@@ -248,25 +248,20 @@ public final class RunReader {
     ConsoleState last = reducer.until(lastMicros).state();
     collectFailovers(last.failovers());
     return new RunReport(
-        String.valueOf(file.getFileName()),
-        notes.title(),
-        tape.header().startedAt(),
-        facts,
-        missing,
-        lastMicros,
-        end,
-        shortOfSpace,
-        damage,
+        new RunReport.Recording(
+            String.valueOf(file.getFileName()),
+            notes.title(),
+            tape.header().startedAt(),
+            lastMicros),
+        new RunReport.Completeness(facts, missing, end, shortOfSpace, damage),
         last,
         failovers,
-        occurrences.events(),
-        occurrences.omittedCount(),
+        new RunReport.EventLog(occurrences.events(), occurrences.omittedCount()),
         alarms,
         List.copyOf(deeds.values()),
         repairs,
         serviceStatistics(last),
-        notes.notes(),
-        notesProblem,
+        new RunReport.Notes(notes.notes(), notesProblem),
         hasDrill ? readDrill(file) : null);
   }
 

@@ -23,51 +23,28 @@ import org.jspecify.annotations.Nullable;
 /**
  * The content of a recording for a report, from its facts alone. Times are those of the facts.
  *
- * @param name the name of the recording's file
- * @param title the title that the user gave; may be empty
- * @param startedAt the wall-clock time of its start, or null when it is not known
- * @param facts the number of facts
- * @param missing the number of facts that are known to be missing
- * @param lengthMicros the time of the last fact
- * @param shortOfSpace whether facts were left out for lack of space
- * @param damage why reading stopped, or null
  * @param last the state at the end
  * @param failovers all failovers, oldest first
- * @param occurrences the events, oldest first, up to {@link RunReader#MAX_EVENTS}
- * @param occurrencesLeftOut the number of events that are missing in the middle of these
- * @param notes notes that were saved next to the recording
- * @param notesProblem why these notes cannot be read, or null
  * @param drill the debrief, or null when the recording has no drill
  */
 public record RunReport(
-    String name,
-    String title,
-    @Nullable Instant startedAt,
-    long facts,
-    long missing,
-    long lengthMicros,
-    History.End end,
-    boolean shortOfSpace,
-    @Nullable Damage damage,
+    Recording recording,
+    Completeness completeness,
     ConsoleState last,
     List<Failover> failovers,
-    List<ClusterEvent> occurrences,
-    long occurrencesLeftOut,
+    EventLog eventLog,
     List<RaisedAlarm> alarms,
     List<SubmittedCommand> deeds,
     List<Repair> repairs,
     ServiceStatistics service,
-    List<SideNote> notes,
-    @Nullable Text notesProblem,
+    Notes sideNotes,
     @Nullable DrillReport drill) {
 
   public RunReport {
     failovers = List.copyOf(failovers);
-    occurrences = List.copyOf(occurrences);
     alarms = List.copyOf(alarms);
     deeds = List.copyOf(deeds);
     repairs = List.copyOf(repairs);
-    notes = List.copyOf(notes);
   }
 
   /** What clients got; null without requests, and for older recordings. */
@@ -81,6 +58,51 @@ public record RunReport(
         .filter(lanes -> !lanes.roles().within(0, Long.MAX_VALUE).isEmpty())
         .map(NodeLanes::node)
         .toList();
+  }
+
+  /**
+   * The recording that the report is about.
+   *
+   * @param name the name of its file
+   * @param title the title that the user gave; may be empty
+   * @param startedAt the wall-clock time of its start, or null when it is not known
+   * @param lengthMicros the time of the last fact
+   */
+  public record Recording(
+      String name, String title, @Nullable Instant startedAt, long lengthMicros) {}
+
+  /**
+   * How much of the run was recorded and could be read.
+   *
+   * @param facts the number of facts
+   * @param missing the number of facts that are known to be missing
+   * @param shortOfSpace whether facts were left out for lack of space
+   * @param damage why reading stopped, or null
+   */
+  public record Completeness(
+      long facts, long missing, History.End end, boolean shortOfSpace, @Nullable Damage damage) {}
+
+  /**
+   * The events of the run.
+   *
+   * @param events oldest first, up to {@link RunReader#MAX_EVENTS}
+   * @param leftOut the number of events that are missing in the middle of these
+   */
+  public record EventLog(List<ClusterEvent> events, long leftOut) {
+    public EventLog {
+      events = List.copyOf(events);
+    }
+  }
+
+  /**
+   * The notes that were saved next to the recording.
+   *
+   * @param problem why they cannot be read, or null
+   */
+  public record Notes(List<SideNote> all, @Nullable Text problem) {
+    public Notes {
+      all = List.copyOf(all);
+    }
   }
 
   /**

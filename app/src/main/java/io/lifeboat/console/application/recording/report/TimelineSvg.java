@@ -82,7 +82,7 @@ final class TimelineSvg {
   TimelineSvg(ReportFormatter formatter, RunReport report) {
     this.formatter = formatter;
     this.timeline = report.last().timeline();
-    this.end = Math.max(1, report.lengthMicros());
+    this.end = Math.max(1, report.recording().lengthMicros());
   }
 
   Drawing draw() {

@@ -71,14 +71,15 @@ class LongRunTest {
     assertThat(report.failovers().stream().map(Failover::number).toList())
         .isEqualTo(IntStream.rangeClosed(1, count).boxed().toList());
     assertThat(report.failovers()).allMatch(one -> one.firstClientSuccessMs() != null);
-    assertThat(report.occurrencesLeftOut()).isPositive();
+    assertThat(report.eventLog().leftOut()).isPositive();
     List<ClusterEvent> latest = report.last().events();
     assertThat(
             report
-                .occurrences()
+                .eventLog()
+                .events()
                 .subList(RunReader.MAX_EVENTS - latest.size(), RunReader.MAX_EVENTS))
         .isEqualTo(latest);
-    assertThat(report.occurrences().getFirst().sequence()).isEqualTo(1);
+    assertThat(report.eventLog().events().getFirst().sequence()).isEqualTo(1);
     assertThat(HtmlReport.of(report, Messages.strict(Language.ENGLISH)))
         .contains("9,000 faults", "events in the middle of the run are omitted");
 

@@ -75,10 +75,10 @@ class ReplayCostTest {
         "report",
         () -> {
           RunReport report = RunReader.read(file);
-          assertThat(report.facts()).isEqualTo(facts);
-          assertThat(report.occurrencesLeftOut()).isZero();
+          assertThat(report.completeness().facts()).isEqualTo(facts);
+          assertThat(report.eventLog().leftOut()).isZero();
           assertThat(report.failovers().getLast().startedAtMicros())
-              .isGreaterThan(report.lengthMicros() - 90_000_000);
+              .isGreaterThan(report.recording().lengthMicros() - 90_000_000);
         });
     measure(
         "check-history",
@@ -138,7 +138,8 @@ class ReplayCostTest {
   @Test
   void reportsAndScoresMillionFactRecording() throws Exception {
     Path file = LongRecording.make(withDrill(real()), folder.resolve("drill.lifeboat"), FACTS);
-    measure("report", () -> assertThat(RunReader.read(file).facts()).isEqualTo(FACTS));
+    measure(
+        "report", () -> assertThat(RunReader.read(file).completeness().facts()).isEqualTo(FACTS));
     measure("score", () -> assertThat(RecordedScore.of(file).score()).isPresent());
   }
 

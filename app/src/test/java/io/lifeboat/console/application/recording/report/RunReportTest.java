@@ -151,8 +151,8 @@ class RunReportTest {
   void metricsMatchRecordedFacts() throws IOException {
     RunReport report = RunReader.read(file);
 
-    assertThat(report.end()).isEqualTo(History.End.CLOSED);
-    assertThat(report.facts()).isEqualTo(run().records().size());
+    assertThat(report.completeness().end()).isEqualTo(History.End.CLOSED);
+    assertThat(report.completeness().facts()).isEqualTo(run().records().size());
     assertThat(report.last().failovers()).hasSize(1);
     assertThat(report.alarms()).isNotEmpty();
     assertThat(report.alarms().getFirst().responseMs()).isBetween(3_000.0, 5_500.0);
@@ -202,15 +202,15 @@ class RunReportTest {
     Files.write(file, lines);
 
     RunReport report = RunReader.read(file);
-    assertThat(report.end()).isEqualTo(History.End.DAMAGED);
-    assertThat(report.facts()).isEqualTo(19);
+    assertThat(report.completeness().end()).isEqualTo(History.End.DAMAGED);
+    assertThat(report.completeness().facts()).isEqualTo(19);
     assertThat(HtmlReport.of(report, ENGLISH)).contains("damaged at line 21, column");
   }
 
   @Test
   void handlesUnfinishedAndEmptyRecordings() throws IOException {
     write(run().records().subList(0, 5), false);
-    assertThat(RunReader.read(file).end()).isEqualTo(History.End.OPEN);
+    assertThat(RunReader.read(file).completeness().end()).isEqualTo(History.End.OPEN);
     write(List.of(), true);
     RunReport empty = RunReader.read(file);
     for (ReportFormat format : ReportFormat.values()) {
