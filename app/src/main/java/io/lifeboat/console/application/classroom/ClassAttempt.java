@@ -38,16 +38,18 @@ final class ClassAttempt {
               : TraineeProgress.Stage.PREPARING);
     }
     long done =
-        progress.actions().size()
-            + progress.diagnoses().size()
-            + progress.acknowledged().size()
+        progress.response().actions().size()
+            + progress.response().diagnoses().size()
+            + progress.response().acknowledged().size()
             + progress.tasks().stream().mapToLong(TaskState::hints).sum();
     if (done != activity) {
       activity = done;
-      activeMicros = progress.nowMicros();
+      activeMicros = progress.time().nowMicros();
     }
     return TraineeProgress.of(
-        round, progress, progress.holds().elapsedMicros(activeMicros, progress.nowMicros()));
+        round,
+        progress,
+        progress.time().holds().elapsedMicros(activeMicros, progress.time().nowMicros()));
   }
 
   /** Ends the drill with the points so far, unless it has ended. */

@@ -100,13 +100,16 @@ public record TraineeProgress(
         },
         open.isEmpty() ? null : open.getLast().task().id(),
         (int)
-            (progress.holds().elapsedMicros(progress.begunMicros(), progress.nowMicros())
+            (progress
+                    .time()
+                    .holds()
+                    .elapsedMicros(progress.time().begunMicros(), progress.time().nowMicros())
                 / MICROS_PER_SECOND),
         score.points(),
         score.of(),
         progress.tasks().stream().mapToInt(TaskState::hints).sum(),
         stuck(open, progress, idleMicros),
-        progress.diagnoses().stream()
+        progress.response().diagnoses().stream()
             .filter(diagnosis -> !diagnosis.right())
             .flatMap(diagnosis -> MalfunctionKind.ofWord(diagnosis.malfunction()).stream())
             .collect(Collectors.toSet()));
@@ -114,7 +117,7 @@ public record TraineeProgress(
 
   private static Stuck stuck(
       List<TaskState> open, DrillReducer.DrillProgress progress, long idleMicros) {
-    long now = progress.nowMicros();
+    long now = progress.time().nowMicros();
     if (open.stream().anyMatch(task -> now > Objects.requireNonNull(task.dueMicros()))) {
       return Stuck.OVERDUE;
     }
@@ -122,6 +125,7 @@ public record TraineeProgress(
         !open.isEmpty()
             && idleMicros >= IDLE_MICROS
             && progress
+                    .time()
                     .holds()
                     .elapsedMicros(Objects.requireNonNull(open.getFirst().givenMicros()), now)
                 >= IDLE_MICROS;

@@ -115,7 +115,7 @@ sealed interface ScoredFile {
       return new WithoutDrill();
     }
     Attempt attempt = new Attempt(name, recorded.result().orElseThrow());
-    return new Scored(attempt, progress.begunMicros(), commands, damage);
+    return new Scored(attempt, progress.time().begunMicros(), commands, damage);
   }
 
   private static ScoredFile refuse(String name, Text reason) {

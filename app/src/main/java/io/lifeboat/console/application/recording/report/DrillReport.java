@@ -150,7 +150,7 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
     }
 
     void addActions() {
-      for (TraineeAction each : progress.actions()) {
+      for (TraineeAction each : progress.response().actions()) {
         Text action = Text.of(DrillMsg.MARK_ACTION, DrillFormatter.action(each));
         Text rated = Text.of(ReportMsg.DEBRIEF_RATED, action, Debrief.describeRating(each));
         add(each.atMicros(), Kind.ACTION, rated, Debrief.isBeneficial(each));
@@ -158,13 +158,13 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
     }
 
     private void add(long atMicros, Kind kind, Text text, @Nullable Boolean good) {
-      long elapsed = progress.holds().elapsedMicros(progress.begunMicros(), atMicros);
+      long elapsed = progress.time().holds().elapsedMicros(progress.time().begunMicros(), atMicros);
       entries.add(new Entry(atMicros, Math.max(0, elapsed), kind, text, good));
     }
 
     private Duration duration(long fromMicros, long toMicros) {
       return Duration.ofMillis(
-          Math.round(progress.holds().awakeMicros(fromMicros, toMicros) / 1e3));
+          Math.round(progress.time().holds().awakeMicros(fromMicros, toMicros) / 1e3));
     }
   }
 }

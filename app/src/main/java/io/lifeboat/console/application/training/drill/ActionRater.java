@@ -96,7 +96,7 @@ final class ActionRater {
   private static boolean needsRepair(NodeId node, DrillProgress progress, ConsoleState state) {
     Topology topology = state.topology();
     return !topology.running().contains(node)
-        || progress.copies().lacking().containsKey(node)
+        || progress.data().copies().lacking().containsKey(node)
         || (topology.isCutOff(node) && wasStruck(List.of(node), progress));
   }
 
@@ -130,7 +130,7 @@ final class ActionRater {
       return true; // Trainees can revert only their own faults.
     }
     String word = CommandNames.of(command);
-    for (TraineeAction earlier : progress.actions().reversed()) {
+    for (TraineeAction earlier : progress.response().actions().reversed()) {
       String earlierWord = CommandNames.of(earlier.command());
       if (earlier.isChange()
           && CommandNames.targets(earlier.command()).equals(CommandNames.targets(command))) {

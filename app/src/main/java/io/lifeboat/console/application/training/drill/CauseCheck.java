@@ -19,7 +19,7 @@ final class CauseCheck {
   }
 
   private static Finding of(DrillProgress progress, Predicate<TaskState> isAsked) {
-    long misses = progress.diagnoses().stream().filter(Diagnosis::isMiss).count();
+    long misses = progress.response().diagnoses().stream().filter(Diagnosis::isMiss).count();
     if (misses > MISSES_ALLOWED * countKinds(progress)) {
       return Finding.failed(ChecklistMsg.GUESSED, misses);
     }
@@ -46,13 +46,13 @@ final class CauseCheck {
     return finding.state() == Checklist.State.FAILED || hasRightAnswer(progress)
         ? finding
         : Finding.open(
-            progress.diagnoses().stream().anyMatch(Diagnosis::isMiss)
+            progress.response().diagnoses().stream().anyMatch(Diagnosis::isMiss)
                 ? ChecklistMsg.DO_NOT_GUESS
                 : ChecklistMsg.FIRST_ANSWER);
   }
 
   private static boolean hasRightAnswer(DrillProgress progress) {
-    return progress.diagnoses().stream().anyMatch(Diagnosis::right)
+    return progress.response().diagnoses().stream().anyMatch(Diagnosis::right)
         || questions(progress).anyMatch(TaskState::isCompleted);
   }
 

@@ -45,7 +45,7 @@ record CausedOutage(
         new CausedOutage(
             known.cause,
             known.sinceMicros,
-            progress.runningMicros(known.sinceMicros, transition.at()),
+            progress.time().runningMicros(known.sinceMicros, transition.at()),
             known.toleratedMicros,
             isServing && transition.after().service().downSinceMicros() == null);
     return next.isOver && !next.counts() ? null : next;
@@ -68,7 +68,7 @@ record CausedOutage(
               RecentService.OVERDUE_MICROS,
               false));
     }
-    return progress.actions().reversed().stream()
+    return progress.response().actions().reversed().stream()
         .filter(action -> action.isChange() && !progress.drill().asksFor(action.command()))
         .filter(
             action ->
@@ -154,7 +154,7 @@ record CausedOutage(
       NodeId node, TraineeAction stop, Topology topology, DrillProgress progress) {
     return stop.worth() == Rating.UNNECESSARY
         && topology.withRunning(node).hasQuorum()
-        && progress.actions().stream()
+        && progress.response().actions().stream()
             .noneMatch(
                 later ->
                     later.atMicros() > stop.atMicros()

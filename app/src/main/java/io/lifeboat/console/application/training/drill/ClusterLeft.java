@@ -47,7 +47,7 @@ record ClusterLeft(
       return !progress.drill().asksFor(Standard.Members.class);
     }
     CommandId cause = transition.record().cause();
-    return progress.actions().stream()
+    return progress.response().actions().stream()
         .filter(each -> cause == null ? each.outcome() == null : each.id().equals(cause))
         .anyMatch(
             each ->

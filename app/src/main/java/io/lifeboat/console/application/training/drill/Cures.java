@@ -20,9 +20,9 @@ final class Cures {
   /** The actions, with a cure rated as needed once that is certain. */
   static List<TraineeAction> credit(DrillProgress progress) {
     if (progress.outages().sinceMicros() != null || progress.outages().latest().isEmpty()) {
-      return progress.actions();
+      return progress.response().actions();
     }
-    return progress.actions().stream()
+    return progress.response().actions().stream()
         .map(
             each ->
                 each.worth() == Rating.UNNECESSARY && isCure(each, progress)
@@ -35,10 +35,10 @@ final class Cures {
     long at = action.atMicros();
     long servedFrom = Math.max(at, progress.outages().latest().getLast().toMicros());
     return action.outcome() != null
-        && (progress.end() != null || progress.nowMicros() - servedFrom >= CALM_MICROS)
+        && (progress.end() != null || progress.time().nowMicros() - servedFrom >= CALM_MICROS)
         && servedFrom - at < NEAR_MICROS
         && wasInTrouble(at, progress.outages().latest())
-        && progress.actions().stream()
+        && progress.response().actions().stream()
             .noneMatch(
                 later ->
                     later.isChange() && later.atMicros() > at && later.atMicros() < servedFrom);

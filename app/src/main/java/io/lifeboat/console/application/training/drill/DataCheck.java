@@ -23,7 +23,12 @@ final class DataCheck {
 
   static Finding of(DrillProgress progress) {
     return findLoss(progress)
-        .or(() -> findDamage(progress, progress.copies().damaged(), progress.values().wrongKeys()))
+        .or(
+            () ->
+                findDamage(
+                    progress,
+                    progress.data().copies().damaged(),
+                    progress.data().values().wrongKeys()))
         .orElseGet(
             () ->
                 Finding.met(
@@ -36,11 +41,11 @@ final class DataCheck {
     List<NodeId> damaged =
         trainee.members().all().stream().filter(trainee.detection()::isDamaged).sorted().toList();
     List<String> wrong =
-        progress.values().wrongKeys().stream()
+        progress.data().values().wrongKeys().stream()
             .filter(
                 key ->
                     wasSpoiledByTrainee(key, progress)
-                        || wasRead(key, progress.values().changedMicros(), progress))
+                        || wasRead(key, progress.data().values().changedMicros(), progress))
             .toList();
     return findLoss(progress)
         .or(() -> findDamage(progress, damaged, wrong))
@@ -49,18 +54,18 @@ final class DataCheck {
 
   /** What was destroyed, or else that data was at risk. */
   static Text describeHarm(DrillProgress progress) {
-    Text loss = progress.values().loss();
+    Text loss = progress.data().values().loss();
     return loss == null ? Text.of(DrillMsg.FAILED_DATA_AT_RISK) : loss;
   }
 
   private static Optional<Finding> findLoss(DrillProgress progress) {
-    if (progress.riskMicros() != null) {
+    if (progress.data().riskMicros() != null) {
       return Optional.of(new Finding(Checklist.State.FAILED, describeHarm(progress)));
     }
     if (hasWrongRead(progress)) {
       return Optional.of(Finding.failed(ChecklistMsg.WRONG_READ));
     }
-    return progress.values().isRolledBackNeedlessly()
+    return progress.data().values().isRolledBackNeedlessly()
         ? Optional.of(Finding.open(ChecklistMsg.ROLLED_BACK))
         : Optional.empty();
   }
@@ -89,7 +94,7 @@ final class DataCheck {
     if (!damaged.isEmpty()) {
       return Optional.of(Finding.open(ChecklistMsg.DAMAGED, damaged).askedIf(isAsked));
     }
-    if (progress.store().hasDifferentHashes()) {
+    if (progress.data().store().hasDifferentHashes()) {
       return Optional.of(Finding.open(ChecklistMsg.HASHES_DIFFER));
     }
     return wrongKeys.isEmpty()
@@ -101,8 +106,8 @@ final class DataCheck {
 
   private static boolean wasSpoiledByTrainee(String key, DrillProgress progress) {
     return !DrillKeys.mayBeWritten(key, progress.drill())
-        && (progress.values().outsideKeys().contains(key)
-            || progress.actions().stream()
+        && (progress.data().values().outsideKeys().contains(key)
+            || progress.response().actions().stream()
                 .anyMatch(
                     each ->
                         each.outcome() instanceof Outcome.Ok
@@ -114,11 +119,11 @@ final class DataCheck {
   private static Finding describeChecks(ConsoleState trainee, DrillProgress progress) {
     if (progress.drill().needsTerminal()) {
       return trainee.service().available() == trainee.service().voters()
-              && progress.store().haveEqualHashes(trainee.members().voters())
+              && progress.data().store().haveEqualHashes(trainee.members().voters())
           ? Finding.met(ChecklistMsg.HASHES_AGREE)
           : Finding.notChecked(ChecklistMsg.HASHES_MISSING);
     }
-    long validFrom = progress.nowMicros() - VALID_MICROS;
+    long validFrom = progress.time().nowMicros() - VALID_MICROS;
     Long agreed = progress.left().agreedMicros();
     if (agreed == null || agreed < validFrom) {
       return Finding.notChecked(ChecklistMsg.COMPARE);
@@ -128,14 +133,14 @@ final class DataCheck {
             .filter(key -> !wasRead(key, validFrom, progress))
             .toList();
     return unread.isEmpty()
-        ? Finding.met(ChecklistMsg.AGREED, (progress.nowMicros() - agreed) / 1_000_000)
+        ? Finding.met(ChecklistMsg.AGREED, (progress.time().nowMicros() - agreed) / 1_000_000)
         : Finding.notChecked(ChecklistMsg.READ_BACK, unread);
   }
 
   /** The console reads an external store's keys itself. */
   private static boolean wasRead(String key, long sinceMicros, DrillProgress progress) {
     return progress.drill().needsTerminal()
-        || progress.actions().stream()
+        || progress.response().actions().stream()
             .filter(each -> each.atMicros() >= sinceMicros && each.outcome() instanceof Outcome.Ok)
             .anyMatch(
                 each ->

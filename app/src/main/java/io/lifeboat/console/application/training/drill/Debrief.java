@@ -133,22 +133,24 @@ public record Debrief(
 
   /** Creates the debrief of a finished drill. */
   public static Debrief of(DrillReducer reducer, DrillProgress progress) {
-    Long ended = progress.endMicros();
-    long to = ended == null ? progress.nowMicros() : ended;
+    Long ended = progress.time().endMicros();
+    long to = ended == null ? progress.time().nowMicros() : ended;
     Requests due = requestsOnTheClock(reducer.actualState().client().account(), progress, to);
     return new Debrief(
         progress.drill(),
         ScoreCalculator.of(progress),
-        progress.begunMicros(),
+        progress.time().begunMicros(),
         to,
-        progress.holds(),
+        progress.time().holds(),
         seen(reducer, progress, to),
         truth(reducer, progress, to),
         clients(reducer.traineeState(), progress, to),
         due.counts().ended() == 0 ? List.of() : AccountFormatter.sentences(AccountSummary.of(due)),
         progress.tasks(),
         effects(reducer.actualState(), progress),
-        progress.store().changes().stream().map(change -> describe(change, progress)).toList(),
+        progress.data().store().changes().stream()
+            .map(change -> describe(change, progress))
+            .toList(),
         EngineAdapters.of(reducer.actualState())
             .forInstalledVersion(progress.drill().solution(), reducer.actualState()));
   }
@@ -156,25 +158,27 @@ public record Debrief(
   /** Like the chart and the times, the figures leave out a hold. */
   private static Requests requestsOnTheClock(
       ServiceAccount account, DrillProgress progress, long to) {
-    return account.slotsBetween(progress.begunMicros(), to).stream()
+    return account.slotsBetween(progress.time().begunMicros(), to).stream()
         .filter(
-            slot -> progress.holds().pausedMicros(slot.fromMicros(), slot.fromMicros() + 1) == 0)
+            slot ->
+                progress.time().holds().pausedMicros(slot.fromMicros(), slot.fromMicros() + 1) == 0)
         .map(ServiceAccount.Slot::requests)
         .reduce(Requests.NONE, Requests::plus);
   }
 
   /** Commands in a terminal are known only by the changes that they made. */
   private static ServiceHistory clients(ConsoleState trainee, DrillProgress progress, long to) {
-    ServiceHistory seen = ServiceHistory.between(trainee, progress.begunMicros(), to);
+    ServiceHistory seen = ServiceHistory.between(trainee, progress.time().begunMicros(), to);
     Stream<ServiceMark> changes =
-        progress.store().changes().stream()
+        progress.data().store().changes().stream()
             .map(each -> new ServiceMark(each.atMicros(), ServiceMark.Kind.COMMAND, each.words()));
     return new ServiceHistory(
         seen.fromMicros(), to, seen.bars(), Stream.concat(seen.marks().stream(), changes).toList());
   }
 
   private static Text describe(ObservedStore.Change change, DrillProgress progress) {
-    long elapsed = progress.holds().elapsedMicros(progress.begunMicros(), change.atMicros());
+    long elapsed =
+        progress.time().holds().elapsedMicros(progress.time().begunMicros(), change.atMicros());
     return Text.of(DrillMsg.OBSERVED, elapsed / 1e6, change.words());
   }
 
@@ -183,7 +187,7 @@ public record Debrief(
   private static List<Mark> seen(DrillReducer reducer, DrillProgress progress, long to) {
     List<Mark> marks = new ArrayList<>();
     for (AlarmTransition each : reducer.traineeState().alarms().history()) {
-      boolean within = each.atMicros() >= progress.begunMicros() && each.atMicros() <= to;
+      boolean within = each.atMicros() >= progress.time().begunMicros() && each.atMicros() <= to;
       if (within && each.reason() == AlarmTransition.Reason.RAISED) {
         marks.add(new Mark(each.atMicros(), Seen.ALARM, each.title(), null));
       }
@@ -201,20 +205,20 @@ public record Debrief(
                 task.stage() == Stage.MET));
       }
     }
-    for (DrillReducer.Acknowledgement each : progress.acknowledged()) {
+    for (DrillReducer.Acknowledgement each : progress.response().acknowledged()) {
       Text label = Text.of(DrillMsg.MARK_ACKNOWLEDGED, DrillFormatter.acknowledgement(each));
       marks.add(new Mark(each.atMicros(), Seen.ACKNOWLEDGEMENT, label, true));
     }
-    for (Diagnosis each : progress.diagnoses()) {
+    for (Diagnosis each : progress.response().diagnoses()) {
       Boolean right = each.verdict() == Diagnosis.Verdict.INCOMPLETE ? null : each.right();
       marks.add(new Mark(each.atMicros(), Seen.DIAGNOSIS, DrillFormatter.verdict(each), right));
     }
-    for (TraineeAction each : progress.actions()) {
+    for (TraineeAction each : progress.response().actions()) {
       Text label = Text.of(DrillMsg.MARK_ACTION, DrillFormatter.action(each));
       marks.add(new Mark(each.atMicros(), Seen.ACTION, label, isBeneficial(each)));
     }
-    for (Pauses.Pause hold : progress.holds().all()) {
-      long from = Math.max(hold.fromMicros(), progress.begunMicros());
+    for (Pauses.Pause hold : progress.time().holds().all()) {
+      long from = Math.max(hold.fromMicros(), progress.time().begunMicros());
       Duration length = Duration.ofMillis((Math.min(hold.untilMicros(), to) - from) / 1_000);
       if (length.isPositive()) {
         marks.add(new Mark(from, Seen.HOLD, Text.of(ReportMsg.DEBRIEF_HELD, length), null));
@@ -252,11 +256,11 @@ public record Debrief(
               true));
     }
     for (Interval<LeadershipSpan> each :
-        truth.timeline().leadership().within(progress.begunMicros(), to)) {
+        truth.timeline().leadership().within(progress.time().begunMicros(), to)) {
       NodeId leader = each.value().leader();
       spans.add(
           new Span(
-              Math.max(progress.begunMicros(), each.fromMicros()),
+              Math.max(progress.time().begunMicros(), each.fromMicros()),
               Math.min(to, each.endMicros(to)),
               Lane.LEADER,
               leader == null
@@ -265,11 +269,11 @@ public record Debrief(
               leader == null));
     }
     for (Interval<ClientAvailability> each :
-        truth.timeline().clients().within(progress.begunMicros(), to)) {
+        truth.timeline().clients().within(progress.time().begunMicros(), to)) {
       boolean bad = each.value() == ClientAvailability.UNAVAILABLE;
       spans.add(
           new Span(
-              Math.max(progress.begunMicros(), each.fromMicros()),
+              Math.max(progress.time().begunMicros(), each.fromMicros()),
               Math.min(to, each.endMicros(to)),
               Lane.SERVICE,
               SERVICE_SPANS.text(each.value()),
@@ -282,7 +286,7 @@ public record Debrief(
 
   private static List<Effect> effects(ConsoleState truth, DrillProgress progress) {
     List<Effect> effects = new ArrayList<>();
-    for (TraineeAction action : progress.actions()) {
+    for (TraineeAction action : progress.response().actions()) {
       List<Text> consequences =
           truth.events().stream()
               .filter(each -> action.id().equals(each.cause()))

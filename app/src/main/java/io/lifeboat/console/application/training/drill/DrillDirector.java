@@ -162,8 +162,8 @@ final class DrillDirector {
 
   /** The time of the agenda at a moment of the fact clock. */
   static long agendaMicros(DrillProgress progress, long atMicros) {
-    return progress.begunMicros()
-        + progress.holds().elapsedMicros(progress.begunMicros(), atMicros);
+    return progress.time().begunMicros()
+        + progress.time().holds().elapsedMicros(progress.time().begunMicros(), atMicros);
   }
 
   /** Plans the malfunctions. */
@@ -291,10 +291,11 @@ final class DrillDirector {
         progress.malfunctions().isEmpty() ? null : progress.malfunctions().getFirst().atMicros();
     return switch (when) {
       case Cue.At(long ms) ->
-          progress.holds().elapsedMicros(progress.begunMicros(), now) >= ms * MICROS_PER_MS;
+          progress.time().holds().elapsedMicros(progress.time().begunMicros(), now)
+              >= ms * MICROS_PER_MS;
       case Cue.Broken(long ms) ->
           broke != null
-              && progress.holds().elapsedMicros(broke, now) >= ms * MICROS_PER_MS
+              && progress.time().holds().elapsedMicros(broke, now) >= ms * MICROS_PER_MS
               && malfunctions.stream().noneMatch(RunningMalfunction::isCausePending);
       case Cue.After after ->
           progress.tasks().stream()
@@ -337,10 +338,10 @@ final class DrillDirector {
     if (isFaultMissing) {
       return DrillEnd.NO_FAULT;
     }
-    if (progress.riskMicros() != null && drill.limits().abortWhenDataAtRisk()) {
+    if (progress.data().riskMicros() != null && drill.limits().abortWhenDataAtRisk()) {
       return DrillEnd.DATA_AT_RISK;
     }
-    if (now >= progress.deadlineMicros()) {
+    if (now >= progress.time().deadlineMicros()) {
       return DrillEnd.TIME_OVER;
     }
     areTasksOver = isDone(progress, now);
@@ -382,6 +383,6 @@ final class DrillDirector {
       since = now;
       quietSince = since;
     }
-    return allOver || progress.holds().elapsedMicros(since, now) >= UNCUED_MICROS;
+    return allOver || progress.time().holds().elapsedMicros(since, now) >= UNCUED_MICROS;
   }
 }

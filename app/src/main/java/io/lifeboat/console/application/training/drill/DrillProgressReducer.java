@@ -75,24 +75,24 @@ final class DrillProgressReducer {
     this.was = was;
     this.transition = transition;
     tasks = was.tasks();
-    actions = was.actions();
+    actions = was.response().actions();
     malfunctions = was.malfunctions();
-    diagnoses = was.diagnoses();
-    acknowledged = was.acknowledged();
-    copies = was.copies();
-    values = was.values();
-    store = was.store().next(transition);
+    diagnoses = was.response().diagnoses();
+    acknowledged = was.response().acknowledged();
+    copies = was.data().copies();
+    values = was.data().values();
+    store = was.data().store().next(transition);
     left = was.left().next(was, transition);
     causedOutage = was.causedOutage();
     outages = was.outages();
-    riskMicros = was.riskMicros();
+    riskMicros = was.data().riskMicros();
     missing = was.missing();
-    deadlineMicros = was.deadlineMicros();
+    deadlineMicros = was.time().deadlineMicros();
     // The clock is already stopped during a hold or a sleep.
     pauses =
-        was.holds().isHeld() || Holds.isSleep(transition.record())
-            ? was.pauses()
-            : was.pauses().next(transition.record());
+        was.time().holds().isHeld() || Holds.isSleep(transition.record())
+            ? was.time().pauses()
+            : was.time().pauses().next(transition.record());
   }
 
   /** The first drill of a recording counts. */
@@ -113,29 +113,21 @@ final class DrillProgressReducer {
     try {
       Drill drill = DrillParser.parse(begin.drill(), begin.definition());
       Long downSince = transition.after().service().downSinceMicros();
+      long at = transition.at();
+      long deadline = at + drill.limits().timeMs() * 1_000;
       return new DrillProgress(
           drill,
           begin.seed(),
-          transition.at(),
+          new DrillTime(at, at, deadline, null, Pauses.NONE, transition.holds()),
           drill.tasks().stream().map(TaskState::waiting).toList(),
           List.of(),
-          List.of(),
-          List.of(),
-          List.of(),
-          IntactReplicaTracker.ALL_INTACT,
-          StoredValues.atStart(drill, transition.after()),
-          ObservedStore.of(transition.after()),
+          TraineeResponse.NONE,
+          DataSafety.atStart(drill, transition.after()),
           ClusterLeft.atStart(drill, transition.after()),
           null,
-          downSince == null ? Outages.NONE : Outages.NONE.startedAt(transition.at()),
-          null,
+          downSince == null ? Outages.NONE : Outages.NONE.startedAt(at),
           0,
           null,
-          null,
-          transition.at(),
-          transition.at() + drill.limits().timeMs() * 1_000,
-          Pauses.NONE,
-          transition.holds(),
           transition.attendance());
     } catch (BadScenarioException e) {
       log.warn("A drill of an unknown form cannot be scored: {}", e.getMessage());
@@ -146,14 +138,14 @@ final class DrillProgressReducer {
   private DrillProgress next() {
     Fact fact = transition.record().fact();
     copies = copies.next(fact, transition.at());
-    if (was.holds().isHeld()) {
-      postpone(was.nowMicros(), nowMicros());
+    if (was.time().holds().isHeld()) {
+      postpone(was.time().nowMicros(), nowMicros());
     }
     switch (fact) {
       case Fact.CommandRequested f -> onCommandRequested(f);
       case Fact.CommandCompleted f -> onCommandCompleted(f);
       case Fact.ServiceUnavailable f ->
-          outages = outages.startedAt(Math.max(was.begunMicros(), f.sinceMicros()));
+          outages = outages.startedAt(Math.max(was.time().begunMicros(), f.sinceMicros()));
       case Fact.ServiceAvailable _ -> endOutage();
       case Fact.ReplicasAgree _ ->
           copies =
@@ -178,7 +170,7 @@ final class DrillProgressReducer {
       // A drill that calls for the last resort accepts what it costs.
       case Fact.QuorumRecovered f when f.lostWrites() > 0 && !was.drill().acceptsRecovery() ->
           values = values.withLoss(Text.of(ChecklistMsg.WRITES_LOST, f.lostWrites()));
-      case Fact.MachinePaused f when !was.holds().isHeld() ->
+      case Fact.MachinePaused f when !was.time().holds().isHeld() ->
           postpone(transition.at(), transition.at() + f.pausedMs() * 1_000);
       case Fact.FactsDropped f -> missing += f.count();
       default -> {
@@ -207,7 +199,9 @@ final class DrillProgressReducer {
 
   /** Facts can arrive slightly out of order, and no part of a hold may count twice. */
   private long nowMicros() {
-    return was.holds().isHeld() ? Math.max(was.nowMicros(), transition.at()) : transition.at();
+    return was.time().holds().isHeld()
+        ? Math.max(was.time().nowMicros(), transition.at())
+        : transition.at();
   }
 
   /** Extends all time limits by a period that does not count. */
@@ -232,29 +226,26 @@ final class DrillProgressReducer {
   }
 
   private DrillProgress course() {
+    Long endMicros = end == null ? null : (Long) transition.at();
     return new DrillProgress(
         was.drill(),
         was.seed(),
-        was.begunMicros(),
+        new DrillTime(
+            was.time().begunMicros(),
+            nowMicros(),
+            deadlineMicros,
+            endMicros,
+            pauses,
+            transition.holds()),
         tasks,
-        actions,
         malfunctions,
-        diagnoses,
-        acknowledged,
-        copies,
-        values,
-        store,
+        new TraineeResponse(actions, diagnoses, acknowledged),
+        new DataSafety(copies, values, store, riskMicros),
         left,
         causedOutage,
         outages,
-        riskMicros,
         missing,
         end,
-        end == null ? null : (Long) transition.at(),
-        nowMicros(),
-        deadlineMicros,
-        pauses,
-        transition.holds(),
         transition.attendance());
   }
 
@@ -357,7 +348,7 @@ final class DrillProgressReducer {
   /** Refusing all writes empties any queue, so in a drill about overload it is an outage. */
   private void countRefusedWrites() {
     if (WriteRefusal.of(transition.before()).isPresent()) {
-      long elapsed = transition.holds().elapsedMicros(was.nowMicros(), nowMicros());
+      long elapsed = transition.holds().elapsedMicros(was.time().nowMicros(), nowMicros());
       outages = outages.withWritesRefusedFor(elapsed);
     }
     if (!was.drill().isAboutOverload()) {
@@ -443,11 +434,11 @@ final class DrillProgressReducer {
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
   private void updateDataRisk() {
     boolean isAsBefore =
-        copies == was.copies()
+        copies == was.data().copies()
             && values.loss() == null
             && transition.after().safety() == transition.before().safety()
             && transition.after().members() == transition.before().members();
-    if (riskMicros != null || (isAsBefore && was.nowMicros() > was.begunMicros())) {
+    if (riskMicros != null || (isAsBefore && was.time().nowMicros() > was.time().begunMicros())) {
       return;
     }
     boolean broken =

@@ -3,7 +3,6 @@ package io.lifeboat.console.application.training.drill;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.alarm.Pauses;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,67 +57,41 @@ public final class DrillReducer {
    *
    * @param tasks the tasks in the order of the drill
    * @param causedOutage null while the trainee has caused none
-   * @param acknowledged when the trainee acknowledged alarms, oldest first
-   * @param riskMicros when acknowledged data was put at risk, or null
    * @param missing how many facts are missing
-   * @param deadlineMicros when the time is up; holds and pauses of the machine postpone it
    */
   public record DrillProgress(
       Drill drill,
       long seed,
-      long begunMicros,
+      DrillTime time,
       List<TaskState> tasks,
-      List<TraineeAction> actions,
       List<StartedMalfunction> malfunctions,
-      List<Diagnosis> diagnoses,
-      List<Acknowledgement> acknowledged,
-      IntactReplicaTracker copies,
-      StoredValues values,
-      ObservedStore store,
+      TraineeResponse response,
+      DataSafety data,
       ClusterLeft left,
       @Nullable CausedOutage causedOutage,
       Outages outages,
-      @Nullable Long riskMicros,
       long missing,
       @Nullable DrillEnd end,
-      @Nullable Long endMicros,
-      long nowMicros,
-      long deadlineMicros,
-      Pauses pauses,
-      Holds holds,
       Attendance attendance) {
     public DrillProgress {
       tasks = List.copyOf(tasks);
-      actions = List.copyOf(actions);
       malfunctions = List.copyOf(malfunctions);
-      diagnoses = List.copyOf(diagnoses);
-      acknowledged = List.copyOf(acknowledged);
     }
 
     DrillProgress withMissing(long count) {
       return new DrillProgress(
           drill,
           seed,
-          begunMicros,
+          time,
           tasks,
-          actions,
           malfunctions,
-          diagnoses,
-          acknowledged,
-          copies,
-          values,
-          store,
+          response,
+          data,
           left,
           causedOutage,
           outages,
-          riskMicros,
           count,
           end,
-          endMicros,
-          nowMicros,
-          deadlineMicros,
-          pauses,
-          holds,
           attendance);
     }
 
@@ -134,13 +107,7 @@ public final class DrillReducer {
 
     long currentOutageMicros(long nowMicros) {
       Long since = outages.sinceMicros();
-      return since == null ? 0 : runningMicros(since, nowMicros);
-    }
-
-    /** The time since a moment, without holds and pauses of the machine. */
-    public long runningMicros(long sinceMicros, long nowMicros) {
-      return Math.max(
-          0, holds.elapsedMicros(sinceMicros, nowMicros) - pauses.pausedMicrosSince(sinceMicros));
+      return since == null ? 0 : time.runningMicros(since, nowMicros);
     }
 
     /**

@@ -429,13 +429,13 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     }
     if (!planned) {
       planned = true;
-      director.scheduleMalfunctions(drill.selectMalfunctions(seed), progress.begunMicros());
+      director.scheduleMalfunctions(drill.selectMalfunctions(seed), progress.time().begunMicros());
     }
     if (progress.end() != null) {
       phase = Phase.OVER;
       return;
     }
-    if (!progress.holds().isHeld()) {
+    if (!progress.time().holds().isHeld()) {
       director.runDue(DrillDirector.agendaMicros(progress, now));
       director.advance(due, now, inbox.isEmpty());
       hasInjectedAll = director.hasInjectedAll();
@@ -451,7 +451,8 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     DrillProgress progress = reducer.progress();
     DrillScore score = progress == null ? null : ScoreCalculator.of(progress);
     Phase shown = visiblePhase(progress);
-    boolean isStopped = progress != null && (progress.end() != null || progress.holds().isHeld());
+    boolean isStopped =
+        progress != null && (progress.end() != null || progress.time().holds().isHeld());
     // An instructor may add malfunctions of other kinds.
     Set<MalfunctionKind> kinds = EnumSet.copyOf(drawnKinds);
     if (progress != null) {
@@ -471,14 +472,14 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         drill.passPercent(),
         shown,
         workplace(progress, shown),
-        progress != null && isStopped ? progress.nowMicros() : now,
-        progress == null ? null : (Long) progress.begunMicros(),
-        progress == null ? null : (Long) progress.deadlineMicros(),
+        progress != null && isStopped ? progress.time().nowMicros() : now,
+        progress == null ? null : (Long) progress.time().begunMicros(),
+        progress == null ? null : (Long) progress.time().deadlineMicros(),
         progress == null
             ? List.of()
             : progress.tasks().stream().filter(DrillSession::isKnown).toList(),
         progress == null ? Checklist.EMPTY : visibleChecklist(due, progress, shown),
-        progress == null ? List.of() : progress.diagnoses(),
+        progress == null ? List.of() : progress.response().diagnoses(),
         progress == null || workplace(progress, shown) == Workplace.TERMINAL_ONLY
             ? Outstanding.NOTHING
             : Outstanding.seenBy(due.traineeState(), progress, director.awaitsChecklist()),

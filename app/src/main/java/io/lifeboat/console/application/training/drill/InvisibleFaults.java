@@ -27,7 +27,9 @@ final class InvisibleFaults {
       return all;
     }
     return all.stream()
-        .map(each -> isInvisible(each, progress) ? each.withdrawnAt(progress.nowMicros()) : each)
+        .map(
+            each ->
+                isInvisible(each, progress) ? each.withdrawnAt(progress.time().nowMicros()) : each)
         .toList();
   }
 
@@ -50,7 +52,7 @@ final class InvisibleFaults {
   /** The node that must lead for any fault to show. The trainee's own remedy is never undone. */
   static Optional<NodeId> leaderNeeded(DrillProgress progress) {
     if (!areAllInvisible(progress)
-        || progress.actions().stream().anyMatch(TraineeAction::isChange)) {
+        || progress.response().actions().stream().anyMatch(TraineeAction::isChange)) {
       return Optional.empty();
     }
     return progress.malfunctions().stream()
@@ -75,7 +77,8 @@ final class InvisibleFaults {
         && leader != null
         && fault.nodes().stream().allMatch(end -> follows(end, leader, state))
         && formerLeaders(fault, progress).findAny().isPresent()
-        && progress.nowMicros() - state.failovers().getLast().startedAtMicros() >= SETTLED_MICROS;
+        && progress.time().nowMicros() - state.failovers().getLast().startedAtMicros()
+            >= SETTLED_MICROS;
   }
 
   private static Stream<NodeId> formerLeaders(StartedMalfunction fault, DrillProgress progress) {

@@ -32,7 +32,7 @@ record MalfunctionEnd(
   }
 
   private long valuesRestored() {
-    StoredValues values = progress.values();
+    StoredValues values = progress.data().values();
     return values.wrongKeys().isEmpty() && values.changedMicros() > broken.atMicros()
         ? values.changedMicros()
         : to;
@@ -95,9 +95,9 @@ record MalfunctionEnd(
   }
 
   private long copyRepaired(NodeId node) {
-    return progress.copies().lacking().containsKey(node)
+    return progress.data().copies().lacking().containsKey(node)
         ? to
-        : progress.copies().repairedMicros().getOrDefault(node, Long.MIN_VALUE);
+        : progress.data().copies().repairedMicros().getOrDefault(node, Long.MIN_VALUE);
   }
 
   private Stream<FaultSpan> faults() {

@@ -142,8 +142,15 @@ public record RecordedScore(
     return new DrillResult(
         progress.drill().title(),
         ScoreCalculator.of(progress),
-        runStartedAt == null ? null : runStartedAt.plus(progress.begunMicros(), ChronoUnit.MICROS),
-        Math.max(0, progress.holds().elapsedMicros(progress.begunMicros(), progress.nowMicros())),
+        runStartedAt == null
+            ? null
+            : runStartedAt.plus(progress.time().begunMicros(), ChronoUnit.MICROS),
+        Math.max(
+            0,
+            progress
+                .time()
+                .holds()
+                .elapsedMicros(progress.time().begunMicros(), progress.time().nowMicros())),
         progress.tasks().stream().mapToInt(TaskState::hints).sum(),
         progress.missing() + noted,
         thinned);

@@ -42,7 +42,7 @@ public final class ScoreCalculator {
     addDiagnosisPenalties(progress, lines);
     addActionPenalties(progress, lines);
     int sum = lines.stream().mapToInt(Line::points).sum();
-    if (progress.riskMicros() != null && sum > 0) {
+    if (progress.data().riskMicros() != null && sum > 0) {
       lines.add(
           new Line(
               Kind.DATA_AT_RISK,
@@ -73,7 +73,7 @@ public final class ScoreCalculator {
 
   /** Why the drill is not passed with any score; null if there is no such reason. */
   private static @Nullable Text disqualification(DrillProgress progress, Checklist checklist) {
-    if (progress.riskMicros() != null) {
+    if (progress.data().riskMicros() != null) {
       return DataCheck.describeHarm(progress);
     }
     if (progress.end() == DrillEnd.GIVEN_UP) {
@@ -106,7 +106,7 @@ public final class ScoreCalculator {
   /** Whether the console did the work of a drill that is about the cluster's own tools. */
   private static boolean isRepairedByButton(DrillProgress progress) {
     return progress.drill().needsTerminal()
-        && progress.actions().stream()
+        && progress.response().actions().stream()
             .filter(each -> each.outcome() instanceof Outcome.Ok)
             .map(each -> CommandNames.of(each.command()))
             .anyMatch(name -> TERMINAL_WORK.contains(name) && !progress.drill().expects(name));
@@ -161,7 +161,7 @@ public final class ScoreCalculator {
   }
 
   private static Text describeKept(TaskState task, DrillProgress progress) {
-    long now = progress.nowMicros();
+    long now = progress.time().nowMicros();
     return task.task().standard() instanceof Standard.KeepServing(long mostMs)
             && progress.unservedMicros(now) > mostMs * 1_000
         ? Text.of(DrillMsg.LINE_EXCUSED, progress.excusedMicros(now) / MICROS_PER_SECOND)
@@ -201,13 +201,15 @@ public final class ScoreCalculator {
   }
 
   private static long count(DrillProgress progress, Diagnosis.Verdict verdict) {
-    return progress.diagnoses().stream().filter(each -> each.verdict() == verdict).count();
+    return progress.response().diagnoses().stream()
+        .filter(each -> each.verdict() == verdict)
+        .count();
   }
 
   private static void addActionPenalties(DrillProgress progress, List<Line> lines) {
     Penalties penalties = progress.drill().penalties();
     List<Text> unnecessary =
-        progress.actions().stream()
+        progress.response().actions().stream()
             .filter(each -> each.worth() == Rating.UNNECESSARY)
             .map(ScoreCalculator::name)
             .toList();
@@ -225,7 +227,7 @@ public final class ScoreCalculator {
               0,
               Text.of(DrillMsg.LINE_UNNECESSARY, unnecessary.size(), unnecessary)));
     }
-    for (TraineeAction action : progress.actions()) {
+    for (TraineeAction action : progress.response().actions()) {
       if (action.endangered()) {
         lines.add(
             new Line(
@@ -237,7 +239,9 @@ public final class ScoreCalculator {
       }
     }
     long levers =
-        progress.actions().stream().filter(each -> each.worth() == Rating.SAFETY_LEVER).count();
+        progress.response().actions().stream()
+            .filter(each -> each.worth() == Rating.SAFETY_LEVER)
+            .count();
     if (levers > 0) {
       lines.add(
           new Line(
@@ -263,10 +267,12 @@ public final class ScoreCalculator {
     Long acknowledged =
         broke == null
             ? null
-            : progress.acknowledged().stream()
+            : progress.response().acknowledged().stream()
                 .filter(each -> each.raisedMicros() >= broke)
                 .min(Comparator.comparingLong(DrillReducer.Acknowledgement::raisedMicros))
-                .map(each -> progress.holds().elapsedMicros(each.raisedMicros(), each.atMicros()))
+                .map(
+                    each ->
+                        progress.time().holds().elapsedMicros(each.raisedMicros(), each.atMicros()))
                 .orElse(null);
     Long diagnosed = first == null ? null : first.diagnosedMicros();
     return new DrillScore.Times(
@@ -275,10 +281,13 @@ public final class ScoreCalculator {
         broke == null || !Checklist.isRecovered(progress)
             ? null
             : elapsedMicros(progress, broke, restoredMicros(progress, broke)),
-        progress.unservedMicros(progress.nowMicros()),
+        progress.unservedMicros(progress.time().nowMicros()),
         progress.outages().writesRefusedMicros(),
         progress.drill().isOnCall()
-            ? progress.holds().pausedMicros(progress.begunMicros(), progress.nowMicros())
+            ? progress
+                .time()
+                .holds()
+                .pausedMicros(progress.time().begunMicros(), progress.time().nowMicros())
             : 0);
   }
 
@@ -286,7 +295,7 @@ public final class ScoreCalculator {
       DrillProgress progress, @Nullable Long from, @Nullable Long to) {
     return from == null || to == null
         ? null
-        : (Long) Math.max(0, progress.holds().elapsedMicros(from, to));
+        : (Long) Math.max(0, progress.time().holds().elapsedMicros(from, to));
   }
 
   static @Nullable Long restoredMicros(DrillProgress progress, long brokeMicros) {

@@ -129,7 +129,7 @@ record TaskConditions(ConsoleState now, DrillProgress progress) {
   }
 
   private Optional<Text> checkSpace() {
-    return progress.store().sizes().values().stream()
+    return progress.data().store().sizes().values().stream()
         .filter(size -> 2 * size.bytes() > size.quotaBytes())
         .min(Comparator.comparing(Fact.StoreMeasured::node))
         .map(
@@ -190,11 +190,13 @@ record TaskConditions(ConsoleState now, DrillProgress progress) {
             () ->
                 requireEach(asks.nodes(), now.members().voters()::contains, DrillMsg.MISSING_VOTE))
         .or(() -> requireEach(asks.nodes(), this::followsLeader, DrillMsg.MISSING_NODE))
-        .or(() -> require(!progress.store().hasDifferentHashes(), ChecklistMsg.HASHES_DIFFER))
+        .or(
+            () ->
+                require(!progress.data().store().hasDifferentHashes(), ChecklistMsg.HASHES_DIFFER))
         .or(
             () ->
                 requireOfFaulty(
-                    node -> !asks.newIds() || progress.store().hasNewId(node, now),
+                    node -> !asks.newIds() || progress.data().store().hasNewId(node, now),
                     DrillMsg.MISSING_ID))
         .or(this::checkService);
   }
@@ -206,7 +208,7 @@ record TaskConditions(ConsoleState now, DrillProgress progress) {
   }
 
   private boolean hasContinuedAsAsked(Standard.Members asks) {
-    Long restarted = progress.store().restartedMicros();
+    Long restarted = progress.data().store().restartedMicros();
     return asks.from().isEmpty()
         || (restarted != null
             && !progress.malfunctions().isEmpty()

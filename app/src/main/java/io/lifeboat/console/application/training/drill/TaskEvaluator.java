@@ -51,7 +51,7 @@ final class TaskEvaluator {
     }
     if (done != null) {
       long met = Math.max(done, assignedMicros(task));
-      return now.markMet(met, progress.holds().heldMicros(met, transition.at()));
+      return now.markMet(met, progress.time().holds().heldMicros(met, transition.at()));
     }
     return transition.at() > task.expiryMicros() && since == null
         ? now.markMissed(transition.at())
@@ -78,7 +78,7 @@ final class TaskEvaluator {
     return switch (standing) {
       case Standard.KeepServing(long most) ->
           progress.unservedMicros(at) - progress.excusedMicros(at) > most * MICROS_PER_MS;
-      case Standard.KeepData() -> progress.riskMicros() != null;
+      case Standard.KeepData() -> progress.data().riskMicros() != null;
     };
   }
 
@@ -87,7 +87,7 @@ final class TaskEvaluator {
       TaskState task, Standard.Timed standard, DrillProgress progress, Transition transition) {
     return switch (standard) {
       case Standard.Acknowledge acknowledge ->
-          progress.acknowledged().stream()
+          progress.response().acknowledged().stream()
               .filter(each -> acknowledge.matches(each.alarm().kind()))
               .filter(each -> each.raisedMicros() >= firstMalfunctionMicros(progress))
               .map(DrillReducer.Acknowledgement::atMicros)
@@ -106,7 +106,7 @@ final class TaskEvaluator {
 
   private static @Nullable Long actedMicros(
       DrillProgress progress, Transition transition, Predicate<TraineeAction> fits) {
-    return progress.actions().stream()
+    return progress.response().actions().stream()
         .filter(each -> each.outcome() instanceof Outcome.Ok && fits.test(each))
         .filter(each -> each.atMicros() >= firstMalfunctionMicros(progress))
         .map(each -> Math.max(each.atMicros(), transition.at()))
@@ -125,7 +125,7 @@ final class TaskEvaluator {
 
   private static long firstMalfunctionMicros(DrillProgress progress) {
     return progress.malfunctions().isEmpty()
-        ? progress.begunMicros()
+        ? progress.time().begunMicros()
         : progress.malfunctions().getFirst().atMicros();
   }
 
@@ -200,11 +200,11 @@ final class TaskEvaluator {
       case Standard.QueueShort _ ->
           now.ledger().active().stream().anyMatch(fault -> fault.kind() == FaultKind.OVERLOAD);
       case Standard.NothingBroken _ ->
-          now.ledger().active().isEmpty() && progress.copies().lacking().isEmpty();
-      case Standard.ValuesRight _ -> progress.values().wrongKeys().isEmpty();
+          now.ledger().active().isEmpty() && progress.data().copies().lacking().isEmpty();
+      case Standard.ValuesRight _ -> progress.data().values().wrongKeys().isEmpty();
       case Standard.KeyNames asks -> namesNode(asks, now, progress);
       case Standard.ReplicasAgree _ ->
-          progress.copies().lacking().isEmpty()
+          progress.data().copies().lacking().isEmpty()
               && (task.heldSinceMicros() != null
                   || areReplicasConsistent(transition, firstMalfunctionMicros(progress)));
       case Standard.Acknowledge _, Standard.Diagnose _, Standard.Act _, Standard.ReadValue _ ->
@@ -237,7 +237,11 @@ final class TaskEvaluator {
         && given.matches("[nN][1-9]")
         && !namesNode(asks, now, progress)
         && (asks.node() != Standard.KeyNames.Answer.LEADER
-            || now.timeline().leadership().within(progress.begunMicros(), transition.at()).stream()
+            || now
+                .timeline()
+                .leadership()
+                .within(progress.time().begunMicros(), transition.at())
+                .stream()
                 .noneMatch(span -> given.equalsIgnoreCase(String.valueOf(span.value().leader()))));
   }
 }

@@ -77,7 +77,7 @@ public final class PlayFormatter {
     List<Text> lines = new ArrayList<>();
     for (AlarmTransition each : reducer.traineeState().alarms().history()) {
       if (each.reason() == AlarmTransition.Reason.RAISED
-          && each.atMicros() >= progress.begunMicros()
+          && each.atMicros() >= progress.time().begunMicros()
           && seen.add(each.alarm())) {
         lines.add(
             at(
@@ -137,6 +137,6 @@ public final class PlayFormatter {
   }
 
   private static Text at(DrillProgress progress, long micros, Text what) {
-    return Text.of(RehearsalMsg.AT, (micros - progress.begunMicros()) / 1e6, what);
+    return Text.of(RehearsalMsg.AT, (micros - progress.time().begunMicros()) / 1e6, what);
   }
 }

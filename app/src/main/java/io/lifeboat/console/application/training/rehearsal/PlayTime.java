@@ -11,11 +11,11 @@ final class PlayTime {
   private PlayTime() {}
 
   static long nowMs(DrillProgress progress) {
-    return sinceMs(progress, progress.begunMicros());
+    return sinceMs(progress, progress.time().begunMicros());
   }
 
   static long sinceMs(DrillProgress progress, long micros) {
-    return progress.runningMicros(micros, progress.nowMicros()) / 1_000;
+    return progress.time().runningMicros(micros, progress.time().nowMicros()) / 1_000;
   }
 
   /** Whether these malfunctions have started, and their last steps were due this long ago. */

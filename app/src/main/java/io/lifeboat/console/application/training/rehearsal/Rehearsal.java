@@ -79,7 +79,7 @@ public final class Rehearsal {
         if (drillProgress == null || drillProgress.isVoid()) {
           continue;
         }
-        lagMs = Math.max(lagMs, (reportedMicros - drillProgress.nowMicros()) / 1_000);
+        lagMs = Math.max(lagMs, (reportedMicros - drillProgress.time().nowMicros()) / 1_000);
         progress.accept(PlayTime.nowMs(drillProgress));
         Optional<Text> failure;
         if (isIdle) {

@@ -117,7 +117,7 @@ class ChecklistTest {
       run.outage(1).calm(2);
     }
 
-    assertThat(run.calm(6).course().actions().getFirst().worth()).isEqualTo(expected);
+    assertThat(run.calm(6).course().response().actions().getFirst().worth()).isEqualTo(expected);
     assertThat(actual(run, Kind.MARGIN).state()).as("its harm").isEqualTo(State.OPEN);
   }
 

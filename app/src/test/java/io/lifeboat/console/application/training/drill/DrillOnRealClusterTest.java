@@ -22,7 +22,7 @@ class DrillOnRealClusterTest {
             BuiltInDrills.load("the-leader-dies"), 7, directory.resolve("drill.jsonl"));
     assertThat(played.status().obstacle()).isNull();
     assertThat(played.live().end()).isEqualTo(DrillEnd.DONE);
-    assertThat(played.reducer().progress().diagnoses()).anyMatch(Diagnosis::right);
+    assertThat(played.reducer().progress().response().diagnoses()).anyMatch(Diagnosis::right);
     assertThat(played.recorded().score()).contains(played.live());
     assertThat(played.live().percent()).as(String.join("\n", played.notes())).isGreaterThan(70);
   }

@@ -118,14 +118,15 @@ class DrillReducerTest {
     DrillRun run = DrillRun.begun().leaderDies().cue("diagnose");
     DrillReducer.DrillProgress before = run.course();
 
-    run.tell(new Fact.ServiceUnavailable(before.nowMicros()))
+    run.tell(new Fact.ServiceUnavailable(before.time().nowMicros()))
         .tell(new Fact.MachinePaused(61_000))
         .pause(61_000)
         .tell(new Fact.ServiceAvailable(61_000))
         .diagnosis(MalfunctionKind.LEADER_KILLED, 1);
 
     assertThat(stages(run)).containsEntry("diagnose", Stage.MET);
-    assertThat(run.course().deadlineMicros()).isEqualTo(before.deadlineMicros() + 61_000_000);
+    assertThat(run.course().time().deadlineMicros())
+        .isEqualTo(before.time().deadlineMicros() + 61_000_000);
     assertThat(run.score().times().unservedMicros()).isLessThan(100_000);
   }
 
@@ -215,7 +216,7 @@ class DrillReducerTest {
             .trainee(new OperatorCommand.ScrubNode(N2));
     String refused = run.give(new OperatorCommand.StopNode(N2), Actor.OPERATOR);
     run.done(refused, new Outcome.Fail(FailReason.WRONG_STATE, ""));
-    assertThat(run.course().actions())
+    assertThat(run.course().response().actions())
         .extracting(TraineeAction::worth)
         .containsExactly(
             TraineeAction.Rating.UNNECESSARY,
@@ -235,7 +236,7 @@ class DrillReducerTest {
     run.done(stop, Outcome.Ok.PLAIN);
     assertThat(points(run, Kind.QUORUM_ENDANGERED, "")).isEqualTo(-15);
     // The script took one away as well; that is nobody's fault.
-    assertThat(run.course().actions()).hasSize(1);
+    assertThat(run.course().response().actions()).hasSize(1);
   }
 
   @Test
@@ -254,9 +255,9 @@ class DrillReducerTest {
         DrillRun.begun()
             .script(new NemesisCommand.DamageFiles(N3, FileDamage.FLIP_BITS, 0, 1, false))
             .tell(new Fact.RepairChanged(N3, RepairKind.REBUILD, RepairPhase.STARTED, "", null));
-    assertThat(run.course().riskMicros()).isNull();
+    assertThat(run.course().data().riskMicros()).isNull();
     run.tell(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, "", null));
-    assertThat(run.course().riskMicros()).isNotNull();
+    assertThat(run.course().data().riskMicros()).isNotNull();
     run.end(DrillEnd.DATA_AT_RISK);
     assertThat(run.score().points()).isZero();
     assertThat(points(run, Kind.DATA_AT_RISK, "")).isEqualTo(-10);
@@ -265,8 +266,8 @@ class DrillReducerTest {
 
   @Test
   void recoveryRisksDataOnlyIfItLosesWrites() {
-    assertThat(DrillRun.begun().tell(recovered(0)).course().riskMicros()).isNull();
-    assertThat(DrillRun.begun().tell(recovered(3)).course().riskMicros()).isNotNull();
+    assertThat(DrillRun.begun().tell(recovered(0)).course().data().riskMicros()).isNull();
+    assertThat(DrillRun.begun().tell(recovered(3)).course().data().riskMicros()).isNotNull();
   }
 
   @Test
@@ -277,12 +278,13 @@ class DrillReducerTest {
     }
     run.trainee(new OperatorCommand.RecoverQuorum(N2)).tell(recovered(3));
 
-    assertThat(run.course().riskMicros()).isNull();
-    assertThat(run.course().actions().getLast().worth()).isEqualTo(TraineeAction.Rating.NEEDED);
+    assertThat(run.course().data().riskMicros()).isNull();
+    assertThat(run.course().response().actions().getLast().worth())
+        .isEqualTo(TraineeAction.Rating.NEEDED);
 
     run.script(new NemesisCommand.DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, true));
 
-    assertThat(run.course().riskMicros()).isNotNull();
+    assertThat(run.course().data().riskMicros()).isNotNull();
   }
 
   @Test
@@ -320,9 +322,9 @@ class DrillReducerTest {
             7);
     write(run, "greeting", "hello");
     write(run, "ledger", "1000");
-    assertThat(run.course().riskMicros()).isNull();
+    assertThat(run.course().data().riskMicros()).isNull();
     write(run, "ledger", "hello");
-    assertThat(run.course().riskMicros()).isNotNull();
+    assertThat(run.course().data().riskMicros()).isNotNull();
   }
 
   private static void write(DrillRun run, String key, String value) {
@@ -390,7 +392,7 @@ class DrillReducerTest {
                 new Fact.TreatmentsChanged(
                     Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 5), null));
 
-    assertThat(Debrief.isBeneficial(run.course().actions().getFirst())).isFalse();
+    assertThat(Debrief.isBeneficial(run.course().response().actions().getFirst())).isFalse();
     assertThat(stages(run)).containsEntry("serve", Stage.MISSED);
     assertThat(run.course().outages().sinceMicros()).isNull();
     assertThat(run.score().times().writesRefusedMicros()).isBetween(11_000_000L, 11_100_000L);
@@ -435,10 +437,10 @@ class DrillReducerTest {
             .script(new NemesisCommand.DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, false))
             .tell(new Fact.RepairChanged(N2, RepairKind.RECORDS, RepairPhase.COMPLETED, "", null))
             .script(new NemesisCommand.ChangeState(N1, "k", false));
-    assertThat(run.course().copies().lacking()).containsOnlyKeys(N1);
-    assertThat(run.course().riskMicros()).isNull();
+    assertThat(run.course().data().copies().lacking()).containsOnlyKeys(N1);
+    assertThat(run.course().data().riskMicros()).isNull();
     run.script(new NemesisCommand.ChangeState(N2, "k", false));
-    assertThat(run.course().riskMicros()).isNotNull();
+    assertThat(run.course().data().riskMicros()).isNotNull();
   }
 
   @Test

@@ -63,7 +63,7 @@ class FairScoreTest {
   }
 
   private static String lastVerdict(DrillRun run) {
-    return ENGLISH.format(DrillFormatter.verdict(run.course().diagnoses().getLast()));
+    return ENGLISH.format(DrillFormatter.verdict(run.course().response().diagnoses().getLast()));
   }
 
   private static String verdict(DrillRun run) {
@@ -93,7 +93,7 @@ class FairScoreTest {
       MalfunctionKind actual, String at, MalfunctionKind said, String saidAt, Verdict expected) {
     DrillRun run = broken(DrillRun.begun(), actual, numbers(at)).diagnosis(said, numbers(saidAt));
 
-    Diagnosis diagnosis = run.course().diagnoses().getFirst();
+    Diagnosis diagnosis = run.course().response().diagnoses().getFirst();
     assertThat(diagnosis.verdict()).isEqualTo(expected);
     assertThat(diagnosis.objection() == null).isEqualTo(expected == Verdict.RIGHT);
     assertThat(run.course().malfunctions().getFirst().diagnosedMicros() != null)
@@ -110,7 +110,7 @@ class FairScoreTest {
 
     run.tell(new Fact.Traffic(1_000, links)).diagnosis(LINK_CUT, 2, 3);
 
-    assertThat(run.course().diagnoses().getFirst().verdict()).isEqualTo(expected);
+    assertThat(run.course().response().diagnoses().getFirst().verdict()).isEqualTo(expected);
   }
 
   @Test
@@ -167,7 +167,7 @@ class FairScoreTest {
             .trainee(new OperatorCommand.RebuildNode(NodeId.of(1)))
             .trainee(new OperatorCommand.RestartNode(N2, 0));
 
-    assertThat(run.course().actions())
+    assertThat(run.course().response().actions())
         .extracting(TraineeAction::worth)
         .containsExactly(Rating.UNNECESSARY, Rating.NEEDED, Rating.NEEDED, Rating.UNNECESSARY);
   }
@@ -260,7 +260,7 @@ class FairScoreTest {
   @Test
   void debriefEndsBadWriteAtItsRestore() {
     DrillRun run = migrated().calm(2).tell(new Fact.BackupRestored(backup("fresh", 20), 40));
-    long restored = run.course().nowMicros();
+    long restored = run.course().time().nowMicros();
 
     run.calm(5).end(DrillEnd.DONE);
 

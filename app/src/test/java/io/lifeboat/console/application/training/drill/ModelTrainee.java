@@ -263,7 +263,7 @@ final class ModelTrainee implements FactListener {
       } else if (node.status() == NodeStatus.QUARANTINED) {
         say(MalfunctionKind.FILE_DAMAGE, List.of(id));
       } else if (node.status() == NodeStatus.KILLED
-          && !session.reducer().progress().actions().stream()
+          && !session.reducer().progress().response().actions().stream()
               .anyMatch(each -> CommandNames.targets(each.command()).contains(id))) {
         say(
             ledBeforeItEnded.getOrDefault(id, false)
