@@ -181,12 +181,13 @@ class ConsoleWindowTest extends GuiTest {
     type("hosts");
     press(KeyCode.ENTER);
 
-    await("its tab", () -> ((ToggleButton) find("show-hosts")).isSelected());
+    await("its page", () -> isThere("hosts-turn-on"));
+ assertThat(isThere("show-hosts")).as("in the rail while unused").isFalse();
   }
 
   @Test
   void detachedPanelStartsWithoutFocusedButton() throws Exception {
-    click("show-hosts");
+    openByPalette("Hosts");
     click("detach-page");
 
     Scene apart =
@@ -567,7 +568,7 @@ class ConsoleWindowTest extends GuiTest {
 
   @Test
   void detachedPanelSupportsMainWindowShortcuts() throws Exception {
-    click("show-hosts");
+    openByPalette("Hosts");
     click("detach-page");
 
     onFx(

@@ -1,5 +1,7 @@
 package io.lifeboat.console.gui;
 
+import javafx.scene.control.Labeled;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
@@ -127,8 +129,9 @@ class DegradationTest extends GuiTest {
   }
 
   @Test
-  void showsMatrixServiceLevelAndDecisions() {
-    click("show-details");
+  void showsMatrixServiceLevelAndDecisions() throws Exception {
+    click("show-policies");
+ click("policy-page-in-force");
     await(
         "the tab", () -> textOf("degradation-level").equals("The service level is not known yet"));
     cluster.tell(
@@ -150,11 +153,16 @@ class DegradationTest extends GuiTest {
         () -> cluster.asked().contains(new ChooseLevel(ServiceLevel.REDUCED, ME, "", null, false)));
     await("in force", () -> textOf("degradation-level").contains("Reduced was chosen by you"));
 
-    click("show-decisions");
-    long last = state().degradation().trace().getLast().sequence();
-    await("the decision", () -> isThere("decision-" + last));
-    assertThat(textOf("decision-" + last)).startsWith("all writes → read-only");
-    assertThat(textOf("decision-why-" + last)).isEqualTo("Clients cannot reach a quorum.");
+    click("show-cluster");
+    click("show-topic-decisions");
+    onFx(() -> {
+      console().window().openEvent(state().degradation().trace().getLast().sequence());
+      return null;
+    });
+    await("its reason", () -> textOf("detail-explanation").equals("Clients cannot reach a quorum."));
+    assertThat(onFx(() -> ((Labeled) find("occurrence-detail").lookup(".detail-title")).getText()))
+        .startsWith("From now on, all writes are refused as read-only");
+    assertThat(((ToggleButton) find("show-topic-decisions")).isSelected()).isTrue();
   }
 
   @Test

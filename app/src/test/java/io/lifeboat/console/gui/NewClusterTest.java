@@ -71,7 +71,7 @@ class NewClusterTest extends GuiTest {
       adopt(console.stage());
       size(1440, 900);
       await("a leader", () -> textOf("status-leader").startsWith("n1 leads"));
-      click("show-hosts");
+      openByPalette("Hosts");
       click("hosts-turn-on");
       onFx(
           () -> {

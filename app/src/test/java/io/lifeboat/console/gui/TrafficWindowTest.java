@@ -219,7 +219,7 @@ class TrafficWindowTest extends GuiTest {
         () ->
             isThere("stage-traffic")
                 && isShown(find("stage-traffic").lookup("#degrade-shed-batch"))
-                && !isThere("show-details"));
+                && !isThere("show-policies"));
     shot("traffic-stage");
     press(KeyCode.ESCAPE);
     click("show-degradation");
