@@ -41,6 +41,13 @@ public class Deck extends BorderPane implements Foldable {
     }
   }
 
+  /** Removes a content. If it was selected, the first one is selected. */
+  public final void remove(String id) {
+    if (entries.removeIf(entry -> entry.id.equals(id)) && id.equals(selected())) {
+      select(entries.getFirst().id);
+    }
+  }
+
   /** Selects a content. An unknown id is ignored, because it may come from another version. */
   public final void select(String id) {
     entry(id)
