@@ -56,6 +56,14 @@ final class ConsoleArchitectureTest {
   }
 
   @TestFactory
+  Stream<DynamicTest> onlyUiHasViews() {
+    return guarded(
+        ConsoleRules.viewsOnlyInTheWindow(CONSOLE),
+        ConsoleRules.viewsOnlyInTheWindow(Canaries.ROOT),
+        Set.of(KnowsAView.class));
+  }
+
+  @TestFactory
   Stream<DynamicTest> noAtomix() {
     return guarded(
         ConsoleRules.noAtomix(CONSOLE),

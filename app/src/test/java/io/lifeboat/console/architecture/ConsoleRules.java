@@ -1,5 +1,6 @@
 package io.lifeboat.console.architecture;
 
+
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -27,6 +28,17 @@ final class ConsoleRules {
         .resideInAnyPackage("javafx..", "com.sun.javafx..", "org.controlsfx..", "atlantafx..")
         .because("what the console knows and does is tested, and run, without a window")
         .allowEmptyShould(true);
+  }
+
+  static ArchRule viewsOnlyInTheWindow(String root) {
+    return noClasses()
+        .that()
+        .resideInAPackage(root + "..")
+        .and()
+        .resideOutsideOfPackage(root + ".ui..")
+        .should()
+        .haveSimpleNameEndingWith("View")
+        .because("in the console, a view is a JavaFX node");
   }
 
   static ArchRule noAtomix(String root) {
@@ -100,7 +112,8 @@ final class ConsoleRules {
         .that(not(ofEtcd))
         .and()
         .haveNameNotMatching(
-            root + ".(application.engine.wiring.EngineAdapters|cli.Subcommands|ui.pages.hosts.HostsPage)")
+            root
+                + ".(application.engine.wiring.EngineAdapters|cli.Subcommands|ui.pages.hosts.HostsPage)")
         .should()
         .dependOnClassesThat(ofEtcd)
         .because("each layer connects an engine in one class");

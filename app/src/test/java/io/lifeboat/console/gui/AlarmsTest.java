@@ -101,7 +101,7 @@ class AlarmsTest extends GuiTest {
     cluster.calm(3);
     await("the alarm", () -> line(AlarmKind.STALE_LEADER).isPresent());
     press(KeyCode.DIGIT3);
-    click("show-load");
+    click("show-faults");
     await(
         "its banner",
         () ->

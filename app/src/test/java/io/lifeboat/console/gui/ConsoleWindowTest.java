@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.VerifyBackup;
@@ -37,8 +38,6 @@ import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
-import javafx.scene.control.ScrollPane;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -103,7 +102,7 @@ class ConsoleWindowTest extends GuiTest {
     await("a reason", () -> textOf("face-preview").equals("n1 is already running."));
 
     hover("node-n3");
-    await("no preview", () -> textOf("face-preview").startsWith("Point"));
+    await("no preview", () -> !isThere("face-preview"));
   }
 
   @Test
@@ -182,7 +181,7 @@ class ConsoleWindowTest extends GuiTest {
     press(KeyCode.ENTER);
 
     await("its page", () -> isThere("hosts-turn-on"));
- assertThat(isThere("show-hosts")).as("in the rail while unused").isFalse();
+    assertThat(isThere("show-hosts")).as("in the rail while unused").isFalse();
   }
 
   @Test
@@ -493,25 +492,24 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void longPreviewScrollsFromItsButtonAndEndsWithSelection() throws Exception {
+  void menuHasRareActionsWithTheirEffects() throws Exception {
     cluster.submit(new KillNode(N2, 0));
     await("the killed node", () -> describe("n2").contains("Killed"));
     press(KeyCode.DIGIT2);
-    hover("action-replace");
+    assertThat(onFx(() -> at("face-belief-1", 0, 1).getY() < at("action-kill", 0, 0).getY()))
+        .as("facts first")
+        .isTrue();
 
-    await("the warning", () -> textOf("face-preview").contains("Warning"));
+    click("more-actions");
     await(
-        "a scroll bar",
-        () -> find("faceplate").lookup(".preview-place > .scroll-bar:vertical").isVisible());
+        "the warning",
+        () -> ((Label) find("action-replace").lookup(".menu-line")).getText().contains("Warning"));
+    shot("node-menu");
+    click("action-replace");
 
-    turnWheel(3);
     await(
-        "the rest of the preview",
-        () -> ((ScrollPane) find("faceplate").lookup(".preview-place")).getVvalue() > 0);
-
-    hover("face-name");
-    press(KeyCode.DIGIT3);
-    await("no preview", () -> textOf("face-preview").startsWith("Point"));
+        "the command",
+        () -> cluster.asked().stream().anyMatch(OperatorCommand.ReplaceNode.class::isInstance));
   }
 
   @Test

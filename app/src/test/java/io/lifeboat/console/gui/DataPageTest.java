@@ -2,6 +2,7 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.OperatorCommand.BackUp;
 import io.lifeboat.cluster.command.OperatorCommand.InspectRecords;
@@ -16,6 +17,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.kit.theme.Theme;
 import io.lifeboat.console.ui.shell.frame.WindowLayout;
+import io.lifeboat.console.ui.side.faults.FaultType;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -309,7 +311,15 @@ class DataPageTest extends GuiTest {
   void damagingLastMajorityRequiresConfirmation() throws Exception {
     click("show-cluster");
     click("show-faults");
-    click("family-data");
+    chooseFault(
+        console()
+            .i18n()
+            .text(
+                FaultType.ALL.stream()
+                    .filter(type -> type.kind() == CommandKind.DAMAGE_FILES)
+                    .findFirst()
+                    .orElseThrow()
+                    .message()));
     reveal("even-if-last");
     click("target-n2");
     await("its name", () -> textOf("inject").contains("n2"));

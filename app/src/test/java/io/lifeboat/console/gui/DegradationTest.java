@@ -1,7 +1,5 @@
 package io.lifeboat.console.gui;
 
-import javafx.scene.control.Labeled;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
@@ -20,6 +18,7 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.kit.control.Switch;
 import java.util.Map;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,7 +130,7 @@ class DegradationTest extends GuiTest {
   @Test
   void showsMatrixServiceLevelAndDecisions() throws Exception {
     click("show-policies");
- click("policy-page-in-force");
+    click("policy-page-in-force");
     await(
         "the tab", () -> textOf("degradation-level").equals("The service level is not known yet"));
     cluster.tell(
@@ -154,15 +153,17 @@ class DegradationTest extends GuiTest {
     await("in force", () -> textOf("degradation-level").contains("Reduced was chosen by you"));
 
     click("show-cluster");
-    click("show-topic-decisions");
-    onFx(() -> {
-      console().window().openEvent(state().degradation().trace().getLast().sequence());
-      return null;
-    });
-    await("its reason", () -> textOf("detail-explanation").equals("Clients cannot reach a quorum."));
+    click("events-page-decisions");
+    onFx(
+        () -> {
+          console().window().openEvent(state().degradation().trace().getLast().sequence());
+          return null;
+        });
+    await(
+        "its reason", () -> textOf("detail-explanation").equals("Clients cannot reach a quorum."));
     assertThat(onFx(() -> ((Labeled) find("occurrence-detail").lookup(".detail-title")).getText()))
         .startsWith("From now on, all writes are refused as read-only");
-    assertThat(((ToggleButton) find("show-topic-decisions")).isSelected()).isTrue();
+    assertThat(((ToggleButton) find("events-page-decisions")).isSelected()).isTrue();
   }
 
   @Test

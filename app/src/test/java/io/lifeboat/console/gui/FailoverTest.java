@@ -32,7 +32,7 @@ class FailoverTest extends GuiTest {
       cluster.submit(new StartNode(NodeId.of(leader)));
       cluster.calm(4);
     }
-    click("show-topic-failovers");
+    click("events-page-failovers");
     await("three sentences", () -> sentences().size() == 3);
   }
 
@@ -88,9 +88,9 @@ class FailoverTest extends GuiTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"failovers, show-topic-failovers", "decisions, show-topic-decisions"})
+  @CsvSource({"failovers, events-page-failovers", "decisions, events-page-decisions"})
   void oldNameOfPageLeadsToItsFilter(String name, String filter) throws Exception {
-    click("show-topic-all");
+    click("events-page-all");
     click("show-clients");
 
     onFx(
@@ -104,7 +104,7 @@ class FailoverTest extends GuiTest {
 
   @Test
   void savedTabsOfOlderVersionsOpenTheirNewPlaces() throws Exception {
-    click("show-topic-all");
+    click("events-page-all");
     click("show-clients");
 
     onFx(

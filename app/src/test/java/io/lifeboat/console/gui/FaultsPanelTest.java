@@ -16,11 +16,14 @@ import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.ui.side.faults.FaultType;
+import io.lifeboat.console.ui.side.faults.Preset;
 import java.util.List;
 import java.util.Set;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
@@ -46,8 +49,7 @@ class FaultsPanelTest extends GuiTest {
 
   @Test
   void selectsPreviewsAndInjectsDelay() throws Exception {
-    click("family-links");
-    choose("fault-type", "Delay messages");
+    chooseFault("Delay messages");
     await(
         "what is missing",
         () -> textOf("fault-preview").equals("Select the nodes whose links are affected."));
@@ -86,8 +88,7 @@ class FaultsPanelTest extends GuiTest {
   @Test
   void longPreviewLeavesNodesInSightAndListHasNoMargin() throws Exception {
     size(1280, 640);
-    click("family-links");
-    choose("fault-type", "Cut links");
+    chooseFault("Cut links");
     click("links-of-n2");
     await("the preview", () -> textOf("fault-preview").contains("would start an election"));
     awaitFrames();
@@ -95,7 +96,8 @@ class FaultsPanelTest extends GuiTest {
     assertThat(onFx(() -> at("links-with-n2", 0, 1).getY()))
         .isLessThan(onFx(() -> find("fault-preview").localToScreen(0, 0).getY()));
 
-    click("fault-type");
+    chooseFault("Kill");
+    click("target-role");
     Node list = onFx(() -> Window.getWindows().getLast().getScene().lookup(".context-menu"));
     assertThat(onFx(list::getBoundsInLocal)).isEqualTo(onFx(list::getLayoutBounds));
     press(KeyCode.ESCAPE);
@@ -118,7 +120,8 @@ class FaultsPanelTest extends GuiTest {
 
   @Test
   void loadTakesOnlyWholeRates() {
-    click("show-load");
+    click("show-degradation");
+    click("open-usual-load");
     for (String mistake : List.of("1,5", "5001")) {
       number("workload-rate-field", mistake);
       press(KeyCode.ENTER);
@@ -137,8 +140,7 @@ class FaultsPanelTest extends GuiTest {
 
   @Test
   void outOfRangeNumberShowsValidRange() {
-    click("family-links");
-    choose("fault-type", "Lose messages");
+    chooseFault("Lose messages");
     click("links-of-n1");
     number("number-lossPercent", "120");
 
@@ -165,9 +167,26 @@ class FaultsPanelTest extends GuiTest {
   }
 
   @Test
+  void listHasEveryFaultAndNarrowsByNameOrFamily() throws Exception {
+    click("fault-type");
+    ListView<?> list = (ListView<?>) find("fault-list");
+    assertThat(onFx(() -> list.getItems().size()))
+        .isEqualTo(FaultType.ALL.size() + Preset.values().length);
+    shot("faults-list");
+
+    type("shapes");
+    await("the shapes", () -> list.getItems().size() == Preset.values().length);
+    type("zz");
+    await("nothing", () -> list.getItems().isEmpty());
+    press(KeyCode.ENTER);
+
+    assertThat(textOf("fault-type")).isEqualTo("Fault: Kill");
+    assertThat(cluster.asked()).isEmpty();
+  }
+
+  @Test
   void presetFillsForm() {
-    click("presets");
-    click("preset-isolate-leader");
+    chooseFault(console().i18n().text(Preset.ISOLATE_LEADER.message()));
     await("its button", () -> textOf("inject").equals("Isolate n1"));
     assertThat(cluster.asked()).isEmpty();
     click("inject");
@@ -189,8 +208,7 @@ class FaultsPanelTest extends GuiTest {
 
   @Test
   void partitionsTwoGroups() {
-    click("family-links");
-    choose("fault-type", "Partition");
+    chooseFault("Partition");
     click("group-A-n1");
     assertThat(find("inject").isDisabled()).isTrue();
     click("group-B-n2");
@@ -207,8 +225,7 @@ class FaultsPanelTest extends GuiTest {
     open(new ScriptedCluster(9, true), 1280, 640);
     awaitLeader(N1);
     click("show-faults");
-    click("family-links");
-    choose("fault-type", "Partition");
+    chooseFault("Partition");
     for (int node = 1; node <= 9; node++) {
       String id = (node < 5 ? "group-A-n" : "group-B-n") + node;
       reveal(id);
@@ -242,14 +259,15 @@ class FaultsPanelTest extends GuiTest {
 
   @Test
   void injectsFaultUsingOnlyKeyboard() throws Exception {
-    onFx(
-        () -> {
-          find("family-processes").requestFocus();
-          return null;
-        });
-    press(KeyCode.RIGHT);
-    press(KeyCode.SPACE);
-    await("links", () -> isThere("group-A-n1") || isThere("links-of-n1") || isThere("target-n1"));
+    click("quick-custom");
+    await("the search", () -> find("fault-search").isFocused());
+    type("isolate");
+    press(KeyCode.DOWN);
+    press(KeyCode.UP);
+    press(KeyCode.ENTER);
+    await(
+        "its fields",
+        () -> textOf("fault-type").startsWith("Fault: Isolate") && isThere("target-n4"));
     onFx(
         () -> {
           find("target-n4").requestFocus();

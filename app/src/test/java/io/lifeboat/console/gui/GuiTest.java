@@ -106,8 +106,7 @@ abstract class GuiTest {
             .withTheme(ThemeChoice.LIGHT)
             .withReduceMotion(false)
             .withTourSeen(!firstStart)
-            .withSelectedTab("dock", firstStart ? "clients" : "occurrences")
-            .withSelectedTab("more-node", firstStart ? "hidden" : "shown");
+            .withSelectedTab("dock", firstStart ? "clients" : "occurrences");
     onFx(
         () -> {
           root =
@@ -407,6 +406,15 @@ abstract class GuiTest {
     press(KeyCode.SHORTCUT, KeyCode.K);
     type(name);
     press(KeyCode.ENTER);
+  }
+
+  /** Chooses a fault or a shape in the open form of faults, by keyboard. */
+  void chooseFault(String name) {
+    click("fault-type");
+    await("the search", () -> find("fault-search").isFocused());
+    type(name);
+    press(KeyCode.ENTER);
+    await("the fault's fields", () -> isThere("inject"));
   }
 
   void hover(String id) {

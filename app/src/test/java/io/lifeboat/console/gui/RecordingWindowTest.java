@@ -160,7 +160,7 @@ class RecordingWindowTest extends GuiTest {
   @Test
   void unusedPagesSayWhyTheyCannotBeTurnedOn() throws Exception {
     for (String page : List.of("security", "hosts")) {
-      click("show-" + page);
+      openByPalette(page);
       await("why", () -> isThere(page + "-note") && textOf(page + "-note").contains("a recording"));
       assertThat(onFx(() -> find(page + "-turn-on").isDisabled())).isTrue();
     }

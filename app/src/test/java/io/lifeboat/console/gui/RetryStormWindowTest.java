@@ -50,8 +50,7 @@ class RetryStormWindowTest extends GuiTest {
         "the cause in the band",
         () -> textOf("headline").contains("Retries raise the load from 0.8 to 3.2 × capacity."));
 
-    click("show-cluster");
-    click("show-load");
+    click("open-usual-load");
     await("the note on the usual load", () -> isThere("workload-replaced"));
     shot("retries-load");
     click("show-degradation");

@@ -308,10 +308,10 @@ class TourTest extends GuiTest {
   @Test
   void enterAdvancesTourWithoutPressingCoveredButton() throws Exception {
     firstStart(1440, 900);
-    focus("action-stop");
+    focus("action-freeze");
     press(KeyCode.ENTER);
     await("the first action", () -> step().startsWith("2 of"));
-    focus("action-stop");
+    focus("action-freeze");
     press(KeyCode.ENTER);
     awaitFrames();
     assertThat(cluster.asked()).isEmpty();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 abstract class WholeWindowTest extends GuiTest {
   /** The ids of the buttons that open a page, a tab or a detail. */
   private static final Pattern OPENER =
-      Pattern.compile("show-.*|open-.*|.*-page-.*|faults-(set-up|active)|more-actions");
+      Pattern.compile("show-.*|open-.*|.*-page-.*|faults-(set-up|active)|fault-type");
 
   /** How often the user has asked for another cluster, such as that of a drill. */
   final AtomicInteger departures = new AtomicInteger();

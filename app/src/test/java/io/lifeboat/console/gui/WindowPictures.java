@@ -94,8 +94,10 @@ class WindowPictures extends GuiTest {
     troubled(1440, 900);
     click("show-faults");
     shot("faults-en-light");
-    click("show-load");
+    click("show-degradation");
+    click("open-usual-load");
     shot("load-en-light");
+    click("show-cluster");
     press(KeyCode.N);
     shot("explanation-en-light");
     press(KeyCode.SHORTCUT, KeyCode.K);
@@ -146,7 +148,7 @@ class WindowPictures extends GuiTest {
   void capturesFailovers() throws Exception {
     manyFailovers();
     click("show-occurrences");
-    click("show-topic-failovers");
+    click("events-page-failovers");
     await("failovers", () -> isThere("failover-rows"));
     shot("failovers-en-light-1440x900");
     size(1000, 700);

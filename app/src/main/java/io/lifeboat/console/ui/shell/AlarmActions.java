@@ -73,9 +73,8 @@ final class AlarmActions implements AlarmOperator {
           case LOGS -> DataTab.LOG.id();
           case TIMELINE -> Dock.TIMELINE;
           case FAULTS -> SideTabs.FAULTS;
-          case LOAD -> SideTabs.LOAD;
           case DETECTION -> tabFor(alarm.kind()).id();
-          case DEGRADATION -> DegradationTab.TRAFFIC.id();
+          case DEGRADATION, LOAD -> DegradationTab.TRAFFIC.id();
           case SECURITY -> SecurityPage.ID;
         });
   }

@@ -400,8 +400,7 @@ public final class ConsoleWindow implements Navigator {
 
   /** The user's layout of this window. */
   public WindowLayout layout() {
-    return new WindowLayout(
-        panels.workspace(), panels.registry(), panels.side().moreActionsShown());
+    return new WindowLayout(panels.workspace(), panels.registry());
   }
 
   /** What the user has selected. */

@@ -23,9 +23,7 @@ import io.lifeboat.console.ui.shell.status.HealingController;
 import io.lifeboat.console.ui.side.faults.DurationChooser;
 import io.lifeboat.console.ui.side.faults.FaultForm;
 import io.lifeboat.console.ui.side.faults.FaultsPanel;
-import io.lifeboat.console.ui.side.load.WorkloadView;
 import io.lifeboat.console.ui.side.node.NodePanel;
-import javafx.beans.property.BooleanProperty;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
@@ -33,14 +31,13 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** The side of the window: tabs for the selected node, faults and the load, above the logs. */
+/** The side of the window: tabs for the selected node and for faults, above the logs. */
 public final class SideTabs {
   /** Below this height, in font sizes, a drill's task and checklist need the room of the logs. */
   private static final double HEIGHT_FOR_DRILL_AND_LOGS = 44;
 
   public static final String NODE = "node";
   public static final String FAULTS = "faults";
-  public static final String LOAD = "load";
   public static final String DRILL = "drill";
 
   private final Panels panels;
@@ -65,16 +62,11 @@ public final class SideTabs {
     i18n = context.i18n();
     navigator = context.navigator();
     nodePanel =
-        new NodePanel(context, DurationChooser.create("face-duration", context.display(), i18n));
-    nodePanel.setOnOpenFaultForm(node -> openFaultForm(FaultForm.withTargetNode(node)));
+        new NodePanel(
+            context,
+            DurationChooser.create("face-duration", context.display(), i18n),
+            node -> openFaultForm(FaultForm.withTargetNode(node)));
     faults = new Lazy<>(() -> new FaultsPanel(context, healing));
-    Lazy<WorkloadView> workload =
-        new Lazy<>(
-            () -> {
-              WorkloadView view = new WorkloadView(context.actions(), i18n);
-              view.setOnOpenFaultForm(this::openFaultForm);
-              return view;
-            });
     tabs = panels.registerDeck(WindowLayout.SIDE, new TabGroup(WindowLayout.SIDE));
     panels.add(
         tabs,
@@ -86,13 +78,6 @@ public final class SideTabs {
     if (hasFaults) {
       panels.add(tabs, Panel.of(FAULTS, UiMsg.PANEL_FAULTS, faults, FaultsPanel::show));
     }
-    panels.add(
-        tabs,
-        Panel.of(
-            LOAD,
-            UiMsg.PANEL_LOAD,
-            () -> LiveScrollPane.vertical(workload.get()),
-            (_, state) -> workload.get().show(state)));
     tabs.setMinSize(0, 0);
     tabs.setPrefHeight(0);
     VBox.setVgrow(tabs, Priority.ALWAYS);
@@ -121,11 +106,6 @@ public final class SideTabs {
 
   public TabGroup tabs() {
     return tabs;
-  }
-
-  /** Whether the advanced actions are shown. */
-  public BooleanProperty moreActionsShown() {
-    return nodePanel.moreShownProperty();
   }
 
   public void show(ConsoleState shown) {
@@ -157,7 +137,7 @@ public final class SideTabs {
     }
   }
 
-  /** Opens the fault form as the user left it. */
+  /** Opens the list of faults, ready for a search. */
   public void showForm() {
     if (openFaults()) {
       faults.get().showForm();

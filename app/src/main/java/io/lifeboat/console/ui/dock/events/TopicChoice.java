@@ -21,7 +21,7 @@ final class TopicChoice extends HBox {
       ToggleButton button =
           Buttons.withText(
               new ToggleButton(),
-              "show-topic-" + EnumNames.kebabCase(topic),
+              "events-page-" + EnumNames.kebabCase(topic),
               i18n.bind(topic.title()));
       button.getStyleClass().addAll("small", "event-topic");
       button.setSelected(topic == selected);

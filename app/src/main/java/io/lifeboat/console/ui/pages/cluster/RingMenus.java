@@ -9,15 +9,13 @@ import io.lifeboat.console.application.state.narration.CommandKey;
 import io.lifeboat.console.application.state.narration.LinkNames;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.NemesisMsg;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.dock.links.LinkActions;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.action.Endpoints;
 import io.lifeboat.console.ui.kit.context.ViewContext;
+import io.lifeboat.console.ui.kit.control.ActionMenuItem;
 import io.lifeboat.console.ui.kit.control.Buttons;
-import io.lifeboat.console.ui.kit.control.Labels;
-import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.pages.cluster.RingViewModel.Edge;
@@ -29,12 +27,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.scene.control.ContextMenu;
-import javafx.scene.control.CustomMenuItem;
-import javafx.scene.control.Label;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
-import javafx.scene.layout.VBox;
 
 /** The context menus of nodes and links, with previews and reasons for refusal. */
 final class RingMenus {
@@ -155,16 +150,6 @@ final class RingMenus {
   }
 
   private MenuItem entry(ActionItem item, String suffix) {
-    Label name = new Label(i18n.text(item.name()));
-    Text said = item.statusText();
-    Label line = Labels.line(i18n.text(said), "menu-line");
-    line.setWrapText(true);
-    line.setMaxWidth(420);
-    line.setTooltip(Tooltips.of(line.getText()));
-    CustomMenuItem entry = new CustomMenuItem(new VBox(name, line), true);
-    entry.setId("menu-" + item.id() + suffix);
-    entry.setDisable(!item.isPossible());
-    entry.setOnAction(e -> actions.submit(item.command()));
-    return entry;
+    return new ActionMenuItem("menu-" + item.id() + suffix, item, actions, i18n);
   }
 }

@@ -28,6 +28,6 @@ public enum DegradationTab implements TabbedPage.Tab {
 
   @Override
   public List<String> names() {
-    return this == POLICIES ? List.of(id(), "details") : List.of(id());
+    return List.of(id(), this == POLICIES ? "details" : "load");
   }
 }

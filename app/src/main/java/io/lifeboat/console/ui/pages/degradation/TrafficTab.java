@@ -7,7 +7,10 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.ui.kit.context.ViewContext;
+import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Card;
+import io.lifeboat.console.ui.kit.control.Foldable;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
@@ -18,16 +21,20 @@ import java.util.List;
 import java.util.Locale;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** The picture of the traffic, next to the switches, the load and the tolerance level. */
-final class TrafficTab extends HBox {
+final class TrafficTab extends HBox implements Foldable {
   private final I18n i18n;
   private final TrafficPicture picture;
   private final List<SwitchRow> rows;
+  private final VBox switches = new VBox();
   private final LoadSlider load;
+  private final WorkloadView usualLoad;
+  private final ToggleButton showsUsualLoad = new ToggleButton();
   private final CommandChoice tolerance;
   private final Label toleranceNote = Labels.wrapping("tolerance-notes");
 
@@ -42,7 +49,6 @@ final class TrafficTab extends HBox {
         Arrays.stream(DegradeSwitch.values())
             .map(degradeSwitch -> new SwitchRow(degradeSwitch, options, i18n))
             .toList();
-    VBox switches = new VBox();
     switches.getChildren().addAll(rows);
     rows.forEach(row -> VBox.setVgrow(row, Priority.ALWAYS));
     ScrollPane scroll = LiveScrollPane.fitted(switches);
@@ -51,6 +57,16 @@ final class TrafficTab extends HBox {
     scroll.setPrefHeight(0);
     VBox.setVgrow(scroll, Priority.ALWAYS);
     load = new LoadSlider(context);
+    usualLoad = new WorkloadView(context.actions(), i18n);
+    Buttons.withText(showsUsualLoad, "open-usual-load", i18n.bind(DegradationPanelMsg.USUAL_LOAD));
+    showsUsualLoad.getStyleClass().add("small");
+    showsUsualLoad
+        .selectedProperty()
+        .subscribe(
+            isOpen -> {
+              scroll.setContent(isOpen ? usualLoad : switches);
+              Labels.setShown(options, !isOpen);
+            });
     tolerance = new CommandChoice(context.actions(), i18n);
     tolerance.setId("tolerance-choice");
     for (ToleranceLevel level : ToleranceLevel.values()) {
@@ -61,14 +77,15 @@ final class TrafficTab extends HBox {
           () -> new SwitchCommand.SetTolerance(level));
     }
     toleranceNote.setId("tolerance-note");
+    Label title =
+        Labels.withId(
+            Labels.bound(i18n.bind(DegradationPanelMsg.TOLERANCE), "kit-title"), "tolerance-title");
     Card side =
         new Card(
             options,
             scroll,
             load,
-            Labels.withId(
-                Labels.bound(i18n.bind(DegradationPanelMsg.TOLERANCE), "kit-title"),
-                "tolerance-title"),
+            Boxes.centredRow(6, Boxes.stretched(title), Boxes.uncut(showsUsualLoad)),
             tolerance,
             toleranceNote);
     side.getStyleClass().add("traffic-side");
@@ -76,11 +93,19 @@ final class TrafficTab extends HBox {
     setMinSize(0, 0);
   }
 
+  @Override
+  public List<Part> parts() {
+    return List.of(
+        new Part("", switches, () -> showsUsualLoad.setSelected(false)),
+        new Part("", usualLoad, () -> showsUsualLoad.setSelected(true)));
+  }
+
   void show(ConsoleState state) {
     picture.show(state);
     TrafficSummary traffic = TrafficSummary.of(state).orElse(null);
     rows.forEach(row -> row.show(state, traffic));
     load.show(state);
+    usualLoad.show(state);
     ToleranceLevel level = state.degradation().tolerance();
     tolerance.show(level == null ? -1 : level.ordinal());
     Labels.showOrHide(toleranceNote, i18n, DegradationTexts.toleranceNote(state).orElse(null));

@@ -2,7 +2,6 @@ package io.lifeboat.console.ui.shell.frame;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import javafx.beans.property.BooleanProperty;
 
 /** The window layout that is saved between runs. */
 public final class WindowLayout {
@@ -16,18 +15,12 @@ public final class WindowLayout {
   /** Older versions had two tab groups in the place of the dock. This was the larger one. */
   private static final String OLD_DOCK = "bottom-right";
 
-  private static final String MORE_ACTIONS = "more-node";
-  private static final String SHOWN = "shown";
-  private static final String HIDDEN = "hidden";
-
   private final WorkspaceLayout workspace;
   private final Panels panels;
-  private final BooleanProperty moreActions;
 
-  public WindowLayout(WorkspaceLayout workspace, Panels panels, BooleanProperty moreActions) {
+  public WindowLayout(WorkspaceLayout workspace, Panels panels) {
     this.workspace = workspace;
     this.panels = panels;
-    this.moreActions = moreActions;
   }
 
   /** The position of the divider above the dock, from 0 to 1. */
@@ -49,7 +42,6 @@ public final class WindowLayout {
   public Map<String, String> selectedPanels() {
     Map<String, String> all = new LinkedHashMap<>(panels.selectedPanels());
     all.remove(SIDE);
-    all.put(MORE_ACTIONS, moreActions.get() ? SHOWN : HIDDEN);
     return all;
   }
 
@@ -66,9 +58,6 @@ public final class WindowLayout {
     panels.restoreSelection(chosen);
     if (LINKS.equals(chosen.get(PAGES))) {
       panels.restoreSelection(Map.of(DOCK, LINKS));
-    }
-    if (chosen.containsKey(MORE_ACTIONS)) {
-      moreActions.set(SHOWN.equals(chosen.get(MORE_ACTIONS)));
     }
   }
 }

@@ -1,14 +1,10 @@
 package io.lifeboat.console.ui.side.faults;
 
-import static io.lifeboat.console.application.text.EnumNames.kebabCase;
-
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
-import io.lifeboat.cluster.command.Description.Family;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.command.DataLoss;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.narration.CommandKey;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionGroup;
@@ -17,41 +13,38 @@ import io.lifeboat.console.ui.kit.action.NodeIdAllocator;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
-import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.i18n.I18n;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.MenuButton;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 
 /**
- * The form for a fault's family, type, targets, parameters and duration. Its preview and button are
- * always visible.
+ * The chosen fault with its targets, parameters and duration, above its preview and its button.
+ * While the user chooses another fault, their list takes that place.
  */
 final class FaultFormView extends BorderPane {
   private final Display display;
   private final Actions actions;
   private final I18n i18n;
-  private final Map<Family, ToggleButton> families = new EnumMap<>(Family.class);
-  private final Choice<FaultType> type;
+  private final ToggleButton type = new ToggleButton();
+  private final FaultList list;
+  private final ScrollPane scroll;
+  private final Node footer;
   private final ToggleButton aboutButton;
   private final Label about = Labels.wrapping("fault-about");
   private final Label newcomer = new Label();
@@ -69,13 +62,11 @@ final class FaultFormView extends BorderPane {
     this.actions = context.actions();
     this.i18n = context.i18n();
     setId("fault-form");
-    type =
-        new Choice<>(
-            "fault-type",
-            NemesisMsg.FIELD_FAULT,
+    list =
+        new FaultList(
             i18n,
-            t -> Text.of(t.message()),
-            t -> updateForm(f -> f.withType(t)));
+            chosen -> choose(form.withType(chosen)),
+            preset -> choose(preset.form(display.latest())));
     parts =
         List.of(
             new TargetPart(i18n, this::updateForm),
@@ -93,17 +84,18 @@ final class FaultFormView extends BorderPane {
             i18n,
             NemesisMsg.FIELD_DURATION,
             DurationChooser.create("partition-duration", display, i18n));
-    VBox fields = Boxes.column("fault-fields", familyRow(), typeRow(), about, newcomerRow);
+    VBox fields = Boxes.column("fault-fields", about, newcomerRow);
     fields.getChildren().addAll(parts);
     fields.getChildren().add(durationRow);
     about.setId("fault-about");
-    ScrollPane scroll = LiveScrollPane.vertical(fields, "fault-scroll");
+    scroll = LiveScrollPane.vertical(fields, "fault-scroll");
     scroll.setMinHeight(48);
-    setCenter(scroll);
     inject = new ActionButton("inject", this::confirmOrInject);
     confirm = new Confirmation("fault", i18n);
     confirm.setOnClose(() -> Labels.setShown(inject, true));
-    setBottom(createFooter());
+    footer = createFooter();
+    setTop(createTypeRow());
+    setChoosing(false);
     i18n.languageProperty().addListener((o, was, is) -> show());
     display.faultDurationMsProperty().addListener((o, was, is) -> show());
   }
@@ -114,74 +106,56 @@ final class FaultFormView extends BorderPane {
     inject.button().getStyleClass().add("inject");
     inject.button().setMinHeight(Region.USE_PREF_SIZE);
     // In a low window, a long preview would cover the fields that the user is clicking.
-    ScrollPane scroll = LiveScrollPane.vertical(preview);
-    scroll.setMinHeight(Region.USE_PREF_SIZE);
-    scroll
+    ScrollPane place = LiveScrollPane.vertical(preview);
+    place.setMinHeight(Region.USE_PREF_SIZE);
+    place
         .prefHeightProperty()
         .bind(Bindings.min(preview.heightProperty(), heightProperty().divide(4)));
     // The height changes during a layout, and JavaFX then drops the request for another one.
-    preview.heightProperty().subscribe(() -> FxThread.later(scroll::requestLayout));
-    return Boxes.column("fault-foot", scroll, confirm, inject);
+    preview.heightProperty().subscribe(() -> FxThread.later(place::requestLayout));
+    return Boxes.column("fault-foot", place, confirm, inject);
   }
 
-  private Node familyRow() {
-    FlowPane row = Boxes.flow("families");
-    row.setId("families");
-    ToggleGroup group = new ToggleGroup();
-    for (Family family : Family.values()) {
-      String id = "family-" + family.name().toLowerCase(Locale.ROOT);
-      ToggleButton button =
-          FormPart.chip(id, i18n.bind(CommandKey.FAMILY.of(family)), () -> selectFamily(family));
-      button.getStyleClass().add("family");
-      button.setToggleGroup(group);
-      families.put(family, button);
-      row.getChildren().add(button);
+  private Node createTypeRow() {
+    type.setId("fault-type");
+    type.setMnemonicParsing(false);
+    type.setGraphic(new FontIcon(MaterialDesignM.MENU_DOWN));
+    type.setOnAction(_ -> setChoosing(type.isSelected()));
+    return Boxes.row("fault-type-row", Boxes.stretched(type), Boxes.uncut(aboutButton));
+  }
+
+  /** Shows the list of faults with the focus in its search field, or the chosen fault's fields. */
+  void setChoosing(boolean isChoosing) {
+    type.setSelected(isChoosing);
+    aboutButton.setDisable(isChoosing);
+    setCenter(isChoosing ? list : scroll);
+    setBottom(isChoosing ? null : footer);
+    if (isChoosing) {
+      list.open();
     }
-    return row;
   }
 
-  private void selectFamily(Family family) {
-    setForm(form.type().family() == family ? form : form.withType(FaultType.in(family).getFirst()));
-  }
-
-  private Node typeRow() {
-    aboutButton.setMinWidth(Region.USE_PREF_SIZE);
-    MenuButton shapes = Boxes.styled(new MenuButton(), "presets");
-    Buttons.withText(shapes, "presets", i18n.bind(NemesisMsg.PRESETS));
-    shapes.setMnemonicParsing(false);
-    shapes.setMinWidth(Region.USE_PREF_SIZE);
-    for (Preset preset : Preset.values()) {
-      String id = "preset-" + kebabCase(preset);
-      shapes
-          .getItems()
-          .add(
-              Buttons.menuItem(
-                  id, i18n.bind(preset.message()), () -> setForm(preset.form(display.latest()))));
-    }
-    return new FlowPane(4, 4, type, aboutButton, shapes);
+  /** Shows the fields of this form, with the focus on its type. */
+  void choose(FaultForm chosen) {
+    type.requestFocus();
+    setChoosing(false);
+    setForm(chosen);
   }
 
   private void updateForm(UnaryOperator<FaultForm> change) {
     setForm(change.apply(form));
   }
 
-  /** Replaces the current form. */
-  void setForm(FaultForm other) {
+  private void setForm(FaultForm other) {
     confirm.close();
     form = other;
     show();
   }
 
-  /** Focuses the fault type. */
-  void focusType() {
-    type.requestFocus();
-  }
-
   /** Commands act on the present, also while the display is frozen. */
   void show() {
     ConsoleState state = display.latest();
-    families.forEach((family, button) -> button.setSelected(form.type().family() == family));
-    type.show(FaultType.in(form.type().family()), form.type());
+    type.setText(i18n.text(NemesisMsg.CHOSEN, form.type().message()));
     about.setText(i18n.text(form.type().about()));
     Labels.setShown(about, aboutButton.isSelected());
     parts.forEach(part -> part.showOrHide(form, state));

@@ -82,10 +82,6 @@ public record FaultType(
     return CommandKind.DISTURB_LINKS.description().parameter(name).withUsual(usual);
   }
 
-  public static List<FaultType> in(Family family) {
-    return ALL.stream().filter(type -> type.family() == family).toList();
-  }
-
   Family family() {
     return Objects.requireNonNull(kind.description().family());
   }

@@ -90,14 +90,13 @@ public final class FaultsPanel extends BorderPane implements Foldable {
   /** Opens and focuses the fault form with these contents. */
   public void openForm(FaultForm wanted) {
     openPage(form);
-    form.setForm(wanted);
-    form.focusType();
+    form.choose(wanted);
   }
 
-  /** Opens and focuses the fault form as the user left it. */
+  /** Opens the list of faults, ready for a search. */
   public void showForm() {
     openPage(form);
-    form.focusType();
+    form.setChoosing(true);
   }
 
   /** Opens the list of active faults and focuses its tab. */

@@ -1,20 +1,14 @@
 package io.lifeboat.console.ui.side.node;
 
-import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.context.ViewContext;
-import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
-import io.lifeboat.console.ui.kit.control.Buttons;
-import io.lifeboat.console.ui.kit.control.Foldable;
 import io.lifeboat.console.ui.kit.control.Labels;
-import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.control.RoleMark;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.display.Display;
@@ -26,51 +20,27 @@ import io.lifeboat.console.ui.side.node.NodePanelModel.Comparison;
 import io.lifeboat.console.ui.side.node.NodePanelModel.Row;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import javafx.beans.property.BooleanProperty;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
-import javafx.scene.control.ToggleButton;
-import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the selected node's actions, its log, and its view of the cluster next to the actual state.
+ * The selected node: whether it runs and what it believes, the actions on it, and its details. The
+ * effect of the action under the pointer takes the place of the details.
  */
-public final class NodePanel extends VBox implements Foldable {
+public final class NodePanel extends VBox {
   private static final PseudoClass ABNORMAL = PseudoClass.getPseudoClass("abnormal");
-
-  /** The basic actions, in fixed positions. */
-  private static final List<String> FIRST = List.of("kill", "start", "freeze", "isolate", "repair");
-
-  /** In rows of two: the process, its links, leadership, the configuration and the log. */
-  private static final List<String> REST =
-      List.of(
-          "stop",
-          "restart",
-          "unfreeze",
-          "rejoin",
-          "transfer",
-          "step-down",
-          "candidate",
-          "compact",
-          "replace",
-          "remove");
-
-  private static final Set<String> DESTRUCTIVE =
-      Set.of("kill", "freeze", "isolate", "stop", "replace", "remove");
 
   private final Display display;
   private final Actions actions;
@@ -85,26 +55,17 @@ public final class NodePanel extends VBox implements Foldable {
   private final GridPane checks = Boxes.grid("figures", 3);
   private final GridPane indexes = Boxes.grid("figures", 3);
   private final GridPane rows = new GridPane();
-  private final GridPane buttons = Boxes.grid("action-grid", 3);
-  private final GridPane rest = Boxes.grid("action-grid", 2);
-  private final ToggleButton more = new ToggleButton();
+  private final NodeActions buttons;
   private final Label preview = Labels.wrapping("preview-line");
-  // Its height is fixed, so that the buttons below it do not move under the pointer.
-  private final ScrollPane previewPlace = LiveScrollPane.vertical(preview, "preview-place");
   private final Label terminal = Labels.wrapping("preview-terminal", "command-line");
-  private final ActionButton setUp = new ActionButton("action-set-up", this::openFaultForm);
+  private final VBox details;
   private final VBox body;
-  private final Map<String, ActionButton> byId = new LinkedHashMap<>();
-  private List<ActionItem> items = List.of();
-  private Consumer<NodeId> onSetUp = node -> {};
-  private @Nullable String lookedAt;
-  private boolean wasLive;
   private final Map<String, Label> values = new HashMap<>();
   private List<Text> arranged = List.of();
   private @Nullable Language arrangedIn;
   private @Nullable NodePanelModel last;
 
-  public NodePanel(ViewContext context, Node durationChooser) {
+  public NodePanel(ViewContext context, Node durationChooser, Consumer<NodeId> openFaultForm) {
     this.display = context.display();
     this.actions = context.actions();
     this.i18n = context.i18n();
@@ -115,11 +76,8 @@ public final class NodePanel extends VBox implements Foldable {
     role.setId("face-role");
     disagreement.setId("face-disagreement");
     preview.setId("face-preview");
-    preview.setTooltip(Tooltips.bound(preview.textProperty()));
-    // On its way to the preview, the pointer would cross other buttons.
-    List.of(buttons, rest).forEach(grid -> grid.setOnScroll(this::scrollPreview));
-    display.selectedProperty().subscribe((was, is) -> lookedAt = null);
-    setOnMouseExited(e -> previewAction(null));
+    preview.setMaxWidth(Double.MAX_VALUE);
+    buttons = new NodeActions(context, openFaultForm, this::showPreview);
     terminal.setId("face-terminal");
     terminal.setMaxWidth(Double.MAX_VALUE);
     Labels.showOrHide(terminal, null);
@@ -132,101 +90,15 @@ public final class NodePanel extends VBox implements Foldable {
     HBox head = Boxes.centredRow(12, mark, words);
     comparison.getStyleClass().add("comparison");
     rows.getStyleClass().add("value-rows");
-    buildButtons();
-    // Figures can grow, so they go below the buttons.
-    body =
-        Boxes.column(
-            "faceplate-body",
-            head,
-            checks,
-            previewPlace,
-            buttons,
-            rest,
-            terminal,
-            disagreement,
-            reason,
-            comparison,
-            indexes,
-            rows);
+    // What can grow goes below the buttons, so that they never move.
+    details = Boxes.column("faceplate-body", disagreement, reason, indexes, rows);
+    StackPane below = new StackPane(details, new VBox(4, preview, terminal));
+    below.getChildren().getLast().setMouseTransparent(true);
+    body = Boxes.column("faceplate-body", head, checks, comparison, buttons, below);
     getChildren().addAll(empty, body);
     i18n.languageProperty().addListener((o, was, is) -> refresh());
     display.faultDurationMsProperty().addListener((o, was, is) -> showActions());
     showModel(null);
-  }
-
-  private void buildButtons() {
-    for (int i = 0; i < FIRST.size(); i++) {
-      buttons.add(button(FIRST.get(i)), i % 3, i / 3);
-    }
-    Buttons.withText(more, "more-actions", i18n.bind(UiMsg.MORE_ACTIONS));
-    more.setMaxWidth(Double.MAX_VALUE);
-    buttons.add(more, FIRST.size() % 3, FIRST.size() / 3);
-    for (int i = 0; i < REST.size(); i++) {
-      rest.add(button(REST.get(i)), i % 2, i / 2);
-    }
-    more.selectedProperty().subscribe(isOpen -> Labels.setShown(rest, isOpen));
-    setUp.setOnPreview(() -> previewAction("set-up"));
-    rest.add(setUp, 0, REST.size() / 2, 2, 1);
-  }
-
-  private ActionButton button(String id) {
-    ActionButton button = new ActionButton("action-" + id, () -> runAction(id));
-    button.setOnPreview(() -> previewAction(id));
-    button
-        .hoverProperty()
-        .subscribe((was, is) -> display.previewedProperty().set(is ? command(id) : null));
-    if (DESTRUCTIVE.contains(id)) {
-      button.button().getStyleClass().add("destructive");
-    }
-    byId.put(id, button);
-    return button;
-  }
-
-  private void previewAction(@Nullable String id) {
-    lookedAt = id;
-    previewPlace.setVvalue(0);
-    showPreview();
-  }
-
-  private void scrollPreview(ScrollEvent event) {
-    preview.fireEvent(event.copyFor(preview, preview));
-    event.consume();
-  }
-
-  @Override
-  public List<Part> parts() {
-    return List.of(new Part("", rest, () -> more.setSelected(true)));
-  }
-
-  /** Whether the advanced actions are shown. */
-  public BooleanProperty moreShownProperty() {
-    return more.selectedProperty();
-  }
-
-  /** Opens the fault form for the selected node. */
-  private void openFaultForm() {
-    NodeId node = display.selected();
-    if (node != null) {
-      onSetUp.accept(node);
-    }
-  }
-
-  public void setOnOpenFaultForm(Consumer<NodeId> listener) {
-    onSetUp = listener;
-  }
-
-  /** The action's command, or null while it is not possible. */
-  private @Nullable Command command(String id) {
-    return findItem(id).filter(ActionItem::isPossible).map(ActionItem::command).orElse(null);
-  }
-
-  private void runAction(String id) {
-    display.previewedProperty().set(null);
-    findItem(id).ifPresent(item -> actions.submit(item.command()));
-  }
-
-  private Optional<ActionItem> findItem(@Nullable String id) {
-    return items.stream().filter(item -> item.id().equals(id)).findFirst();
   }
 
   public void show(ConsoleState state) {
@@ -239,7 +111,6 @@ public final class NodePanel extends VBox implements Foldable {
 
   private void refresh() {
     showModel(last);
-    items = List.of();
     showActions();
   }
 
@@ -346,40 +217,17 @@ public final class NodePanel extends VBox implements Foldable {
   }
 
   private void showActions() {
-    NodeId node = display.selected();
-    List<ActionItem> next = new ArrayList<>();
-    if (node != null) {
-      next.addAll(actions.forNode(node, display.faultDurationMsProperty().get()));
-      next.add(actions.repair(node));
-    }
-    if (next.equals(items) && display.isLive() == wasLive) {
-      return;
-    }
-    items = next;
-    wasLive = display.isLive();
-    for (ActionItem item : items) {
-      ActionButton button = byId.get(item.id());
-      if (button != null) {
-        button.show(i18n, item);
-      }
-    }
-    setUp.show(i18n, NemesisMsg.NODE_SET_UP, NemesisMsg.NODE_SET_UP_LINE, node != null);
+    buttons.show();
     showPreview();
   }
 
   private void showPreview() {
-    Optional<ActionItem> looked = findItem(lookedAt);
-    List<String> lines = looked.map(actions::terminalLinesOf).orElse(List.of());
+    Optional<ActionItem> pointed = buttons.pointedAction();
+    List<String> lines = pointed.map(actions::terminalLinesOf).orElse(List.of());
     Labels.showOrHide(terminal, lines.isEmpty() ? null : "$ " + String.join("\n$ ", lines));
-    preview.setText(
-        looked
-            .map(item -> i18n.text(markIfLive(actions.effectOf(item))))
-            .orElseGet(
-                () ->
-                    i18n.text(
-                        "set-up".equals(lookedAt)
-                            ? NemesisMsg.NODE_SET_UP_LINE
-                            : UiMsg.FACE_PREVIEW_HINT)));
+    Labels.showOrHide(
+        preview, pointed.map(item -> i18n.text(markIfLive(actions.effectOf(item)))).orElse(null));
+    details.setOpacity(pointed.isPresent() ? 0 : 1);
   }
 
   /** Actions apply to the running cluster, also while the panel shows an earlier moment. */

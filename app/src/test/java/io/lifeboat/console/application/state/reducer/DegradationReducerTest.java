@@ -177,7 +177,7 @@ class DegradationReducerTest {
             "This is the first decision.",
             "A forced switch decides this.",
             "A forced switch no longer applies.",
-            "The policy decided on several inputs.",
+            "The policy decides this because several of its inputs changed.",
             "The recording does not say which input decided.");
   }
 
@@ -263,7 +263,7 @@ class DegradationReducerTest {
   void groupsChangesWithSameTreatment() {
     Facts facts = Facts.healthy(3);
     facts.add(table(ServiceLevel.NORMAL)).add(table(ServiceLevel.REDUCED));
-    assertThat(changes(facts)).containsExactly("all batch requests → shed");
+    assertThat(changes(facts)).containsExactly("all batch requests are refused at once");
     facts.add(table(ServiceLevel.READ_ONLY));
     assertThat(changes(facts))
         .containsExactly(

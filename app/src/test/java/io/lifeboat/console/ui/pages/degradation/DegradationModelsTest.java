@@ -82,7 +82,7 @@ class DegradationModelsTest {
             .add(new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.REDUCED), slow, basis));
 
     assertThat(line(DegradeSwitch.SHED_BATCH, facts))
-        .containsExactly("On by the policy: p99 900 → 1,200 ms");
+        .containsExactly("On by the policy: 99th percentile 1,200 ms");
   }
 
   @Test

@@ -310,7 +310,8 @@ class NemesisViewModelsTest {
   void everyDataDamageYieldsCommand() {
     ConsoleState state = Facts.healthy(3).state();
     Set<Command> commands =
-        FaultType.in(Description.Family.DATA).stream()
+        FaultType.ALL.stream()
+            .filter(each -> each.family() == Description.Family.DATA)
             .map(type -> FaultForm.of(type).withTargets(TargetChoice.named(Set.of(N2))))
             .flatMap(form -> plan(form, state).commands().stream())
             .collect(Collectors.toSet());

@@ -1,0 +1,22 @@
+package io.lifeboat.console.ui.kit.control;
+
+import io.lifeboat.console.ui.kit.action.ActionItem;
+import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import javafx.scene.control.CustomMenuItem;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+
+/** An action in a menu, above what it would do or why it cannot be done. */
+public final class ActionMenuItem extends CustomMenuItem {
+  public ActionMenuItem(String id, ActionItem item, Actions actions, I18n i18n) {
+    Label line = Labels.line(i18n.text(item.statusText()), "menu-line");
+    line.setWrapText(true);
+    line.setMaxWidth(420);
+    line.setTooltip(Tooltips.of(line.getText()));
+    setContent(new VBox(new Label(i18n.text(item.name())), line));
+    setId(id);
+    setDisable(!item.isPossible());
+    setOnAction(_ -> actions.submit(item.command()));
+  }
+}
