@@ -13,7 +13,11 @@ import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.ListView;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.control.TreeView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.fxmisc.richtext.GenericStyledArea;
@@ -58,6 +62,7 @@ public final class WindowKeyHandler {
   public void listenTo(Scene scene) {
     scene.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     scene.addEventFilter(KeyEvent.KEY_TYPED, this::onKeyTyped);
+    scene.addEventHandler(KeyEvent.KEY_PRESSED, this::freezeOnSpace);
   }
 
   private void onKeyPressed(KeyEvent e) {
@@ -72,7 +77,11 @@ public final class WindowKeyHandler {
         return;
       }
     }
-    if (e.getCode() == KeyCode.ENTER && !isTyping(scene) && enter.test(scene.getFocusOwner())) {
+    if (scene.getFocusOwner() instanceof HelpView help && help.scrollByKey(e)) {
+      e.consume();
+    } else if (e.getCode() == KeyCode.ENTER
+        && !isTyping(scene)
+        && enter.test(scene.getFocusOwner())) {
       e.consume();
     } else if (Keystrokes.isShortcut(e) && handleTextSizeKey(e)) {
       e.consume();
@@ -80,9 +89,18 @@ public final class WindowKeyHandler {
       e.consume();
     } else if (e.getCode() == KeyCode.ESCAPE) {
       back.run();
-    } else if (e.getCode() == KeyCode.SPACE && consumesSpaceKey(scene.getFocusOwner())) {
-      return;
-    } else if (e.getCode() == KeyCode.SPACE && !isTyping(scene)) {
+    } else if (swallowsSpace(scene.getFocusOwner())) {
+      freezeOnSpace(e);
+    }
+  }
+
+  /** Space goes to the focused control first, and freezes the display if that has no use for it. */
+  private void freezeOnSpace(KeyEvent e) {
+    Scene scene = (Scene) e.getSource();
+    if (e.getCode() == KeyCode.SPACE
+        && !isPaletteOpen.getAsBoolean()
+        && !isTyping(scene)
+        && !isPressedBySpace(scene.getFocusOwner())) {
       run.accept(ShellCommand.FREEZE);
       e.consume();
     }
@@ -137,7 +155,16 @@ public final class WindowKeyHandler {
         || scene.getFocusOwner() instanceof GenericStyledArea<?, ?, ?>;
   }
 
-  private static boolean consumesSpaceKey(Node focused) {
+  /** These take the focus at any click, and consume Space for what other keys do as well. */
+  private static boolean swallowsSpace(Node focused) {
+    return focused instanceof ScrollPane
+        || focused instanceof ListView<?>
+        || focused instanceof TableView<?>
+        || focused instanceof TreeView<?>;
+  }
+
+  /** These act when the key is released, so they need not consume its press. */
+  private static boolean isPressedBySpace(Node focused) {
     return focused instanceof ButtonBase
         || focused instanceof ChoiceBox<?>
         || focused instanceof org.controlsfx.control.ToggleSwitch;
