@@ -51,7 +51,7 @@ class AlarmsTest extends GuiTest {
     await(
         "its words",
         () -> textOf("banner-title").equals("Clients are served. No further failure tolerated."));
-    assertThat(textOf("banner-priority")).isEqualTo("High");
+    assertThat(textOf("banner-priority")).isEqualTo("Urgent");
 
     click("banner-acknowledge");
 

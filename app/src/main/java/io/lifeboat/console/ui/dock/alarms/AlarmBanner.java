@@ -6,7 +6,6 @@ import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.headline.Headline;
-import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
@@ -205,7 +204,7 @@ public final class AlarmBanner extends HBox {
     }
     AlarmLine line = model.line();
     mark.show(line.priority(), line.state(), i18n);
-    priority.setText(Capitalised.words(i18n.text(line.priority().label())));
+    priority.setText(i18n.text(AlarmFormatter.name(line.priority())));
 
     since.setText(i18n.text(model.since()));
     when.setText(i18n.text(AlarmBoardMsg.RAISED_AT, Clock.formatAbsolute(line.raisedMicros())));

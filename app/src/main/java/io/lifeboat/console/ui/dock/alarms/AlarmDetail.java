@@ -6,7 +6,6 @@ import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.application.state.alarm.AlarmSummary;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
-import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
@@ -125,10 +124,9 @@ final class AlarmDetail extends VBox {
   private String describeState(AlarmKey key, @Nullable AlarmLine line) {
     List<String> words = new ArrayList<>();
     words.add(
-        Capitalised.words(
-            i18n.text(
-                AlarmBoardMsg.PRIORITY_OF_IT,
-                (line == null ? key.kind().priority() : line.priority()).label())));
+        i18n.text(
+            AlarmFormatter.describePriority(
+                line == null ? key.kind().priority() : line.priority())));
     if (line == null) {
       words.add(i18n.text(AlarmState.NORMAL.label()));
       return String.join(" · ", words);

@@ -1,8 +1,10 @@
 package io.lifeboat.console.ui.dock.alarms;
 
 import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.alarm.AlarmTransition.Reason;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
+import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
@@ -12,8 +14,20 @@ final class AlarmFormatter {
   private static final long MICROS_PER_SECOND = 1_000_000;
   private static final long SECONDS_PER_MINUTE = 60;
   private static final long MINUTES_PER_HOUR = 60;
+  private static final KeysByName<AlarmPriority> PRIORITIES =
+      KeysByName.of(AlarmPriority.class, AlarmBoardMsg.class, "rank-*");
 
   private AlarmFormatter() {}
+
+  /** A priority's name on screen, which no tolerance level shares. */
+  static Text name(AlarmPriority priority) {
+    return PRIORITIES.text(priority);
+  }
+
+  /** "Priority: Urgent". */
+  static Text describePriority(AlarmPriority priority) {
+    return Text.of(AlarmBoardMsg.PRIORITY_NAMED, name(priority));
+  }
 
   /** Formats a duration: in seconds up to a minute, in minutes up to an hour. */
   static Text formatDuration(long micros) {

@@ -48,6 +48,6 @@ final class AlarmMark extends StackPane {
     if (state == AlarmState.RETURNED || state == AlarmState.NORMAL) {
       getStyleClass().add("gone");
     }
-    setAccessibleText(i18n.text(AlarmBoardMsg.PRIORITY_WORD, priority.label()));
+    setAccessibleText(i18n.text(AlarmFormatter.describePriority(priority)));
   }
 }
