@@ -1,13 +1,21 @@
 package io.lifeboat.console.ui.kit.control;
 
+import javafx.animation.Animation;
+import javafx.animation.PauseTransition;
 import javafx.scene.layout.StackPane;
+import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place for one action that depends on the cluster's state. While the pointer is on it, the
- * button keeps its verb and its target: an action that no longer applies is only disabled.
+ * A place for one action that depends on the cluster's state. While the pointer is on it, and for a
+ * moment after it was pressed, the button keeps its verb and its target: an action that no longer
+ * applies is only disabled.
  */
 public final class SteadyButton extends StackPane {
+  /** A second click may come from a finger, or from a pointer that slipped off and came back. */
+  private static final Duration SECOND_CLICK = Duration.millis(1_500);
+
+  private final PauseTransition afterPress = new PauseTransition(SECOND_CLICK);
   private final ActionButton button = new ActionButton("", this::run);
   private @Nullable Offer shown;
   private @Nullable Offer wanted;
@@ -25,6 +33,7 @@ public final class SteadyButton extends StackPane {
     getChildren().add(button);
     button.setVisible(false);
     hoverProperty().subscribe(this::update);
+    afterPress.setOnFinished(e -> update());
   }
 
   /** Offers this action as soon as that is safe; null for none. */
@@ -39,7 +48,7 @@ public final class SteadyButton extends StackPane {
     if (before != null && (next == null || !next.identity.equals(before.identity))) {
       // Disabling also takes the focus away, so that Enter cannot trigger the next action.
       button.show(before.name, before.line, false);
-      if (isHover()) {
+      if (isHover() || afterPress.getStatus() == Animation.Status.RUNNING) {
         return;
       }
     }
@@ -53,6 +62,7 @@ public final class SteadyButton extends StackPane {
 
   private void run() {
     if (shown != null) {
+      afterPress.playFromStart();
       shown.run.run();
     }
   }

@@ -15,7 +15,6 @@ final class StableSplitPane extends SplitPane {
   private final DoubleUnaryOperator standard;
   private @Nullable Double chosen;
   private double placedForLength;
-  private double secondNeeds;
 
   /**
    * @param standard the default position, from 0 to 1, for a length in pixels
@@ -30,7 +29,6 @@ final class StableSplitPane extends SplitPane {
         e -> {
           if (e.getTarget() instanceof Node node && isDivider(node)) {
             chosen = getDividerPositions()[0];
-            secondNeeds = 0;
           }
         });
   }
@@ -55,17 +53,6 @@ final class StableSplitPane extends SplitPane {
     requestLayout();
   }
 
-  /**
-   * Lends the second part this many pixels, up to half of all, until the user moves the divider.
-   */
-  void setSecondNeeds(double pixels) {
-    if (pixels != secondNeeds) {
-      secondNeeds = pixels;
-      placedForLength = 0;
-      requestLayout();
-    }
-  }
-
   private double length() {
     return Math.max(1, getOrientation() == Orientation.HORIZONTAL ? getWidth() : getHeight());
   }
@@ -75,7 +62,7 @@ final class StableSplitPane extends SplitPane {
     super.layoutChildren();
     if (placedForLength != length() && getItems().size() == 2) {
       placedForLength = length();
-      setDividerPositions(Math.min(position(), Math.max(0.5, 1 - secondNeeds / length())));
+      setDividerPositions(position());
       super.layoutChildren();
     }
   }

@@ -17,9 +17,6 @@ import javafx.scene.layout.Region;
  * shows or hides.
  */
 public final class WorkspaceLayout {
-  /** The link matrix of five nodes, and a few messages in flight. */
-  private static final double LINKS_HEIGHT = 384;
-
   private final Deck pages;
   private final BorderPane pagePlace;
   private final ScrollPane crowded = new LiveScrollPane();
@@ -37,7 +34,7 @@ public final class WorkspaceLayout {
    *
    * @param madeForPanels the ids of the pages that start with the side and the dock
    */
-  public WorkspaceLayout(Deck pages, Region side, Deck dock, Set<String> madeForPanels) {
+  public WorkspaceLayout(Deck pages, Region side, Region dock, Set<String> madeForPanels) {
     this.madeForPanels = Set.copyOf(madeForPanels);
     pagesWithSide = new HashSet<>(madeForPanels);
     pagesWithDock = new HashSet<>(madeForPanels);
@@ -56,9 +53,6 @@ public final class WorkspaceLayout {
     withSide.setMinSize(0, 0);
     dock.setMinSize(0, 0);
     pages.selectedProperty().subscribe(this::arrange);
-    dock.selectedProperty()
-        .subscribe(
-            tab -> withDock.setSecondNeeds(tab.equals(WindowLayout.LINKS) ? LINKS_HEIGHT : 0));
   }
 
   /** By default the side is as wide as its buttons need, and the page gets the rest. */

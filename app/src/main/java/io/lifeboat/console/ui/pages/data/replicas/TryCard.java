@@ -17,6 +17,7 @@ import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Card;
 import io.lifeboat.console.ui.kit.control.LabelledField;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.side.faults.Choice;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -100,13 +102,13 @@ final class TryCard extends Card {
             button("write-once", ReplicasMsg.WRITE, this::write),
             button("read-once", ReplicasMsg.READ, this::read),
             new LabelledField(i18n.bind(ReplicasMsg.READ_FROM), source));
-    VBox answer = Boxes.column("hand-words", sentence, details);
+    // The answer has a fixed height, because a card that grew would move the buttons of both cards.
+    ScrollPane answer = LiveScrollPane.vertical(new VBox(sentence, details), "hand-words");
     HBox.setHgrow(answer, Priority.ALWAYS);
     HBox above =
         Boxes.row(
             "card-form", answer, new LabelledField(i18n.bind(ReplicasMsg.PRIORITY), priority));
     VBox.setVgrow(above, Priority.ALWAYS);
-    // The card grows upwards with a long answer, so the form stays in place only at its bottom.
     getChildren().addAll(head, above, form);
   }
 
