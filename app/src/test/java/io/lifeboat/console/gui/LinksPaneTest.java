@@ -25,6 +25,8 @@ import javafx.geometry.Point2D;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollBar;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,6 +143,60 @@ class LinksPaneTest extends GuiTest {
   }
 
   @Test
+  void spaceTogglesCellInsteadOfFreezing() throws Exception {
+    focus("link-matrix");
+    press(KeyCode.SPACE);
+
+    await("the cell", () -> textOf("link-title").equals("n1 → n2"));
+    assertThat(onFx(() -> ((ToggleButton) find("freeze-display")).isSelected())).isFalse();
+  }
+
+  @Test
+  void dockKeepsItsHeightAndScrollsToCursor() throws Exception {
+    size(1280, 640);
+    awaitFrames();
+    Point2D tab = onFx(() -> centreOf("show-links"));
+    focus("link-matrix");
+    for (int i = 0; i < 4; i++) {
+      press(KeyCode.DOWN);
+    }
+    awaitFrames();
+    assertThat(onFx(() -> at("cell-client-n2", 0.5, 0.9).getY()))
+        .isLessThan(
+            onFx(() -> at("links", 0, 0).getY() + find("links").getLayoutBounds().getHeight()));
+
+    click("show-timeline");
+    awaitFrames();
+    assertThat(onFx(() -> centreOf("show-links").getY())).isEqualTo(tab.getY());
+  }
+
+  @Test
+  void faultIsAnIconThatItsTooltipNames() throws Exception {
+    cluster.submit(new DisturbLinks(Set.of(new Link(N1, N2)), Set.of(), LinkEffect.CUT, 0));
+    await("the icon", () -> find("cell-n1-n2").lookup(".ikonli-font-icon") != null);
+    hover("cell-n1-n2");
+
+    Tooltip tooltip =
+        onFx(() -> (Tooltip) find("cell-n1-n2").getProperties().get(Tooltip.class.getName()));
+    assertThat(onFx(tooltip::getText)).startsWith("n1 → n2, cut, ");
+    assertThat(isThere("links-legend")).isFalse();
+  }
+
+  @Test
+  void announcesCursorAndItsFaults() throws Exception {
+    focus("link-matrix");
+    press(KeyCode.RIGHT);
+    assertThat(
+            onFx(
+                () -> find("link-matrix").queryAccessibleAttribute(AccessibleAttribute.FOCUS_ITEM)))
+        .isSameAs(onFx(() -> find("cell-n1-n3")));
+
+    cluster.submit(new IsolateNode(NodeId.of(3), 0));
+
+    await("the cut", () -> find("link-matrix").getAccessibleText().startsWith("n1 → n3, cut"));
+  }
+
+  @Test
   void dropsAndReleasesHeldMessagesByKeyboard() throws Exception {
     cluster.submit(new HoldMessages(Set.of(new Link(N1, N2)), Set.of(MessageKind.APPEND), 0));
     long now = state().nowMicros();
@@ -153,6 +209,7 @@ class LinksPaneTest extends GuiTest {
                 new InFlightMessage(
                     8, N2, N1, MessageKind.VOTE, true, 2L, 60, now, now + 900_000, List.of()))));
     await("the messages", () -> isThere("message-7-drop"));
+    reveal("flights-head");
     assertThat(textOf("flights-head")).isEqualTo("Messages in flight: 2");
     assertThat(find("message-7-hold").isDisabled()).isTrue();
     assertThat(find("message-8-duplicate").isDisabled()).isTrue();
@@ -174,8 +231,9 @@ class LinksPaneTest extends GuiTest {
   }
 
   @Test
-  void catchesNextMessageOnSelectedLink() {
+  void catchesNextMessageOnSelectedLink() throws Exception {
     click("cell-n2-n1");
+    reveal("catch-duplicate");
     click("catch-duplicate");
 
     await("caught", () -> !cluster.asked().isEmpty());

@@ -9,8 +9,16 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/** A fault in one direction of a link. Each has a letter, so colour is never the only cue. */
+/**
+ * A fault in one direction of a link. Each has a letter for the ring and an icon for the matrix, so
+ * colour is never the only cue.
+ */
 public enum LinkMark {
   CUT("×", NemesisMsg.MARK_CUT),
   HELD("H", NemesisMsg.MARK_HELD),
@@ -32,7 +40,19 @@ public enum LinkMark {
     return letter;
   }
 
-  /** The label in the legend. */
+  Ikon icon() {
+    return switch (this) {
+      case CUT -> MaterialDesignC.CONTENT_CUT;
+      case HELD -> MaterialDesignP.PAUSE;
+      case LOSSY -> MaterialDesignE.EMAIL_REMOVE_OUTLINE;
+      case DELAYED -> MaterialDesignC.CLOCK_OUTLINE;
+      case SLOW -> MaterialDesignS.SPEEDOMETER_SLOW;
+      case DUPLICATED -> MaterialDesignC.CONTENT_COPY;
+      case REORDERED -> MaterialDesignS.SHUFFLE_VARIANT;
+    };
+  }
+
+  /** The fault in a word. */
   public NemesisMsg message() {
     return message;
   }

@@ -7,6 +7,7 @@ import io.lifeboat.console.ui.dock.links.LinksViewModel.Cell;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Keystrokes;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import java.util.ArrayList;
@@ -19,11 +20,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
+import javafx.geometry.Bounds;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -31,6 +36,7 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.javafx.FontIcon;
 
 /**
  * The link matrix, with a row for each sender and a column for each receiver. Cells are selected
@@ -46,6 +52,7 @@ final class LinkMatrixView extends GridPane {
   private final I18n i18n;
   private final Consumer<Set<Link>> onSelected;
   private final Map<Link, CellView> cells = new LinkedHashMap<>();
+  private final Tooltip explanation = Tooltips.wrapping();
   private List<NodeId> endpoints = List.of();
   private Set<Link> selected = new TreeSet<>();
   private @Nullable Link current;
@@ -184,6 +191,8 @@ final class LinkMatrixView extends GridPane {
       next.add(link);
     }
     select(next);
+    Objects.requireNonNull(cells.get(link))
+        .notifyAccessibleAttributeChanged(AccessibleAttribute.SELECTED);
   }
 
   /** Moves to the next cell in this direction, skipping the diagonal. */
@@ -201,6 +210,7 @@ final class LinkMatrixView extends GridPane {
     if (row >= 0 && column >= 0 && row < endpoints.size() && column < endpoints.size()) {
       Link next = new Link(endpoints.get(row), endpoints.get(column));
       current = next;
+      scrollTo(Objects.requireNonNull(cells.get(next)));
       if (e.isShiftDown()) {
         Set<Link> more = new TreeSet<>(selected);
         more.add(next);
@@ -214,9 +224,58 @@ final class LinkMatrixView extends GridPane {
     e.consume();
   }
 
-  private void updateSelectionStyles() {
+  /**
+   * Scrolls as little as it takes to show the cell, because the dock may be lower than the matrix.
+   */
+  private void scrollTo(Node cell) {
+    for (Node at = getParent(); at != null; at = at.getParent()) {
+      if (at instanceof ScrollPane pane) {
+        Bounds all = pane.getContent().getLayoutBounds();
+        Bounds view = pane.getViewportBounds();
+        Bounds wanted = pane.getContent().sceneToLocal(cell.localToScene(cell.getLayoutBounds()));
+        pane.setVvalue(
+            showing(
+                pane.getVvalue(),
+                wanted.getMinY(),
+                wanted.getMaxY(),
+                view.getHeight(),
+                all.getHeight()));
+        pane.setHvalue(
+            showing(
+                pane.getHvalue(),
+                wanted.getMinX(),
+                wanted.getMaxX(),
+                view.getWidth(),
+                all.getWidth()));
+        pane.layout();
+      }
+    }
+  }
+
+  /** The scroll position nearest to the present one that shows this range of pixels. */
+  private static double showing(double present, double from, double to, double view, double all) {
+    double hidden = all - view;
+    return hidden <= 0
+        ? present
+        : Math.clamp(Math.min(from, Math.max(present * hidden, to - view)) / hidden, 0, 1);
+  }
+
+  private void announceCursor() {
     CellView cursor = cells.get(current);
     setAccessibleText(cursor == null ? null : cursor.getAccessibleText());
+    notifyAccessibleAttributeChanged(AccessibleAttribute.FOCUS_ITEM);
+  }
+
+  @Override
+  public @Nullable Object queryAccessibleAttribute(
+      AccessibleAttribute attribute, Object... parameters) {
+    return attribute == AccessibleAttribute.FOCUS_ITEM
+        ? cells.get(current)
+        : super.queryAccessibleAttribute(attribute, parameters);
+  }
+
+  private void updateSelectionStyles() {
+    announceCursor();
     cells.forEach(
         (link, view) -> {
           view.pseudoClassStateChanged(SELECTED, selected.contains(link));
@@ -224,10 +283,12 @@ final class LinkMatrixView extends GridPane {
         });
   }
 
-  /** A cell with the mark, the round-trip time and the numbers of sent and lost messages. */
+  /**
+   * A cell with icons for its faults, the round-trip time and the traffic, all named by a tooltip.
+   */
   private final class CellView extends HBox {
     private final Link link;
-    private final Label marks = Labels.plain("cell-marks");
+    private final HBox marks = Boxes.row("cell-marks");
     private final Label figure = Labels.plain("cell-figure");
     private final Label counts = Labels.plain("cell-counts");
     private @Nullable Cell last;
@@ -240,13 +301,14 @@ final class LinkMatrixView extends GridPane {
       Boxes.stretched(figure);
       setAlignment(Pos.CENTER_LEFT);
       getChildren().addAll(marks, figure, counts);
+      Tooltip.install(this, explanation);
+      setOnMouseEntered(e -> explanation.setText(getAccessibleText()));
     }
 
     @Override
     public void executeAccessibleAction(AccessibleAction action, Object... parameters) {
       if (action == AccessibleAction.FIRE) {
         toggle(link);
-        notifyAccessibleAttributeChanged(AccessibleAttribute.SELECTED);
       } else {
         super.executeAccessibleAction(action, parameters);
       }
@@ -265,8 +327,13 @@ final class LinkMatrixView extends GridPane {
       if (cell.equals(last)) {
         return;
       }
+      boolean hasOtherMarks = last == null || !last.marks().equals(cell.marks());
       last = cell;
-      marks.setText(cell.marks().isEmpty() ? "" : LinkMark.letters(cell.marks()));
+      if (hasOtherMarks) {
+        marks
+            .getChildren()
+            .setAll(cell.marks().stream().sorted().map(mark -> new FontIcon(mark.icon())).toList());
+      }
       figure.setText(formatRoundTrip(cell));
       counts.setText(formatCounts(cell));
       boolean loses = cell.marks().stream().anyMatch(LinkMark::isSevere);
@@ -274,6 +341,13 @@ final class LinkMatrixView extends GridPane {
       pseudoClassStateChanged(DEGRADED, !loses && !cell.marks().isEmpty());
       pseudoClassStateChanged(LOSING, cell.lossPercent() > 0);
       setAccessibleText(describe(cell));
+      if (isHover()) {
+        explanation.setText(getAccessibleText());
+      }
+      // The figures change all the time, and would keep a screen reader talking.
+      if (hasOtherMarks && link.equals(current)) {
+        announceCursor();
+      }
     }
 
     private String formatRoundTrip(Cell cell) {
@@ -287,7 +361,7 @@ final class LinkMatrixView extends GridPane {
         return "";
       }
       return cell.lossPercent() > 0
-          ? "×" + cell.lossPercent() + "%"
+          ? "−" + cell.lossPercent() + "%"
           : i18n.text(NemesisMsg.CELL_RATE, i18n.number(rate, 0));
     }
 
@@ -299,7 +373,13 @@ final class LinkMatrixView extends GridPane {
           cell.rttMs() == null
               ? i18n.text(NemesisMsg.RTT_NOT_KNOWN)
               : i18n.text(NemesisMsg.CELL_RTT, formatRoundTrip(cell)));
-      said.add(formatCounts(cell));
+      Double rate = cell.perSecond();
+      if (rate != null) {
+        said.add(i18n.text(NemesisMsg.CELL_MESSAGES, i18n.number(rate, 0)));
+      }
+      if (cell.lossPercent() > 0) {
+        said.add(i18n.text(NemesisMsg.CELL_LOST, cell.lossPercent()));
+      }
       return String.join(", ", said);
     }
   }

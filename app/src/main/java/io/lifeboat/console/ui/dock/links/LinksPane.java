@@ -12,6 +12,7 @@ import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.side.faults.FaultForm;
 import java.util.Set;
 import java.util.function.Consumer;
+import javafx.beans.binding.Bindings;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
@@ -48,9 +49,6 @@ public final class LinksPane extends BorderPane {
     selection = new SelectionPanel(context, onSetUp);
     flights = new InFlightMessageList(context.actions(), i18n);
     catchBar = new InterceptBar(context);
-    Label legend = Labels.bound(i18n.bind(NemesisMsg.LINKS_LEGEND), "caption");
-    legend.setId("links-legend");
-    selection.getChildren().add(legend);
     VBox left = Boxes.column("matrix-box", matrix);
     ScrollPane matrixScroll = Boxes.styled(new LiveScrollPane(left), "links-scroll");
     ScrollPane selectionScroll = LiveScrollPane.vertical(selection, "links-scroll");
@@ -61,8 +59,8 @@ public final class LinksPane extends BorderPane {
     HBox.setHgrow(selectionScroll, Priority.ALWAYS);
     HBox.setHgrow(matrixScroll, Priority.ALWAYS);
     HBox upper = new HBox(matrixScroll, selectionScroll);
-    upper.setMinHeight(UPPER_HEIGHT);
-    upper.prefHeightProperty().bind(left.heightProperty().add(2));
+    upper.minHeightProperty().bind(Bindings.max(UPPER_HEIGHT, left.heightProperty().add(2)));
+    upper.prefHeightProperty().bind(upper.minHeightProperty());
     flightsHead.setId("flights-head");
     VBox lower = Boxes.column("flights-box", flightsHead, flights, catchBar);
     flights.setMinHeight(64);

@@ -119,10 +119,10 @@ final class SelectionPanel extends VBox {
     } else if (links.size() == 1) {
       Link link = links.iterator().next();
       LinkState linkState = state.links().link(link.from(), link.to());
+      LinkDescriptions.describeFaults(linkState).forEach(text -> lines.add(i18n.text(text)));
       lines.add(i18n.text(LinkDescriptions.roundTrip(linkState)));
       lines.add(i18n.text(LinkDescriptions.traffic(linkState, state)));
       lines.add(i18n.text(LinkDescriptions.countsByKind(linkState)));
-      LinkDescriptions.describeFaults(linkState).forEach(text -> lines.add(i18n.text(text)));
     } else {
       long troubled =
           links.stream()
