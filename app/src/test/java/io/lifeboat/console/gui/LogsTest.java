@@ -82,6 +82,20 @@ class LogsTest extends GuiTest {
   }
 
   @Test
+  void announcesEntryAtCursorWhenItChanges() throws Exception {
+    openOnLogs(1440, 900);
+    assertThat(onFx(this::chosen)).startsWith("Logs of all nodes");
+    focus("log-canvas");
+    press(KeyCode.DOWN);
+    press(KeyCode.LEFT);
+    await("an entry", () -> chosen().startsWith("n2, index"));
+
+    shape(N2, LAST, new TermRun(1, 7));
+
+    await("its new term", () -> chosen().endsWith("term 7"));
+  }
+
+  @Test
   void showsRowPerNodeAndReadsEntryFromItsJournal() throws Exception {
     openOnLogs(1440, 900);
     clickRow(0, 0.5);

@@ -95,6 +95,7 @@ final class LogCanvas extends Region {
       requestLayout();
     }
     window = follow.get() ? window.atEnd(model.bounds()) : window.clampedTo(model.bounds());
+    announceCursor();
     paint();
   }
 
@@ -219,22 +220,30 @@ final class LogCanvas extends Region {
     boolean hasRow = node != null && model.row(node).isPresent();
     chosen = hasRow || index == 0 ? node : model.reference();
     selected = index;
-    updateAccessibleText();
+    announceCursor();
     paint();
     onChosen.run();
   }
 
-  private void updateAccessibleText() {
+  private void announceCursor() {
+    String text = describeCursor();
+    if (!text.equals(getAccessibleText())) {
+      setAccessibleText(text);
+      // A screen reader follows the value of a spinner, not its text.
+      notifyAccessibleAttributeChanged(AccessibleAttribute.VALUE_STRING);
+    }
+  }
+
+  private String describeCursor() {
     NodeId node = chosen;
     if (node == null || selected == 0) {
-      setAccessibleText(i18n.text(LogMsg.CANVAS_HINT));
-      return;
+      return i18n.text(LogMsg.CANVAS_HINT);
     }
-    OptionalLong term = model.row(node).map(row -> row.log().termAt(selected)).orElseThrow();
-    setAccessibleText(
-        term.isPresent()
-            ? i18n.text(LogMsg.CANVAS_CHOSEN, node, selected, term.getAsLong())
-            : i18n.text(LogMsg.CANVAS_CHOSEN_NOTHING, node, selected));
+    OptionalLong term =
+        model.row(node).map(row -> row.log().termAt(selected)).orElseGet(OptionalLong::empty);
+    return term.isPresent()
+        ? i18n.text(LogMsg.CANVAS_CHOSEN, node, selected, term.getAsLong())
+        : i18n.text(LogMsg.CANVAS_CHOSEN_NOTHING, node, selected);
   }
 
   @Override
