@@ -138,6 +138,9 @@ abstract class WholeWindowTest extends GuiTest {
 
   /** Details come before tabs, and tabs before pages, because the latter replace the former. */
   private int levelOf(String id) {
+    if (id.equals("fault-type")) {
+      return -1; // It lies inside a detail.
+    }
     return find("rail").lookup("#" + id) != null ? 2 : id.startsWith("show-") ? 1 : 0;
   }
 }

@@ -26,6 +26,7 @@ import io.lifeboat.console.ui.side.faults.FaultsPanel;
 import io.lifeboat.console.ui.side.node.NodePanel;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -73,7 +74,7 @@ public final class SideTabs {
         Panel.of(
             NODE,
             UiMsg.PANEL_NODE,
-            () -> LiveScrollPane.vertical(nodePanel),
+            () -> scrolling(nodePanel),
             (_, state) -> nodePanel.show(state)));
     if (hasFaults) {
       panels.add(tabs, Panel.of(FAULTS, UiMsg.PANEL_FAULTS, faults, FaultsPanel::show));
@@ -86,6 +87,13 @@ public final class SideTabs {
     pane = new VBox(tabs, logs);
     pane.setId("side");
     pane.setMinSize(330, 0);
+  }
+
+  /** A scroll bar that came with a fault would move the buttons. */
+  private static ScrollPane scrolling(Region content) {
+    ScrollPane pane = LiveScrollPane.vertical(content);
+    pane.setVbarPolicy(ScrollPane.ScrollBarPolicy.ALWAYS);
+    return pane;
   }
 
   private VBox createLogsSection() {
