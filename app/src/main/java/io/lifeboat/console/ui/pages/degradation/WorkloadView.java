@@ -77,12 +77,13 @@ final class WorkloadView extends VBox {
     writes.valueChangingProperty().addListener((o, was, is) -> onWritesSliderMoved());
     GridPane grid = new GridPane();
     grid.getStyleClass().add("load-grid");
-    ColumnConstraints labels = new ColumnConstraints();
     ColumnConstraints sliders = new ColumnConstraints();
     sliders.setHgrow(Priority.ALWAYS);
-    grid.getColumnConstraints().addAll(labels, sliders);
-    grid.addRow(0, label(UiMsg.WORKLOAD_RATE), rate, rateField);
-    grid.addRow(1, label(UiMsg.WORKLOAD_WRITES), writes, writesValue);
+    grid.getColumnConstraints().add(sliders);
+    grid.add(label(UiMsg.WORKLOAD_RATE), 0, 0, 2, 1);
+    grid.addRow(1, rate, Boxes.uncut(rateField));
+    grid.add(label(UiMsg.WORKLOAD_WRITES), 0, 2, 2, 1);
+    grid.addRow(3, writes, Boxes.uncut(writesValue));
     Buttons.withText(mixed, "workload-mixed", i18n.bind(UiMsg.WORKLOAD_MIXED));
     mixed
         .selectedProperty()
