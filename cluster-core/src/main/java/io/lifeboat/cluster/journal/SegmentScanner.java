@@ -51,7 +51,7 @@ final class SegmentScanner {
 
   private long at = SegmentHeader.BYTES;
   private long index;
-  private boolean indexSure = true;
+  private boolean isIndexReliable = true;
   private long intactRecords;
   private long checked;
   private long lastIntactAt;
@@ -146,7 +146,7 @@ final class SegmentScanner {
       return true; // the engine has appended both records during the search
     }
     addDamagedRegion(behind, false);
-    indexSure &= counted;
+    isIndexReliable &= counted;
     at = behind;
     index++;
     return true;
@@ -214,7 +214,7 @@ final class SegmentScanner {
             ? hex(reader.checksumAt(at))
             : "length " + Integer.toUnsignedString(reader.lengthAt(at));
     String computed = plausible ? hex(reader.computeChecksumAt(at, reader.lengthAt(at))) : null;
-    sure.add(indexSure);
+    sure.add(isIndexReliable);
     spots.add(new DamagedRegion(index, at, behind - at, stored, computed, torn, intactRecords));
   }
 
@@ -223,7 +223,7 @@ final class SegmentScanner {
    * the end.
    */
   private void validateIndices() {
-    if (!indexSure && bounds.next() != index) {
+    if (!isIndexReliable && bounds.next() != index) {
       for (int i = 0; i < spots.size(); i++) {
         if (!sure.get(i)) {
           DamagedRegion spot = spots.get(i);
@@ -257,7 +257,7 @@ final class SegmentScanner {
 
   /** Whether the number of all lost records is known. */
   boolean isIndexCertain() {
-    return indexSure;
+    return isIndexReliable;
   }
 
   long intactRecordCount() {

@@ -9,7 +9,7 @@ final class Debouncer {
   private final long quietMs;
   private final LongSupplier nanoTime;
   private final BiConsumer<Long, Runnable> timer;
-  private final Runnable then;
+  private final Runnable action;
   private boolean armed;
   private long last;
 
@@ -19,11 +19,12 @@ final class Debouncer {
    * @param nanoTime the clock
    * @param timer runs a task on this thread after some milliseconds
    */
-  Debouncer(long quietMs, LongSupplier nanoTime, BiConsumer<Long, Runnable> timer, Runnable then) {
+  Debouncer(
+      long quietMs, LongSupplier nanoTime, BiConsumer<Long, Runnable> timer, Runnable action) {
     this.quietMs = quietMs;
     this.nanoTime = nanoTime;
     this.timer = timer;
-    this.then = then;
+    this.action = action;
   }
 
   /** Reports an event. */
@@ -41,7 +42,7 @@ final class Debouncer {
       timer.accept(left, this::onTimer);
     } else {
       armed = false;
-      then.run();
+      action.run();
     }
   }
 }

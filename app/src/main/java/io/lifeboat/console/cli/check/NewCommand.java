@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(description = "${check.new-about}", footer = "${check.new-footer}")
 public final class NewCommand extends BaseCommand {
   @Parameters(paramLabel = "KIND", description = "${check.parameter-new-kind}")
-  private String word = "";
+  private String kindName = "";
 
   @Option(names = "--from", paramLabel = "NAME", description = "${check.option-from}")
   private @Nullable String from;
@@ -40,7 +40,7 @@ public final class NewCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException {
-    Kind kind = OptionValues.constant("KIND", Kind.class, word);
+    Kind kind = OptionValues.constant("KIND", Kind.class, kindName);
     String text = kind == Kind.POLICY ? policy() : file(FileKind.valueOf(kind.name()));
     text.lines().forEach(terminal.out()::println);
     return ExitCode.HOLDS;

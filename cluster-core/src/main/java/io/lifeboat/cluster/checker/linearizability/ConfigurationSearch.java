@@ -28,7 +28,7 @@ final class ConfigurationSearch {
   private final ExpectedText texts;
   private @Nullable ClientOperation[] open = new ClientOperation[8];
   private Collection<SearchState> configurations = List.of();
-  private int called;
+  private int callCount;
   private int answered;
 
   private ConfigurationSearch(
@@ -144,8 +144,10 @@ final class ConfigurationSearch {
   }
 
   private void registerCallsUntil(long micros) {
-    for (; called < slots.length && history.get(called).calledMicros() <= micros; called++) {
-      slots[called] = registerCall(history.get(called));
+    for (;
+        callCount < slots.length && history.get(callCount).calledMicros() <= micros;
+        callCount++) {
+      slots[callCount] = registerCall(history.get(callCount));
     }
   }
 

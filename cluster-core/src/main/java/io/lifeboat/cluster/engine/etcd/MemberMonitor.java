@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class MemberMonitor {
   private final NodeId self;
   private final FactSink facts;
-  private final LeaderListener leaders;
+  private final LeaderListener leaderListener;
   private final MemberList list;
   private final HeartbeatMonitor heartbeats;
 
@@ -55,10 +55,14 @@ final class MemberMonitor {
   private Fact.@Nullable LeaderHeard heard;
 
   MemberMonitor(
-      NodeId self, FactSink facts, LeaderListener leaders, MemberList list, int heartbeatMs) {
+      NodeId self,
+      FactSink facts,
+      LeaderListener leaderListener,
+      MemberList list,
+      int heartbeatMs) {
     this.self = self;
     this.facts = facts;
-    this.leaders = leaders;
+    this.leaderListener = leaderListener;
     this.list = list;
     this.heartbeats = new HeartbeatMonitor(self, heartbeatMs, facts::nowMicros);
   }
@@ -115,7 +119,7 @@ final class MemberMonitor {
     }
     if (role == Role.LEADER) {
       offer(new Fact.SteppedDown(self, term));
-      leaders.onLeadershipLost(self, term);
+      leaderListener.onLeadershipLost(self, term);
     }
     if (inTerm > term) {
       term = inTerm;
@@ -133,7 +137,7 @@ final class MemberMonitor {
       heartbeats.onElected();
       list.onElected(term);
       offer(new Fact.LeaderElected(self, term));
-      leaders.onElected(self, term);
+      leaderListener.onElected(self, term);
     }
   }
 
@@ -183,7 +187,7 @@ final class MemberMonitor {
     if (isLive && !isReady && role == Role.LEADER && shown.appliedTerm() == term) {
       isReady = true;
       offer(new Fact.LeaderReady(self, term, shown.commitIndex()));
-      leaders.onReady(self, term);
+      leaderListener.onReady(self, term);
     }
   }
 

@@ -28,7 +28,7 @@ final class Landmarks {
   private final LongColumn occurrences = new LongColumn();
   private final List<Landmark> found = new ArrayList<>();
   private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
-  private int elected;
+  private int electionCount;
   private volatile long firstReady = -1;
   private long reportedCount;
 
@@ -85,8 +85,8 @@ final class Landmarks {
         }
       }
       case Fact.LeaderElected f -> {
-        elected++;
-        if (elected > 1) {
+        electionCount++;
+        if (electionCount > 1) {
           Text title = Text.of(ReplayMsg.MARK_LEADER, f.node(), f.term());
           add(new Landmark(at, Kind.LEADER_CHANGE, title));
         }

@@ -27,7 +27,7 @@ public final class WindowKeyHandler {
   private final Display display;
   private final BooleanSupplier isPaletteOpen;
   private final Predicate<Node> enter;
-  private final Consumer<ShellCommand> run;
+  private final Consumer<ShellCommand> commandRunner;
   private final Consumer<Command> fault;
   private final Runnable back;
   private final Predicate<KeyEvent> stageKeys;
@@ -36,7 +36,7 @@ public final class WindowKeyHandler {
    * Creates a router that listens to no scene yet.
    *
    * @param enter receives Enter before the focused control and returns whether it consumed the key
-   * @param run runs a window command
+   * @param commandRunner runs a window command
    * @param fault receives a single-key action on the selected node
    * @param back goes back a step
    * @param stageKeys receives keys first and returns whether it consumed them
@@ -45,14 +45,14 @@ public final class WindowKeyHandler {
       Display display,
       BooleanSupplier isPaletteOpen,
       Predicate<Node> enter,
-      Consumer<ShellCommand> run,
+      Consumer<ShellCommand> commandRunner,
       Consumer<Command> fault,
       Runnable back,
       Predicate<KeyEvent> stageKeys) {
     this.display = display;
     this.isPaletteOpen = isPaletteOpen;
     this.enter = enter;
-    this.run = run;
+    this.commandRunner = commandRunner;
     this.fault = fault;
     this.back = back;
     this.stageKeys = stageKeys;
@@ -72,7 +72,7 @@ public final class WindowKeyHandler {
     }
     for (ShellCommand command : ShellCommand.values()) {
       if (command.matches(e)) {
-        run.accept(command);
+        commandRunner.accept(command);
         e.consume();
         return;
       }
@@ -101,16 +101,16 @@ public final class WindowKeyHandler {
         && !isPaletteOpen.getAsBoolean()
         && !isTyping(scene)
         && !isPressedBySpace(scene.getFocusOwner())) {
-      run.accept(ShellCommand.FREEZE);
+      commandRunner.accept(ShellCommand.FREEZE);
       e.consume();
     }
   }
 
   private boolean handleTextSizeKey(KeyEvent e) {
     switch (Keystrokes.normalisedCode(e)) {
-      case PLUS -> run.accept(ShellCommand.LARGER);
-      case MINUS -> run.accept(ShellCommand.SMALLER);
-      case DIGIT0, NUMPAD0 -> run.accept(ShellCommand.NORMAL_SIZE);
+      case PLUS -> commandRunner.accept(ShellCommand.LARGER);
+      case MINUS -> commandRunner.accept(ShellCommand.SMALLER);
+      case DIGIT0, NUMPAD0 -> commandRunner.accept(ShellCommand.NORMAL_SIZE);
       default -> {
         return false;
       }
@@ -140,7 +140,7 @@ public final class WindowKeyHandler {
     if (node.isPresent()) {
       display.pick(node.get());
     } else if (command.isPresent()) {
-      run.accept(command.get());
+      commandRunner.accept(command.get());
     } else if (wanted.isPresent()) {
       fault.accept(wanted.get());
     } else {

@@ -34,7 +34,7 @@ public final class PaletteEntries {
   private final Display display;
   private final I18n i18n;
   private final Predicate<ShellCommand> offered;
-  private final Consumer<ShellCommand> run;
+  private final Consumer<ShellCommand> commandRunner;
   private final Consumer<Command> byKeyAlone;
   private final HealingController healing;
   private final List<Supplier<List<PaletteEntry>>> ofParts;
@@ -43,14 +43,14 @@ public final class PaletteEntries {
    * Creates the collector.
    *
    * @param offered the window commands that apply here
-   * @param run runs a window command
+   * @param commandRunner runs a window command
    * @param byKeyAlone receives a command that Enter triggers before anything was typed or chosen
    * @param ofParts the entries that the window's components add, in order
    */
   public PaletteEntries(
       ViewContext context,
       Predicate<ShellCommand> offered,
-      Consumer<ShellCommand> run,
+      Consumer<ShellCommand> commandRunner,
       Consumer<Command> byKeyAlone,
       HealingController healing,
       List<Supplier<List<PaletteEntry>>> ofParts) {
@@ -58,7 +58,7 @@ public final class PaletteEntries {
     this.display = context.display();
     this.i18n = context.i18n();
     this.offered = offered;
-    this.run = run;
+    this.commandRunner = commandRunner;
     this.byKeyAlone = byKeyAlone;
     this.healing = healing;
     this.ofParts = List.copyOf(ofParts);
@@ -95,7 +95,7 @@ public final class PaletteEntries {
               i18n.text(heal.statusText()),
               ShellCommand.HEAL_ALL.keys(),
               heal.isPossible(),
-              () -> run.accept(ShellCommand.HEAL_ALL)));
+              () -> commandRunner.accept(ShellCommand.HEAL_ALL)));
       if (healing.canLock()) {
         ActionItem lock = actions.item("lock", new HealAll(""));
         all.add(
@@ -121,7 +121,11 @@ public final class PaletteEntries {
           && offered.test(command)) {
         all.add(
             new PaletteEntry(
-                i18n.text(command.message()), "", command.keys(), true, () -> run.accept(command)));
+                i18n.text(command.message()),
+                "",
+                command.keys(),
+                true,
+                () -> commandRunner.accept(command)));
       }
     }
     ofParts.forEach(part -> all.addAll(part.get()));

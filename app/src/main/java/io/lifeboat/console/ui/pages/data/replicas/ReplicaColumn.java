@@ -49,7 +49,7 @@ final class ReplicaColumn extends Card {
   private final ChecksumPattern pattern = new ChecksumPattern();
   private final Label checksum = Labels.plain("replica-checksum");
   private final Label files = Labels.plain("replica-files");
-  private final ActionButton mend;
+  private final ActionButton repairButton;
   private final List<ValueCell> cells = new ArrayList<>();
   private Supplier<ActionItem> action;
 
@@ -68,10 +68,13 @@ final class ReplicaColumn extends Card {
     title.getStyleClass().addAll("replica-row", "name-row");
     checksum.setId("checksum-" + node);
     files.setId("files-of-" + node);
-    mend = new ActionButton("mend-" + node, () -> actions.submit(action.get().command()));
+    repairButton = new ActionButton("mend-" + node, () -> actions.submit(action.get().command()));
     getChildren()
         .addAll(
-            title, row("checksum-row", checksum), row("files-row", files), row("action-row", mend));
+            title,
+            row("checksum-row", checksum),
+            row("files-row", files),
+            row("action-row", repairButton));
     for (int i = 0; i < rows; i++) {
       cells.add(new ValueCell("value-" + node + "-" + i));
     }
@@ -107,10 +110,10 @@ final class ReplicaColumn extends Card {
     }
     files.setText(i18n.text(head.files()));
     files.pseudoClassStateChanged(TROUBLE, head.hasBadFiles());
-    if (!standing.isTrouble() && mend.isFocusWithin()) {
+    if (!standing.isTrouble() && repairButton.isFocusWithin()) {
       requestFocus(); // The next control is a text field, which would swallow the shortcuts.
     }
-    mend.setVisible(standing.isTrouble());
+    repairButton.setVisible(standing.isTrouble());
     if (standing.isTrouble()) {
       boolean awaitsScan = head.files().key() == ReplicasMsg.FILES_UNNOTICED;
       action =
@@ -119,7 +122,7 @@ final class ReplicaColumn extends Card {
                   ? actions.item("scan", new OperatorCommand.ScrubNode(node))
                   : actions.repair(node);
       ActionItem item = action.get();
-      mend.show(
+      repairButton.show(
           i18n.text(awaitsScan ? Text.of(ReplicasMsg.SCAN) : item.name()),
           i18n.text(item.statusText()),
           item.isPossible());
