@@ -12,11 +12,13 @@ import java.util.Map;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.Clipboard;
+import javafx.scene.input.DataFormat;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The failovers in the event log of the real window. */
 class FailoverTest extends GuiTest {
@@ -121,9 +123,16 @@ class FailoverTest extends GuiTest {
     await("the policy", () -> isThere("policy-page-in-force"));
   }
 
-  @Test
-  void copiesTableAsText() throws Exception {
-    click("failover-copy");
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void copiesTableAsText(boolean byKey) throws Exception {
+    onFx(() -> Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, "")));
+    if (byKey) {
+      openLast();
+      press(KeyCode.SHORTCUT, KeyCode.C);
+    } else {
+      click("failover-copy");
+    }
     String copied = onFx(() -> String.valueOf(Clipboard.getSystemClipboard().getString()));
     assertThat(copied)
         .startsWith("No.\tLeader · term")

@@ -310,11 +310,13 @@ class LogsTest extends GuiTest {
   @Test
   void flagsSplitVoteUntilLaterTermElectsLeader() throws Exception {
     openOnLogs(1440, 900);
+    // The election changes the sentence above this button, which could move it from under the
+    // click.
+    click("open-votes");
     cluster.tell(new Fact.RoleChanged(N2, Role.CANDIDATE, 3));
     cluster.tell(new Fact.RoleChanged(N3, Role.CANDIDATE, 3));
     ask(N2, N3);
     ask(N3, N2);
-    click("open-votes");
     await("the split vote", () -> isThere("log-split-vote"));
     assertThat(textOf("log-split-vote")).startsWith("Split vote in term 3: none of the candidates");
     assertThat(find("log-split-vote").getPseudoClassStates())

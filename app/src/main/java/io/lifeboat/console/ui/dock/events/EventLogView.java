@@ -12,6 +12,7 @@ import io.lifeboat.console.application.training.glossary.Term;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Inputs;
+import io.lifeboat.console.ui.kit.control.Keystrokes;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.display.Clock;
 import io.lifeboat.console.ui.kit.display.Display;
@@ -171,6 +172,9 @@ public final class EventLogView extends BorderPane {
               && list.getSelectionModel().getSelectedItem() instanceof EventRow.Heading heading) {
             toggleGroup(heading);
             e.consume();
+          } else if (topics.selected() == EventTopic.FAILOVERS
+              && Keystrokes.isShortcut(e, KeyCode.C)) {
+            failoverFooter.copyToClipboard();
           } else if (e.getCode() == KeyCode.PAGE_UP || e.getCode() == KeyCode.HOME) {
             follow.setSelected(false);
           }

@@ -43,7 +43,7 @@ final class FailoverFooter extends HBox {
     copy.setDisable(table.rows().isEmpty());
   }
 
-  private void copyToClipboard() {
+  void copyToClipboard() {
     Clipboard.getSystemClipboard()
         .setContent(Map.of(DataFormat.PLAIN_TEXT, new FailoverSpreadsheet(i18n).format(table)));
   }
