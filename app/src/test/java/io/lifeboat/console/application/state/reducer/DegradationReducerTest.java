@@ -267,10 +267,10 @@ class DegradationReducerTest {
     facts.add(table(ServiceLevel.READ_ONLY));
     assertThat(changes(facts))
         .containsExactly(
-            "all writes → read-only",
-            "all linearizable reads → stale read",
-            "all scans → stale read",
-            "batch local reads → full");
+            "all writes are refused as read-only",
+            "all linearizable reads are answered from a replica",
+            "all scans are answered from a replica",
+            "batch local reads are served in full");
     facts.add(table(ServiceLevel.NORMAL));
     facts.add(table(ServiceLevel.NORMAL));
     assertThat(changes(facts)).isEmpty();
