@@ -221,6 +221,7 @@ public enum Explanation implements Template {
   DID_WRITE_RECORDS("rewrote records of {0*}"),
   DID_REPLACE_FILE("replaced the file of {0*}"),
   DID_WRITE_KEY("wrote the initial value"),
+  DID_CUT_VOTES("blocked vote messages for a moment"),
   DID_REVERT("ended the fault"),
   DID_HEAL("ended all faults and locked new ones"),
 

@@ -84,6 +84,7 @@ public record LeadershipFaults(ClusterContext context, FaultLifecycle faults, Li
     }
     ActiveFault fault =
         links.cutVotes(id, linksBetweenGroups(groups), voters, durationMs, this::splitVoteEvidence);
+    context.effects.recordChange(id, Explanation.DID_CUT_VOTES);
     return process
         .stepDown()
         .handleAsync(

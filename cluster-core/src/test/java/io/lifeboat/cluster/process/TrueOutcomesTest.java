@@ -73,6 +73,23 @@ class TrueOutcomesTest {
     assertThat(replaced instanceof Outcome.Fail).as("%s", replaced).isEqualTo(!added);
   }
 
+  @Test
+  void splitVoteReportsBlockedVotesIfTheLeaderIsAlreadyGone() {
+    // Until the leader reports that it has stepped down, the conductor takes it for the leader.
+    Driven.until(
+        "a split vote has met a leader that was stepping down",
+        () -> {
+          run.served();
+          give(new NemesisCommand.StepDown(run.leader()));
+          Outcome split = run.outcome(new NemesisCommand.SplitVote(100));
+          if (!split.detail().contains("does not lead")) {
+            return false;
+          }
+          assertPartly(split, "blocked vote messages", "does not lead");
+          return true;
+        });
+  }
+
   private static void assertPartly(Outcome outcome, String changed, String failed) {
     assertThat(Outcome.isPartlyDone(outcome)).as("%s", outcome).isTrue();
     assertThat(outcome.detail()).containsSubsequence(changed, "; the rest failed: ", failed);
