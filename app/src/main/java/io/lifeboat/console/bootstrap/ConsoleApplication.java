@@ -169,13 +169,13 @@ public final class ConsoleApplication {
    * @return the exit code
    */
   public int run() {
-    return run(ConsoleObserver.NOBODY);
+    return run(ConsoleObserver.NONE);
   }
 
   /** Like {@link #run()}, with an observer. */
   int run(ConsoleObserver observer) {
     // A smoke test or a benchmark must not take the commands meant for the user's console.
-    servesTerminal = observer.equals(ConsoleObserver.NOBODY);
+    servesTerminal = observer.equals(ConsoleObserver.NONE);
     // Handles a signal to the process. Closing twice is safe.
     Runtime.getRuntime().addShutdownHook(new Thread(this::closeOnSignal, "console-last-resort"));
     return run(observer, ToolkitLifecycle::startup, ToolkitLifecycle::exit);

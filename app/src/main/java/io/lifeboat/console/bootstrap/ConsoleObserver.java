@@ -4,7 +4,7 @@ import javafx.stage.Stage;
 
 /** Observes a console from its start. */
 interface ConsoleObserver {
-  ConsoleObserver NOBODY = (console, stage, quit) -> {};
+  ConsoleObserver NONE = (console, stage, quit) -> {};
 
   /**
    * Called on the JavaFX thread when the window is shown, before its first frame.

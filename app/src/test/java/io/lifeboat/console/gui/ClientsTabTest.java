@@ -53,6 +53,8 @@ class ClientsTabTest extends GuiTest {
     load(20, ClientSamples.TROUBLED);
 
     await("the losses", () -> textOf("clients-missed").equals("1,500"));
+    assertThat(find("clients-missed").getParent().getAccessibleHelp())
+        .contains("of the requests were served", "800 not sent");
     assertThat(textOf("clients-served")).isEqualTo("25 %");
     assertThat(textOf("clients-latency")).isEqualTo("9 ms");
     assertThat(find("clients-chart").getAccessibleText()).contains("Kill n3");

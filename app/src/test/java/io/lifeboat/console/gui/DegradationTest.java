@@ -146,6 +146,9 @@ class DegradationTest extends GuiTest {
     assertThat(textOf("cause-write-critical")).isEqualTo("no quorum");
     assertThat(textOf("treatment-local-read-batch")).isEqualTo("full");
 
+    cluster.tell(Degradations.figures(50, 0));
+    await("the queue", () -> textOf("degradation-gateway").contains("Batch: 12 waiting."));
+
     click("level-reduced");
     await(
         "asked",

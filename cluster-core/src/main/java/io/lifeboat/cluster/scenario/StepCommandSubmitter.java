@@ -56,10 +56,10 @@ final class StepCommandSubmitter {
       return;
     }
     StepOrder order = StepOrder.of(action, this::find);
-    Target nobody = order.nobody();
-    if (nobody != null) {
-      String reason = "no node was found for \"" + nobody + "\"";
-      if (nobody.mayBeEmpty()) {
+    Target unresolved = order.nobody();
+    if (unresolved != null) {
+      String reason = "no node was found for \"" + unresolved + "\"";
+      if (unresolved.mayBeEmpty()) {
         run.markNoOp(reason);
       } else {
         run.markNoTarget(reason);

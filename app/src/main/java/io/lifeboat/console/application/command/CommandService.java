@@ -75,8 +75,8 @@ public final class CommandService {
    * reason.
    */
   public static CommandService ofRecording(Cluster cluster, Supplier<ConsoleState> latest) {
-    Availability nobody = Availability.refused(FailReason.RECORDING, ReplayMsg.CANNOT_COMMAND);
-    return new CommandService(cluster, latest, command -> nobody);
+    Availability refused = Availability.refused(FailReason.RECORDING, ReplayMsg.CANNOT_COMMAND);
+    return new CommandService(cluster, latest, command -> refused);
   }
 
   /**

@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param classes the requests that were sent, by class
  * @param priorities all requests, as they entered the account
- * @param criticalP99Ms an upper bound for 99 % of the answers to critical requests; null without
- *     any
+ * @param p99Ms an upper bound for 99 % of the answers, for each priority that got any
  * @param waiting the requests in the queue at the end
  * @param hasLimits whether the gateway had its priority queue and its circuit breaker
  * @param isCapacityLimited whether an overload limited the cluster's capacity at the end
@@ -38,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public record TrafficSummary(
     Map<RequestClass, RequestRates> classes,
     Map<RequestPriority, RequestRates> priorities,
-    @Nullable Double criticalP99Ms,
+    Map<RequestPriority, Double> p99Ms,
     double retriesPerSecond,
     int waiting,
     boolean hasLimits,
@@ -50,6 +49,7 @@ public record TrafficSummary(
   public TrafficSummary {
     classes = Map.copyOf(classes);
     priorities = Map.copyOf(priorities);
+    p99Ms = Map.copyOf(p99Ms);
   }
 
   public static Optional<TrafficSummary> of(ConsoleState state) {
@@ -91,10 +91,14 @@ public record TrafficSummary(
         periods.stream()
             .flatMap(period -> Stream.ofNullable(period.attempts()))
             .reduce(AttemptFigures::plus);
+    Map<RequestPriority, Double> p99Ms = new EnumMap<>(RequestPriority.class);
+    for (RequestPriority priority : RequestPriority.values()) {
+      findP99Ms(periods, priority).ifPresent(ms -> p99Ms.put(priority, ms));
+    }
     return new TrafficSummary(
         classes,
         byPriority(periods, seconds),
-        criticalP99Ms(periods),
+        p99Ms,
         periods.stream().mapToLong(Fact.GatewayFigures::retries).sum() / seconds,
         last.priorities().stream().mapToInt(PriorityFigures::waiting).sum()
             + (last.hasLimits()
@@ -130,23 +134,27 @@ public record TrafficSummary(
   }
 
   /** Older recordings have only a percentile for each period, so the highest one counts. */
-  private static @Nullable Double criticalP99Ms(List<Fact.GatewayFigures> periods) {
+  private static Optional<Double> findP99Ms(
+      List<Fact.GatewayFigures> periods, RequestPriority priority) {
     OptionalLong sinceDue =
         periods.stream()
             .flatMap(period -> Optional.ofNullable(period.requests()).orElse(List.of()).stream())
-            .filter(each -> each.priority() == RequestPriority.CRITICAL)
+            .filter(each -> each.priority() == priority)
             .map(DueRequests::latencies)
             .reduce(Latencies.NONE, Latencies::plus)
             .percentileMs(99);
     if (sinceDue.isPresent()) {
-      return (double) sinceDue.getAsLong();
+      return Optional.of((double) sinceDue.getAsLong());
     }
     return periods.stream()
         .flatMap(period -> period.priorities().stream())
-        .filter(each -> each.priority() == RequestPriority.CRITICAL && each.answered() > 0)
+        .filter(each -> each.priority() == priority && each.answered() > 0)
         .map(each -> each.p99Micros() / 1_000.0)
-        .max(Comparator.naturalOrder())
-        .orElse(null);
+        .max(Comparator.naturalOrder());
+  }
+
+  public @Nullable Double criticalP99Ms() {
+    return p99Ms.get(RequestPriority.CRITICAL);
   }
 
   public RequestRates total() {

@@ -98,12 +98,12 @@ public final class ScrubCommand extends BaseCommand {
       ScrubTable table = new ScrubTable(writer, messages.forEngine(engine));
       nodes.forEach(node -> table.print(node.node(), node.result()));
     }
-    long sound =
+    long intact =
         nodes.stream().filter(node -> node.result().verdict() == ScanVerdict.SOUND).count();
     if (nodes.size() > 1) {
-      writer.println(messages.get(CliMsg.SCRUB_TOTAL, sound, nodes.size()));
+      writer.println(messages.get(CliMsg.SCRUB_TOTAL, intact, nodes.size()));
     }
-    return new Report(requested, inUse, sound == nodes.size(), nodes);
+    return new Report(requested, inUse, intact == nodes.size(), nodes);
   }
 
   /** The folder itself if it belongs to a node, otherwise the node folders in it. */

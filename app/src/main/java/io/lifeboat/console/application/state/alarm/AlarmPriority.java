@@ -13,7 +13,7 @@ public enum AlarmPriority {
   private static final KeysByName<AlarmPriority> LABELS =
       KeysByName.of(AlarmPriority.class, AlarmMsg.class, "priority-*");
 
-  /** The name in reports. The window has names of its own. */
+  /** The name in reports. The window uses different names. */
   public Text label() {
     return LABELS.text(this);
   }

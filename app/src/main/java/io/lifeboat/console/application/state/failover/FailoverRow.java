@@ -56,7 +56,7 @@ public record FailoverRow(Failover failover, List<Reading> readings, boolean run
     if (!last) {
       return UnknownReason.OVERTAKEN;
     }
-    return ended ? UnknownReason.RUN_ENDED : UnknownReason.NOBODY_WROTE;
+    return ended ? UnknownReason.RUN_ENDED : UnknownReason.NO_CLIENT_WROTE;
   }
 
   private static boolean isLaterMilestoneKnown(Failover failover, Milestone milestone) {

@@ -21,6 +21,6 @@ public sealed interface Reading {
     /** The run ended first. */
     RUN_ENDED,
     /** No client was writing. */
-    NOBODY_WROTE
+    NO_CLIENT_WROTE
   }
 }

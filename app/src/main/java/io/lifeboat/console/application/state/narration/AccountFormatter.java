@@ -13,8 +13,22 @@ import java.util.stream.Stream;
 public final class AccountFormatter {
   private AccountFormatter() {}
 
-  /** The share that was served comes first. */
+  /** The outcomes, followed by the requests that were open at the end and the latency. */
   public static List<Text> sentences(AccountSummary account) {
+    List<Text> said = new ArrayList<>(outcomes(account));
+    long open = account.all().counts().open();
+    if (open > 0) {
+      said.add(Text.of(AccountMsg.STILL_OPEN, open));
+    }
+    Long p99Ms = account.all().p99Ms();
+    if (p99Ms != null) {
+      said.add(Text.of(AccountMsg.LATENCY, p99Ms));
+    }
+    return said;
+  }
+
+  /** What became of the requests that have ended. The share that was served comes first. */
+  public static List<Text> outcomes(AccountSummary account) {
     RequestCounts all = account.all().counts();
     RequestCounts critical = account.critical().counts();
     List<Text> said = new ArrayList<>(List.of(share(AccountMsg.SERVED, all)));
@@ -26,13 +40,6 @@ public final class AccountFormatter {
     }
     if (all.fromReplica() > 0) {
       said.add(Text.of(AccountMsg.FROM_REPLICA, all.fromReplica()));
-    }
-    if (all.open() > 0) {
-      said.add(Text.of(AccountMsg.STILL_OPEN, all.open()));
-    }
-    Long p99Ms = account.all().p99Ms();
-    if (p99Ms != null) {
-      said.add(Text.of(AccountMsg.LATENCY, p99Ms));
     }
     return said;
   }

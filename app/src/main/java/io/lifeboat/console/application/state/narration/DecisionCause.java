@@ -113,7 +113,7 @@ public final class DecisionCause {
       case APPLY_LAG -> Text.of(DegradationMsg.VALUE_COUNT, health.applyLag());
       case QUEUE_DEPTH -> Text.of(DegradationMsg.VALUE_COUNT, health.queueDepth());
       case CHECKSUM_OK ->
-          Text.of(health.checksumOk() ? DegradationMsg.VALUE_SOUND : DegradationMsg.VALUE_WRONG);
+          Text.of(health.checksumOk() ? DegradationMsg.VALUE_INTACT : DegradationMsg.VALUE_WRONG);
       case P99_MILLIS -> Text.of(DegradationMsg.VALUE_MILLIS, health.p99Millis());
       case ERROR_RATE -> Text.of(DegradationMsg.VALUE_SHARE, 100 * health.errorRate());
       case SAMPLES -> Text.of(DegradationMsg.VALUE_COUNT, health.samples());

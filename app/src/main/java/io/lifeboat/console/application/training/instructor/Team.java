@@ -64,7 +64,7 @@ public final class Team {
     return member.name();
   }
 
-  /** Null while nobody has used this machine's trainee window. */
+  /** Null until a trainee has used this machine's trainee window. */
   @Nullable String localName() {
     Member member = local;
     return member == null ? null : member.name();

@@ -1,14 +1,20 @@
 package io.lifeboat.console.ui.dock.clients;
 
+import io.lifeboat.cluster.account.AccountSummary;
+import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.clients.ServiceFigures;
+import io.lifeboat.console.application.state.narration.AccountFormatter;
 import io.lifeboat.console.application.text.ClientsMsg;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Figure;
+import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.kit.theme.Themes;
+import java.util.stream.Collectors;
 import javafx.css.PseudoClass;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -29,6 +35,7 @@ public final class ClientsPanel extends HBox {
   private final Figure served = new Figure("clients-served");
   private final Figure latency = new Figure("clients-latency");
   private final Figure missed = new Figure("clients-missed");
+  private final Tooltip totals = Tooltips.wrapping();
   private final ClientsChart chart;
   private @Nullable ConsoleState shown;
   private long shownNanos;
@@ -39,6 +46,8 @@ public final class ClientsPanel extends HBox {
     setId("clients");
     chart = new ClientsChart("clients-chart", SPAN_MICROS, i18n, appearance);
     VBox figures = Boxes.column("clients-figures", served, latency, missed);
+    Tooltip.install(missed, totals);
+    missed.accessibleHelpProperty().bind(totals.textProperty());
     setHgrow(chart, Priority.ALWAYS);
     getChildren().addAll(figures, chart);
     setMinSize(0, 0);
@@ -79,5 +88,15 @@ public final class ClientsPanel extends HBox {
     latency.setTroubled(now.p99Ms() >= ServiceFormatter.SLOW_MS);
     missed.show(i18n.number((double) now.notServed(), 0), i18n.text(ClientsMsg.MISSED));
     missed.setTroubled(now.notServed() > 0);
+    totals.setText(describeTotals(state.client().account().total()));
+  }
+
+  private String describeTotals(Requests total) {
+    if (total.counts().ended() == 0) {
+      return i18n.text(ClientsMsg.EMPTY);
+    }
+    return AccountFormatter.outcomes(AccountSummary.of(total)).stream()
+        .map(i18n::text)
+        .collect(Collectors.joining("\n"));
   }
 }

@@ -231,8 +231,8 @@ final class BandPainter {
     NodeId leader = value.leader();
     if (leader == null) {
       drawHatched(box, pen.palette().alarm(), SOFT);
-      String nobody = i18n.text(TimelineMsg.BAND_NOBODY);
-      drawLabel(box, nobody + " " + formatDuration(band), nobody);
+      String noLeader = i18n.text(TimelineMsg.BAND_NOBODY);
+      drawLabel(box, noLeader + " " + formatDuration(band), noLeader);
       return;
     }
     Color color = pen.palette().leader();

@@ -1,18 +1,23 @@
 package io.lifeboat.console.ui.pages.degradation;
 
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
+import io.lifeboat.cluster.model.PriorityFigures;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.DegradationState.GatewaySample;
 import io.lifeboat.console.application.state.DegradationState.LastPolicyFault;
 import io.lifeboat.console.application.state.DegradationState.LevelState;
 import io.lifeboat.console.application.state.DegradationState.PolicyState;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
@@ -21,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The lines about the service level, the policy and the tolerance level. */
+/** The lines about the service level, the policy, the gateway and the tolerance level. */
 final class DegradationTexts {
   private static final long MICROS_PER_MS = 1_000;
 
@@ -108,6 +113,42 @@ final class DegradationTexts {
         fault.line() > 0
             ? Text.of(DegradationPanelMsg.FAULT_AT, span, fault.message(), fault.place())
             : Text.of(DegradationPanelMsg.FAULT, span, fault.message()));
+  }
+
+  /** The gateway's queue by priority, and how much of each limit is used. */
+  static List<Text> gateway(ConsoleState state) {
+    TrafficSummary traffic = TrafficSummary.of(state).orElse(null);
+    GatewaySample latest = state.degradation().gateway().latest().orElse(null);
+    if (traffic == null || latest == null) {
+      return List.of(Text.of(DegradationPanelMsg.NOTE_NO_FIGURES));
+    }
+    if (!traffic.hasLimits()) {
+      return List.of(Text.of(DegradationPanelMsg.NOTE_NO_LIMITS));
+    }
+    Fact.GatewayFigures figures = latest.figures();
+    List<Text> lines = new ArrayList<>();
+    for (PriorityFigures queue : figures.priorities()) {
+      Text name = DegradationFormatter.of(queue.priority()).capitalised();
+      Double p99Ms = traffic.p99Ms().get(queue.priority());
+      lines.add(
+          p99Ms == null
+              ? Text.of(DegradationPanelMsg.GATEWAY_UNANSWERED, name, queue.waiting())
+              : Text.of(
+                  DegradationPanelMsg.GATEWAY_ANSWERED, name, queue.waiting(), Math.ceil(p99Ms)));
+    }
+    lines.add(
+        Text.of(
+            DegradationPanelMsg.GATEWAY_LIMITS,
+            figures.inFlight(),
+            figures.inFlightLimit(),
+            figures.retryBudget()));
+    lines.add(
+        Wording.joinSentences(
+            Text.of(
+                DegradationPanelMsg.GATEWAY_BREAKER,
+                DegradationFormatter.breakerState(figures.breaker())),
+            DegradationFormatter.describeBreakerRules(figures.breaker())));
+    return lines;
   }
 
   /** Says so if fewer nodes are running than the tolerance level requires. */

@@ -24,7 +24,9 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** The policy in force, its service level, and how it handles each class of requests. */
+/**
+ * The policy in force, its service level, the handling of each class, and the gateway's figures.
+ */
 final class PolicyInForceView extends BorderPane {
   private final I18n i18n;
   private final CommandChoice levels;
@@ -32,6 +34,7 @@ final class PolicyInForceView extends BorderPane {
   private final Label policy = Labels.wrapping("muted");
   private final Label fault = Labels.wrapping("policy-fault");
   private final TreatmentMatrix matrix;
+  private final Label gateway = Labels.wrapping();
 
   PolicyInForceView(ViewContext context) {
     Actions actions = context.actions();
@@ -53,10 +56,14 @@ final class PolicyInForceView extends BorderPane {
     level.setId("degradation-level");
     policy.setId("degradation-policy");
     fault.setId("degradation-fault");
+    gateway.setId("degradation-gateway");
     matrix = new TreatmentMatrix(i18n);
     VBox content =
         Boxes.column(
-            "sheet-body", new Card(options, levels, level, policy, fault), new Card(matrix));
+            "sheet-body",
+            new Card(options, levels, level, policy, fault),
+            new Card(matrix),
+            new Card(i18n.bind(DegradationPanelMsg.GATEWAY), gateway));
     ScrollPane scroll = LiveScrollPane.fitted(content, "sheet");
     setCenter(scroll);
   }
@@ -77,6 +84,8 @@ final class PolicyInForceView extends BorderPane {
         DegradationTexts.level(state).stream().map(i18n::text).collect(Collectors.joining(" · ")));
     policy.setText(i18n.text(DegradationTexts.policy(degradation)));
     Labels.showOrHide(fault, DegradationTexts.policyFault(state).map(i18n::text).orElse(""));
+    gateway.setText(
+        DegradationTexts.gateway(state).stream().map(i18n::text).collect(Collectors.joining("\n")));
     matrix.show(
         degradation.treatments(),
         TrafficSummary.of(state).map(TrafficSummary::classes).orElse(Map.of()));

@@ -32,7 +32,7 @@ final class SidesPart extends FormPart {
   private final HBox with;
   private final EndpointToggles linksOf;
   private final EndpointToggles linksWith;
-  private final Label nobodyNamed;
+  private final Label allOthersNote;
   private final Choice<Direction> direction;
   private final HBox directionRow;
   private final Label picked = Labels.wrapping();
@@ -53,7 +53,7 @@ final class SidesPart extends FormPart {
             i18n,
             SidesPart::name,
             d -> editor.change(f -> f.withDirection(d)));
-    nobodyNamed = Labels.line(i18n.bind(NemesisMsg.WITH_ALL_OTHERS), "muted", "field-note");
+    allOthersNote = Labels.line(i18n.bind(NemesisMsg.WITH_ALL_OTHERS), "muted", "field-note");
     picked.setId("picked-links");
     Button clear =
         Buttons.of(
@@ -69,7 +69,7 @@ final class SidesPart extends FormPart {
     directionRow = row(NemesisMsg.FIELD_DIRECTION, direction);
     pickedRow = row(NemesisMsg.FIELD_LINKS, picked, clear);
     HBox.setHgrow(clear, Priority.NEVER);
-    getChildren().addAll(pickedRow, sideA, sideB, links, with, nobodyNamed, directionRow);
+    getChildren().addAll(pickedRow, sideA, sideB, links, with, allOthersNote, directionRow);
   }
 
   private static Text name(Direction direction) {
@@ -106,8 +106,8 @@ final class SidesPart extends FormPart {
     Labels.setShown(directionRow, !partition && !byHand);
     Labels.setShown(pickedRow, byHand);
     // The note keeps its place, so that choosing a node moves no field.
-    nobodyNamed.setManaged(with.isVisible());
-    nobodyNamed.setVisible(with.isVisible() && form.sideB().isEmpty() && !form.sideA().isEmpty());
+    allOthersNote.setManaged(with.isVisible());
+    allOthersNote.setVisible(with.isVisible() && form.sideB().isEmpty() && !form.sideA().isEmpty());
     if (partition) {
       a.show(all, form.sideA());
       b.show(all, form.sideB());

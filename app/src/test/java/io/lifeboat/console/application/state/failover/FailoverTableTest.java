@@ -60,7 +60,7 @@ class FailoverTableTest {
 
     facts.add(new Fact.WorkloadChanged(facts.state().workload().withEnabled(false)));
     assertThat(table(facts).rows().getFirst().reading(Milestone.FIRST_CLIENT))
-        .isEqualTo(new Unknown(UnknownReason.NOBODY_WROTE));
+        .isEqualTo(new Unknown(UnknownReason.NO_CLIENT_WROTE));
   }
 
   @Test

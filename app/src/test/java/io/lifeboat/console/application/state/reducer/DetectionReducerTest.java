@@ -179,7 +179,7 @@ class DetectionReducerTest {
 
     assertThat(detection.stateOf(N3).integrity()).isEqualTo(Integrity.DAMAGED);
     assertThat(detection.stateOf(N3).changedKey()).isEqualTo("k7");
-    assertThat(detection.filesOf(N3).findings()).as("its files are sound").isEmpty();
+    assertThat(detection.filesOf(N3).findings()).as("its files are intact").isEmpty();
     assertThat(after(changed, new Fact.NodeStarting(N3)).isDamaged(N3)).isFalse();
   }
 

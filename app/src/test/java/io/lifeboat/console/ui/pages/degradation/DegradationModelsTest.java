@@ -48,6 +48,29 @@ class DegradationModelsTest {
   }
 
   @Test
+  void gatewayShowsQueuesLatenciesAndLimits() {
+    Facts facts = Facts.healthy(3).add(Degradations.figures(50, 0));
+
+    assertThat(said(DegradationTexts.gateway(facts.state())))
+        .startsWith(
+            "Critical: 0 waiting. 99 % of the answers came within 4 ms.",
+            "Normal: 3 waiting. 99 % of the answers came within 21 ms.",
+            "Batch: 12 waiting. No recent answers.",
+            "In flight: 17 of at most 64. Retries left in the budget: 40.")
+        .last()
+        .asString()
+        .startsWith("Circuit breaker: closed.");
+  }
+
+  @Test
+  void gatewayShowsNoOutdatedFigures() {
+    Facts facts = Facts.healthy(3).add(Degradations.figures(50, 0)).pause(5_000).levels(1, 1, 1, 5);
+
+    assertThat(said(DegradationTexts.gateway(facts.state())))
+        .containsExactly("There are no figures by priority for this moment.");
+  }
+
+  @Test
   void forcedSwitchShowsOperatorAgeReasonAndExpiry() {
     Facts facts = Facts.healthy(3);
     long at = facts.state().nowMicros() + 1_000;
