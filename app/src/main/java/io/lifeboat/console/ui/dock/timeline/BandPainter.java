@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.timeline.Interval;
@@ -17,6 +18,7 @@ import io.lifeboat.console.application.state.timeline.RoleBand;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.control.DurationFormatter;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.TimelineMsg;
@@ -113,7 +115,7 @@ final class BandPainter {
     pen.drawHorizontalLine(box.x0, box.x1, snap(box.y), line, 1, dashes);
     pen.drawHorizontalLine(box.x0, box.x1, snap(box.bottom() - 1), line, 1.4, dashes);
     drawStartEdge(box, line);
-    drawTermLabel(box, TimelineMsg.LETTER_LEADER, band.term());
+    drawTermLabel(box, TimelineMsg.LETTER_LEADER, band);
   }
 
   private void drawStaleLeader(Box box, RoleBand band) {
@@ -122,14 +124,14 @@ final class BandPainter {
     pen.drawHorizontalLine(box.x0, box.x1, snap(box.y), alarm, 1.4, 6, 4);
     pen.drawHorizontalLine(box.x0, box.x1, snap(box.bottom() - 1), alarm, 1.6, 6, 4);
     drawStartEdge(box, alarm);
-    drawTermLabel(box, TimelineMsg.LETTER_LEADER, band.term());
+    drawTermLabel(box, TimelineMsg.LETTER_LEADER, band);
   }
 
   private void drawCandidate(Box box, RoleBand band) {
     Color notice = pen.palette().notice();
     pen.fill(box.x0, box.x1, box.y, box.height, blendWithBackground(notice, SOFT));
     pen.outline(box.x0, box.x1, box.y, box.height, notice, 1.5);
-    drawTermLabel(box, TimelineMsg.LETTER_CANDIDATE, band.term());
+    drawTermLabel(box, TimelineMsg.LETTER_CANDIDATE, band);
   }
 
   private void drawFollower(Box box, RoleBand band, TimelineMsg letter) {
@@ -137,7 +139,6 @@ final class BandPainter {
     double[] dashes = letter == TimelineMsg.LETTER_PASSIVE ? new double[] {2, 3} : new double[0];
     pen.drawHorizontalLine(box.x0, box.x1, snap(box.bottom() - 1), muted, 1, dashes);
     drawStartEdge(box, muted);
-    String mark = i18n.text(letter);
     pen.drawLabelWithBackground(
         box.x0,
         box.x1,
@@ -145,8 +146,7 @@ final class BandPainter {
         box.height - 4,
         pen.palette().plot(),
         muted,
-        i18n.text(TimelineMsg.BAND_ROLE_LONG, mark, band.term()),
-        i18n.text(TimelineMsg.BAND_ROLE, mark, band.term()));
+        roleLabels(band, letter));
   }
 
   private void drawStartEdge(Box box, Color color) {
@@ -155,16 +155,19 @@ final class BandPainter {
     }
   }
 
-  private void drawTermLabel(Box box, TimelineMsg letter, long term) {
-    String mark = i18n.text(letter);
+  private void drawTermLabel(Box box, TimelineMsg letter, RoleBand band) {
     pen.drawLabel(
-        box.x0,
-        box.x1,
-        box.middle(),
-        pen.palette().text(),
-        true,
-        i18n.text(TimelineMsg.BAND_ROLE_LONG, mark, term),
-        i18n.text(TimelineMsg.BAND_ROLE, mark, term));
+        box.x0, box.x1, box.middle(), pen.palette().text(), true, roleLabels(band, letter));
+  }
+
+  /** The labels of a role, longest first. The first one that fits is drawn. */
+  private String[] roleLabels(RoleBand band, TimelineMsg letter) {
+    Text role = Wording.of(band.role()).capitalised();
+    return new String[] {
+      i18n.text(TimelineMsg.BAND_ROLE_LONG, role, band.term()),
+      i18n.text(role),
+      i18n.text(TimelineMsg.BAND_ROLE, Text.of(letter), band.term())
+    };
   }
 
   private void drawStatus(Box box, NodeStatus status) {

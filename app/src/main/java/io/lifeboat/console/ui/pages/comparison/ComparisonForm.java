@@ -38,7 +38,7 @@ final class ComparisonForm extends VBox {
   /**
    * Creates the form.
    *
-   * @param buttons the buttons at the end of the first line
+   * @param buttons the buttons next to the seed; the first one starts the runs
    * @param onChange called when the selection changes
    */
   ComparisonForm(ComparisonModel model, I18n i18n, ActionButton[] buttons, Runnable onChange) {
@@ -65,13 +65,8 @@ final class ComparisonForm extends VBox {
               onChange.run();
             });
     seed.setOnAction(e -> buttons[0].button().fire());
-    FlowPane first =
-        new FlowPane(
-            12,
-            5,
-            withLabel(ComparisonMsg.SCENARIO, scenario),
-            withLabel(ComparisonMsg.SEED, seed));
-    first.getChildren().addAll(buttons);
+    FlowPane start = new FlowPane(12, 5, withLabel(ComparisonMsg.SEED, seed));
+    start.getChildren().addAll(buttons);
     offer.setId("compare-offer");
     Label rough = Labels.bound(i18n.bind(ComparisonMsg.ROUGH), "muted");
     rough.setId("compare-rough");
@@ -81,11 +76,13 @@ final class ComparisonForm extends VBox {
     command.accessibleTextProperty().bind(i18n.bind(ComparisonMsg.COMMAND));
     getChildren()
         .addAll(
-            first,
+            withLabel(ComparisonMsg.SCENARIO, scenario),
             offer,
+            Labels.bound(i18n.bind(ComparisonMsg.CLUSTERS), "kit-title"),
             clusters(ComparisonMsg.LEVELS, ComparedCluster::isLevel),
             clusters(ComparisonMsg.STRATEGIES, ComparedCluster::isStrategy),
             clusters(ComparisonMsg.ALGORITHMS, ComparedCluster::isAlgorithm),
+            start,
             rough,
             command);
   }

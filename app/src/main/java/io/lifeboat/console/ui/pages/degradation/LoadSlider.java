@@ -23,10 +23,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /**
@@ -50,6 +53,7 @@ final class LoadSlider extends VBox {
   private final Label value = Labels.plain("kit-title");
   private final Tooltip preview = Tooltips.wrapping();
   private final Choice<Optional<RetryMode>> retries;
+  private final HBox heading;
   private double inForce;
   private String ended = "";
 
@@ -58,7 +62,12 @@ final class LoadSlider extends VBox {
 
   private boolean updating;
 
-  LoadSlider(ViewContext context) {
+  /**
+   * Creates the slider.
+   *
+   * @param usualLoad opens the settings of the usual load, and stands at the slider's left end
+   */
+  LoadSlider(ViewContext context, Node usualLoad) {
     this.display = context.display();
     this.actions = context.actions();
     this.i18n = context.i18n();
@@ -71,7 +80,6 @@ final class LoadSlider extends VBox {
     slider.setShowTickMarks(true);
     slider.valueProperty().subscribe((was, is) -> onMoved());
     slider.valueChangingProperty().subscribe((was, is) -> onMoved());
-    Tooltip.install(this, preview);
     value.setId("load-value");
     slider.setShowTickLabels(true);
     slider.setLabelFormatter(Converters.of(factor -> factor == 0 ? "" : Math.round(factor) + " ×"));
@@ -88,7 +96,12 @@ final class LoadSlider extends VBox {
                     .orElse(Text.of(DegradationPanelMsg.RETRIES_PATIENT)),
             _ -> apply(inForce == 0 ? BUSY_FACTOR : inForce));
     retries.show(MODES, Optional.empty());
-    getChildren().addAll(new HBox(title, value, retries), slider);
+    heading = new HBox(title, value, retries);
+    // A disabled slider would not show its tooltip, which then gives the reason.
+    StackPane track = new StackPane(slider);
+    Tooltip.install(track, preview);
+    HBox.setHgrow(track, Priority.ALWAYS);
+    getChildren().addAll(heading, new HBox(usualLoad, track));
   }
 
   private double position() {
@@ -136,7 +149,8 @@ final class LoadSlider extends VBox {
   }
 
   void show(ConsoleState state) {
-    Labels.setShown(this, !state.ledger().hidden());
+    Labels.setShown(heading, !state.ledger().hidden());
+    Labels.setShown(slider, !state.ledger().hidden());
     endOverloadIfUnwanted();
     if (!slider.isValueChanging() && System.nanoTime() - pendingUntilNanos > 0) {
       inForce =

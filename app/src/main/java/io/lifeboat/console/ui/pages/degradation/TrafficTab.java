@@ -56,7 +56,7 @@ final class TrafficTab extends HBox implements Foldable {
     scroll.setMinHeight(0);
     scroll.setPrefHeight(0);
     VBox.setVgrow(scroll, Priority.ALWAYS);
-    load = new LoadSlider(context);
+    load = new LoadSlider(context, Boxes.uncut(showsUsualLoad));
     usualLoad = new WorkloadView(context.actions(), i18n);
     Buttons.withText(showsUsualLoad, "open-usual-load", i18n.bind(DegradationPanelMsg.USUAL_LOAD));
     showsUsualLoad.getStyleClass().add("small");
@@ -80,14 +80,7 @@ final class TrafficTab extends HBox implements Foldable {
     Label title =
         Labels.withId(
             Labels.bound(i18n.bind(DegradationPanelMsg.TOLERANCE), "kit-title"), "tolerance-title");
-    Card side =
-        new Card(
-            options,
-            scroll,
-            load,
-            Boxes.centredRow(6, Boxes.stretched(title), Boxes.uncut(showsUsualLoad)),
-            tolerance,
-            toleranceNote);
+    Card side = new Card(options, scroll, load, title, tolerance, toleranceNote);
     side.getStyleClass().add("traffic-side");
     getChildren().addAll(picture, side);
     setMinSize(0, 0);
