@@ -10,7 +10,7 @@ import io.lifeboat.cluster.model.ClassFigures;
  */
 public final class LeaderlessService {
   private boolean leaderless;
-  private boolean before;
+  private boolean wasLeaderless;
   private Share reads = new Share(0, 0, 0);
   private Share writes = new Share(0, 0, 0);
 
@@ -36,10 +36,10 @@ public final class LeaderlessService {
     switch (record.fact()) {
       case Fact.HealthMeasured measured -> leaderless = !measured.health().leaderKnown();
       case Fact.GatewayFigures figures -> {
-        if (leaderless && before && figures.hasLimits()) {
+        if (leaderless && wasLeaderless && figures.hasLimits()) {
           figures.classes().forEach(this::add);
         }
-        before = leaderless;
+        wasLeaderless = leaderless;
       }
       default -> {
         // Other facts do not concern requests.

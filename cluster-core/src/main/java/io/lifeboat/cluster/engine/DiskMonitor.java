@@ -26,7 +26,7 @@ public final class DiskMonitor {
   private int inProgress;
 
   /** One bit for each recent write: whether it was slow. */
-  private int recent;
+  private int slowWriteBits;
 
   private boolean slow;
   private long lastSlowMicros;
@@ -77,10 +77,10 @@ public final class DiskMonitor {
     if (ms >= delayMs) {
       firstDelayed.complete(ms);
     }
-    recent = ((recent << 1) | (ms >= SLOW_MS ? 1 : 0)) & LAST_EIGHT;
+    slowWriteBits = ((slowWriteBits << 1) | (ms >= SLOW_MS ? 1 : 0)) & LAST_EIGHT;
     if (ms >= SLOW_MS) {
       lastSlowMicros = facts.nowMicros();
-      if (!slow && Integer.bitCount(recent) >= SLOW_WRITES) {
+      if (!slow && Integer.bitCount(slowWriteBits) >= SLOW_WRITES) {
         report(true);
       }
     }
@@ -89,7 +89,7 @@ public final class DiskMonitor {
   /** Reports a recovery. An idle node has no write that would show it. */
   public synchronized void sample() {
     if (slow && inProgress == 0 && facts.nowMicros() - lastSlowMicros >= RECOVERED_MICROS) {
-      recent = 0;
+      slowWriteBits = 0;
       report(false);
     }
   }

@@ -23,7 +23,7 @@ public final class PhiAccrualDetector {
   private final double leastDeviationMs;
   private final double[] intervals = new double[WINDOW];
   private int count;
-  private int next;
+  private int nextSlot;
   private double sum;
   private double squares;
   private double lastCountedMs = Double.NaN;
@@ -67,13 +67,13 @@ public final class PhiAccrualDetector {
 
   private void add(double interval) {
     if (count == WINDOW) {
-      sum -= intervals[next];
-      squares -= intervals[next] * intervals[next];
+      sum -= intervals[nextSlot];
+      squares -= intervals[nextSlot] * intervals[nextSlot];
     } else {
       count++;
     }
-    intervals[next] = interval;
-    next = (next + 1) % WINDOW;
+    intervals[nextSlot] = interval;
+    nextSlot = (nextSlot + 1) % WINDOW;
     sum += interval;
     squares += interval * interval;
   }

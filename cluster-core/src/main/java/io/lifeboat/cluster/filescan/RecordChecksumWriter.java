@@ -32,7 +32,7 @@ public final class RecordChecksumWriter implements AutoCloseable {
 
   private final ClusterContext context;
   private final Map<NodeId, NodeChecksums> kept = new HashMap<>();
-  private final AtomicBoolean planned = new AtomicBoolean();
+  private final AtomicBoolean isScheduled = new AtomicBoolean();
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().name("record-marks").daemon(true).factory());
@@ -48,7 +48,7 @@ public final class RecordChecksumWriter implements AutoCloseable {
   }
 
   private void scheduleWrite() {
-    if (planned.compareAndSet(false, true)) {
+    if (isScheduled.compareAndSet(false, true)) {
       try {
         var _ = thread.schedule(this::writeNewChecksums, SOON_MS, TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException closed) {
@@ -58,7 +58,7 @@ public final class RecordChecksumWriter implements AutoCloseable {
   }
 
   private void writeNewChecksums() {
-    planned.set(false);
+    isScheduled.set(false);
     try {
       removeStoppedNodes();
       for (NodeHandle handle : context.nodeHandles()) {

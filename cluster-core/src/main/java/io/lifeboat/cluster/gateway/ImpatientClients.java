@@ -32,7 +32,7 @@ final class ImpatientClients {
   private final RetryBudget budget = new RetryBudget(() -> 0);
 
   private final AtomicLong retries = new AtomicLong();
-  private final AtomicLong late = new AtomicLong();
+  private final AtomicLong lateAnswers = new AtomicLong();
   private final AtomicInteger abandoned = new AtomicInteger();
   private volatile @Nullable RetryMode mode;
 
@@ -63,7 +63,7 @@ final class ImpatientClients {
    */
   @Nullable AttemptFigures drain() {
     AttemptFigures figures =
-        new AttemptFigures(retries.getAndSet(0), late.getAndSet(0), abandoned.get());
+        new AttemptFigures(retries.getAndSet(0), lateAnswers.getAndSet(0), abandoned.get());
     return isActive() || !figures.equals(new AttemptFigures(0, 0, 0)) ? figures : null;
   }
 
@@ -84,7 +84,7 @@ final class ImpatientClients {
   private void onAbandonedEnded(OperationResult result) {
     abandoned.decrementAndGet();
     if (result.isServed()) {
-      late.incrementAndGet();
+      lateAnswers.incrementAndGet();
     }
   }
 

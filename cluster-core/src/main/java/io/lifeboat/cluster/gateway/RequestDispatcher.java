@@ -98,8 +98,8 @@ final class RequestDispatcher {
     this.budget = new RetryBudget(nanoTime);
   }
 
-  private volatile boolean limits;
-  private volatile boolean retries;
+  private volatile boolean hasLimits;
+  private volatile boolean hasRetries;
   private volatile boolean closed;
 
   /** The reads that the leader has not answered yet, and when each was sent. */
@@ -113,11 +113,11 @@ final class RequestDispatcher {
    * regardless of the breaker.
    */
   void configure(boolean withLimits, boolean withRetries) {
-    if (withLimits != limits) {
+    if (withLimits != hasLimits) {
       breaker.reset();
     }
-    limits = withLimits;
-    retries = withRetries;
+    hasLimits = withLimits;
+    hasRetries = withRetries;
     if (!withLimits) {
       List<Job> queued;
       synchronized (queue) {
@@ -202,7 +202,7 @@ final class RequestDispatcher {
   private void route(Job job) {
     if (isStaleRead(job)) {
       readFromReplicas(job);
-    } else if (limits) {
+    } else if (hasLimits) {
       enqueue(job);
     } else {
       sendWithoutLimits(job);
@@ -223,7 +223,7 @@ final class RequestDispatcher {
   private CompletableFuture<OperationResult> askLeader(Job job) {
     CompletableFuture<OperationResult> answer =
         sessions.submit(job.operation, Math.max(1, remainingMs(job)));
-    if (job.operation.isWrite() || !retries) {
+    if (job.operation.isWrite() || !hasRetries) {
       return answer;
     }
     openReads.put(job, nanoTime.getAsLong());
@@ -312,7 +312,7 @@ final class RequestDispatcher {
 
   private boolean tryScheduleRetry(Job job, OperationResult result) {
     long waitMs = backoff.apply(job.attempt);
-    if (!retries
+    if (!hasRetries
         || job.result.isDone()
         || !isRetryable(job.operation, result)
         || job.attempt >= MAX_ATTEMPTS

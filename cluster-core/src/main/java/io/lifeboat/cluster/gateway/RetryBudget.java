@@ -23,7 +23,7 @@ final class RetryBudget {
   private final LongSupplier nanoTime;
   private int tenths = SPARE;
   private long filledNanos;
-  private long taken;
+  private long takenCount;
 
   /**
    * @param nanoTime as {@link System#nanoTime}
@@ -54,7 +54,7 @@ final class RetryBudget {
       return false;
     }
     tenths -= TENTHS;
-    taken++;
+    takenCount++;
     return true;
   }
 
@@ -66,6 +66,6 @@ final class RetryBudget {
 
   /** How many retries were taken since the start. */
   synchronized long retryCount() {
-    return taken;
+    return takenCount;
   }
 }

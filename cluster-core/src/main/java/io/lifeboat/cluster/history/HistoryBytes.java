@@ -24,7 +24,7 @@ interface HistoryBytes extends Closeable {
   /** Reads from the start. Closing the stream leaves this open. */
   default InputStream stream() {
     return new InputStream() {
-      private long at;
+      private long position;
 
       @Override
       public int read() throws IOException {
@@ -34,9 +34,9 @@ interface HistoryBytes extends Closeable {
 
       @Override
       public int read(byte[] into, int from, int most) throws IOException {
-        byte[] got = HistoryBytes.this.read(at, most);
+        byte[] got = HistoryBytes.this.read(position, most);
         System.arraycopy(got, 0, into, from, got.length);
-        at += got.length;
+        position += got.length;
         return got.length == 0 && most > 0 ? -1 : got.length;
       }
     };

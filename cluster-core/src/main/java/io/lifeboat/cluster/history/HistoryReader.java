@@ -24,7 +24,7 @@ public final class HistoryReader implements AutoCloseable {
   /** Complete lines. Those before {@link #at} have been read. */
   private byte[] chunk = new byte[0];
 
-  private int at;
+  private int position;
   private long chunkEnd;
   private long line = 1;
   private boolean torn;
@@ -82,10 +82,10 @@ public final class HistoryReader implements AutoCloseable {
 
   /** The next fact, or null at the end. */
   public @Nullable FactRecord next() throws IOException {
-    while (at < chunk.length || readChunk()) {
-      int from = at;
+    while (position < chunk.length || readChunk()) {
+      int from = position;
       int to = HistoryTape.indexOfBreak(chunk, from);
-      at = to + 1;
+      position = to + 1;
       line++;
       if (HistoryTape.isBlank(chunk, from, to)) {
         continue;
@@ -104,7 +104,7 @@ public final class HistoryReader implements AutoCloseable {
 
   private boolean readChunk() throws IOException {
     chunk = tape.lines(chunkEnd, CHUNK_BYTES, line + 1);
-    at = 0;
+    position = 0;
     chunkEnd += chunk.length;
     torn = chunk.length == 0 && chunkEnd < tape.size();
     return chunk.length > 0;

@@ -27,7 +27,7 @@ public final class HistoryTape implements Closeable {
   private final String name;
   private final HistoryBytes file;
   private final HistoryHeader header;
-  private final long begin;
+  private final long beginOffset;
 
   private HistoryTape(String name, HistoryBytes file) throws IOException {
     this.name = name;
@@ -55,7 +55,7 @@ public final class HistoryTape implements Closeable {
       throw damaged(
           1, 1, FileError.OTHER_VERSION.of(header.lifeboatHistory(), HistoryHeader.VERSION));
     }
-    begin = end + 1L;
+    beginOffset = end + 1L;
   }
 
   /**
@@ -85,7 +85,7 @@ public final class HistoryTape implements Closeable {
 
   /** The position of the first line after the header. */
   public long begin() {
-    return begin;
+    return beginOffset;
   }
 
   /** The current length of the file. */
@@ -159,7 +159,7 @@ public final class HistoryTape implements Closeable {
    */
   public boolean readThrough(LineReader reader) throws IOException {
     long line = 1;
-    long from = begin;
+    long from = beginOffset;
     while (true) {
       byte[] bytes = lines(from, PIECE, line + 1);
       if (bytes.length == 0) {

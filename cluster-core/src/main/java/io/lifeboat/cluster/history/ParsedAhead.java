@@ -23,7 +23,7 @@ public final class ParsedAhead {
   private List<Line> lines = new ArrayList<>(BATCH);
 
   /** Set when no more lines are needed. */
-  private volatile boolean over;
+  private volatile boolean isStopped;
 
   private ParsedAhead(HistoryTape tape) {
     this.tape = tape;
@@ -77,7 +77,7 @@ public final class ParsedAhead {
       Thread.currentThread().interrupt();
       throw new IOException("Interrupted while reading a history", e);
     } finally {
-      ahead.over = true;
+      ahead.isStopped = true;
       join(parser);
     }
   }
@@ -112,7 +112,7 @@ public final class ParsedAhead {
     lines = new ArrayList<>(BATCH);
     try {
       boolean taken = false;
-      while (!taken && !over) {
+      while (!taken && !isStopped) {
         taken = queue.offer(batch, POLL_MS, TimeUnit.MILLISECONDS);
       }
     } catch (InterruptedException e) {

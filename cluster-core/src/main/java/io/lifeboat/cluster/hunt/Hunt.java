@@ -68,7 +68,7 @@ public final class Hunt {
   /** The drawn plans whose runs are in progress. */
   private final Set<Plan> drawing = new HashSet<>();
 
-  private int drawn;
+  private int plansDrawn;
   private int runs;
   private int undecided;
   private int findings;
@@ -145,7 +145,7 @@ public final class Hunt {
           continue;
         }
         if (urgent == null && canGeneratePlan() && pool.hasCapacity()) {
-          Plan plan = generator.generate(settings.seed() + drawn++).without(settings.off());
+          Plan plan = generator.generate(settings.seed() + plansDrawn++).without(settings.off());
           drawing.add(plan);
           pool.start(plan, false, UNLIMITED_MS);
         }
@@ -163,7 +163,7 @@ public final class Hunt {
 
   private boolean canGeneratePlan() {
     Integer most = settings.runs();
-    return hasTime() && (most == null || drawn < most);
+    return hasTime() && (most == null || plansDrawn < most);
   }
 
   private boolean hasTime() {

@@ -67,7 +67,7 @@ final class Inspection {
   private String checkedBackup = "";
   private boolean factsDropped;
   private int factsSeen;
-  private int writes;
+  private int writeCount;
   private long lateInLastWaitMs;
 
   /**
@@ -260,12 +260,12 @@ final class Inspection {
 
   /** Each write has its own key, because an unanswered one may take effect later. */
   private Outcome write() throws InterruptedException {
-    writes++;
+    writeCount++;
     return submit(new OperatorCommand.ClientWrite(lastKey(), VALUE, RequestPriority.CRITICAL));
   }
 
   private String lastKey() {
-    return KEY_PREFIX + writes;
+    return KEY_PREFIX + writeCount;
   }
 
   private Outcome insist(Command command) throws InterruptedException {

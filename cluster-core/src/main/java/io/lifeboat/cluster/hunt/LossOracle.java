@@ -35,7 +35,7 @@ final class LossOracle {
   private final Map<CommandId, Restore> restores = new HashMap<>();
   private @Nullable OperationConflict conflict;
   private boolean allFollowed = true;
-  private long counted;
+  private long countedLosses;
 
   /** When a restore may have taken effect. */
   private record Restore(long from, long until) {}
@@ -53,7 +53,7 @@ final class LossOracle {
         case Fact.LeaderElected _, Fact.SteppedDown _ -> leaderChanges.add(at);
         case Fact.QuorumRecovered f -> {
           recoveries.add(at);
-          counted += f.lostWrites();
+          countedLosses += f.lostWrites();
         }
         case Fact.CommandRequested f when f.command() instanceof OperatorCommand.RestoreBackup ->
             restores.put(f.id(), new Restore(at, Long.MAX_VALUE));
@@ -163,8 +163,8 @@ final class LossOracle {
   /** Whether the recoveries explain why this check is broken. */
   boolean explains(String check, ScenarioReport.Operations totals) {
     if (check.equals(PlanGenerator.WRITES_READABLE)) {
-      return counted > 0
-          && Objects.equals(totals.lostAcknowledged(), counted)
+      return countedLosses > 0
+          && Objects.equals(totals.lostAcknowledged(), countedLosses)
           && Objects.equals(totals.doubled(), 0L);
     }
     if (!check.equals(LinearizabilityResult.CHECK_NAME) || conflict == null) {

@@ -33,14 +33,14 @@ final class NodeOutage {
   private final PlanDraft draft;
   private final Cause way;
   private final String node;
-  private final boolean led;
+  private final boolean targetsLeader;
 
   private NodeOutage(PlanDraft draft, Cause way) {
     this.draft = draft;
     this.way = way;
     String leader = draft.knownLeader();
-    led = draft.dice.chance(50);
-    node = led ? leader : draft.pickFollower();
+    targetsLeader = draft.dice.chance(50);
+    node = targetsLeader ? leader : draft.pickFollower();
   }
 
   /**
@@ -59,17 +59,17 @@ final class NodeOutage {
     draft.extendFaultsUntil(returnMs);
     // A leader that was just cut off still accepts commands that it can no longer commit.
     boolean unaware =
-        led && (way == Cause.ISOLATE || way == Cause.PARTITION) && draft.dice.chance(80);
+        targetsLeader && (way == Cause.ISOLATE || way == Cause.PARTITION) && draft.dice.chance(80);
     if (unaware) {
       draft.advanceTime(10);
-    } else if (led) {
+    } else if (targetsLeader) {
       draft.forgetLeader();
     } else {
       draft.advanceTime(0, 100);
     }
     meanwhile.run();
     draft.advanceTime(Math.max(returnMs - draft.nowMs(), draft.randomMs(100, 200)));
-    if (led) {
+    if (targetsLeader) {
       draft.forgetLeader();
     }
     addReturnSteps(fault);
@@ -86,16 +86,16 @@ final class NodeOutage {
   /** A former leader tends to get its role back, and a former follower tends to be needed. */
   private void addReturnSteps(int fault) {
     Dice dice = draft.dice;
-    boolean leaderDies = dice.chance(led ? 10 : 55);
-    boolean allCrash = !leaderDies && dice.chance(led ? 10 : 60);
+    boolean leaderDies = dice.chance(targetsLeader ? 10 : 55);
+    boolean allCrash = !leaderDies && dice.chance(targetsLeader ? 10 : 60);
     if (leaderDies) {
       draft.awaitCommands();
       killMinorityWithLeader();
     } else if (allCrash) {
       draft.addStep("kill", TARGET, "all", DURATION, draft.randomMs(30, 100));
     }
-    boolean stands = !allCrash && dice.chance(led ? 70 : 15);
-    if (stands && led && way != Cause.KILL && way != Cause.STOP) {
+    boolean stands = !allCrash && dice.chance(targetsLeader ? 70 : 15);
+    if (stands && targetsLeader && way != Cause.KILL && way != Cause.STOP) {
       draft.addStep("step-down", TARGET, node);
     }
     rejoin(fault);
@@ -105,7 +105,7 @@ final class NodeOutage {
     if (leaderDies) {
       draft.addStep("await-recovery");
       draft.addStep("start", TARGET, "killed");
-    } else if (dice.chance(led ? 40 : 15)) {
+    } else if (dice.chance(targetsLeader ? 40 : 15)) {
       draft.advanceTime(stands ? 400 : 200, 500);
       draft.addStep("transfer-leadership", TARGET, node);
     }

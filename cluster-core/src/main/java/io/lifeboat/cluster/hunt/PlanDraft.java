@@ -24,8 +24,8 @@ final class PlanDraft {
   private final List<String> members = new ArrayList<>();
   private final List<String> retired = new ArrayList<>();
   private int lastNumber;
-  private final boolean damages;
-  private final boolean compacts;
+  private final boolean allowsDamage;
+  private final boolean allowsCompaction;
   private int removalsLeft;
 
   /** Whether a change of members may be in progress. The cluster refuses a second one. */
@@ -38,12 +38,13 @@ final class PlanDraft {
   private @Nullable EventKind event;
 
   /**
-   * @param damages whether replicas are damaged, which can only be repaired from an intact majority
-   * @param compacts whether the logs grow fast enough to be compacted
+   * @param allowsDamage whether replicas are damaged, which can only be repaired from an intact
+   *     majority
+   * @param allowsCompaction whether the logs grow fast enough to be compacted
    */
-  PlanDraft(Dice dice, int nodes, boolean damages, boolean compacts, int timeoutMs) {
-    this.compacts = compacts;
-    this.damages = damages;
+  PlanDraft(Dice dice, int nodes, boolean allowsDamage, boolean allowsCompaction, int timeoutMs) {
+    this.allowsCompaction = allowsCompaction;
+    this.allowsDamage = allowsDamage;
     this.dice = dice;
     this.timeoutMs = timeoutMs;
     IntStream.rangeClosed(1, nodes).forEach(number -> members.add("n" + number));
@@ -52,11 +53,11 @@ final class PlanDraft {
   }
 
   boolean damages() {
-    return damages;
+    return allowsDamage;
   }
 
   boolean compacts() {
-    return compacts;
+    return allowsCompaction;
   }
 
   List<DrawnStep> steps() {
@@ -208,7 +209,7 @@ final class PlanDraft {
 
   /** With damage, three members must be left even if every addition has failed. */
   boolean canRemove() {
-    return damages ? removalsLeft > 0 : members.size() > 2;
+    return allowsDamage ? removalsLeft > 0 : members.size() > 2;
   }
 
   /** A member that leaves without a successor. */

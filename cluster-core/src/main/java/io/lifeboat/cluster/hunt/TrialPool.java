@@ -34,7 +34,7 @@ final class TrialPool implements AutoCloseable {
   }
 
   private final Runner runner;
-  private final int most;
+  private final int maxTrials;
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("hunt-", 1).daemon().factory());
   private final ExecutorCompletionService<Trial> trials;
@@ -45,20 +45,20 @@ final class TrialPool implements AutoCloseable {
   private int running;
 
   /**
-   * @param most how many runs may be in progress on an idle machine
+   * @param maxTrials how many runs may be in progress on an idle machine
    * @param headroom whether the machine has time for one more
    */
-  TrialPool(Runner runner, int most, BooleanSupplier headroom) {
+  TrialPool(Runner runner, int maxTrials, BooleanSupplier headroom) {
     this.runner = runner;
-    this.most = most;
-    BlockingQueue<Future<Trial>> ended = new LinkedBlockingQueue<>(most);
+    this.maxTrials = maxTrials;
+    BlockingQueue<Future<Trial>> ended = new LinkedBlockingQueue<>(maxTrials);
     this.trials = new ExecutorCompletionService<>(threads, ended);
     this.headroom = headroom;
   }
 
   /** Whether a run may start now. The answer is meant for one run. */
   boolean hasCapacity() {
-    return running < most && (running < LEAST || headroom.getAsBoolean());
+    return running < maxTrials && (running < LEAST || headroom.getAsBoolean());
   }
 
   boolean isEmpty() {

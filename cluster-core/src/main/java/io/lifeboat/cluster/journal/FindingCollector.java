@@ -20,13 +20,13 @@ final class FindingCollector {
   /** A problem for which the number of following records is computed at the end of the scan. */
   private record PendingFinding(Finding finding, long intactBefore) {}
 
-  private final int most;
+  private final int maxFindings;
   private final List<PendingFinding> found = new ArrayList<>();
   private long total;
   private Weight worst = Weight.HARMLESS;
 
-  FindingCollector(int most) {
-    this.most = most;
+  FindingCollector(int maxFindings) {
+    this.maxFindings = maxFindings;
   }
 
   /** Adds a problem in a file that is not part of the log. */
@@ -59,7 +59,7 @@ final class FindingCollector {
     if (weight.compareTo(worst) > 0) {
       worst = weight;
     }
-    if (found.size() < most) {
+    if (found.size() < maxFindings) {
       found.add(new PendingFinding(finding, intactBefore));
     }
   }

@@ -28,14 +28,14 @@ public final class JournalScanner {
   private final @Nullable StoredChecksums checksums;
   private final List<SegmentSummary> summaries = new ArrayList<>();
   private final List<StoredChecksums.Segment> sealable = new ArrayList<>();
-  private final long began = System.nanoTime();
+  private final long startNanos = System.nanoTime();
   private long ofBytes;
   private long bytesBefore;
-  private long checked;
+  private long checkedBytes;
   private long intactRecords;
   private long firstIndex;
   private long nextIndex;
-  private long readable = -1;
+  private long lastReadableIndex = -1;
   private @Nullable Long lastTerm;
   private @Nullable AuxiliaryFileChecker side;
 
@@ -91,12 +91,12 @@ public final class JournalScanner {
     return new ScanResult(
         hasJournal || findings.total() > 0 ? findings.verdict() : ScanVerdict.NO_JOURNAL,
         intactRecords,
-        checked,
+        checkedBytes,
         firstIndex,
         Math.max(0, last),
-        Math.max(0, readable < 0 ? last : readable),
+        Math.max(0, lastReadableIndex < 0 ? last : lastReadableIndex),
         side == null ? 0 : side.snapshotIndex(),
-        (System.nanoTime() - began) / 1e6,
+        (System.nanoTime() - startNanos) / 1e6,
         checksums != null,
         summaries,
         findings.list(intactRecords),
@@ -190,7 +190,7 @@ public final class JournalScanner {
               walk.nextIndex() - 1,
               segment.checksum(),
               walk.chainedChecksum()));
-      checked += walk.checkedBytes();
+      checkedBytes += walk.checkedBytes();
       intactRecords += walk.intactRecordCount();
       nextIndex = walk.nextIndex();
       Long term = walk.lastTerm();
@@ -202,8 +202,8 @@ public final class JournalScanner {
   }
 
   private void markDamagedFrom(long index) {
-    if (readable < 0) {
-      readable = index - 1;
+    if (lastReadableIndex < 0) {
+      lastReadableIndex = index - 1;
     }
   }
 

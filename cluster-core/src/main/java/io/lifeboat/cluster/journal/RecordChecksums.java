@@ -39,8 +39,8 @@ public final class RecordChecksums {
   private SegmentFile.@Nullable Bookmark place;
   private @Nullable Path follower;
   private long segmentEnds;
-  private long base;
-  private long next;
+  private long baseIndex;
+  private long nextIndex;
   private boolean hasOutdatedTail;
 
   private RecordChecksums(SegmentFile.Source segments, Path file) throws IOException {
@@ -48,8 +48,8 @@ public final class RecordChecksums {
     this.file = file;
     try (var _ = FileLease.acquireForOpen(file);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      this.base = readBaseIndex(channel);
-      this.next = base + Math.max(1, channel.size() / Integer.BYTES);
+      this.baseIndex = readBaseIndex(channel);
+      this.nextIndex = baseIndex + Math.max(1, channel.size() / Integer.BYTES);
     }
   }
 
@@ -97,8 +97,8 @@ public final class RecordChecksums {
    * @param upTo the last complete record
    */
   public void storeUpTo(long changedFrom, long upTo) throws IOException {
-    if (changedFrom < next) {
-      next = Math.max(changedFrom, base + 1);
+    if (changedFrom < nextIndex) {
+      nextIndex = Math.max(changedFrom, baseIndex + 1);
       hasOutdatedTail = true;
       resetPosition();
     }
@@ -106,19 +106,19 @@ public final class RecordChecksums {
       // Overwriting is not enough, because the log may now be shorter than this file.
       try (var _ = FileLease.acquireForOpen(file);
           FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-        channel.truncate((next - base) * Integer.BYTES);
+        channel.truncate((nextIndex - baseIndex) * Integer.BYTES);
       }
       hasOutdatedTail = false;
     }
-    if (next > upTo) {
+    if (nextIndex > upTo) {
       return; // the usual case, in which no file is read
     }
     Path full = follower;
     if (full != null && Files.exists(full)) {
       resetPosition(); // the remaining bytes of a full file are not a record
     }
-    while (next <= upTo) {
-      SegmentFile.Bookmark from = place != null && next <= segmentEnds ? place : findSegment();
+    while (nextIndex <= upTo) {
+      SegmentFile.Bookmark from = place != null && nextIndex <= segmentEnds ? place : findSegment();
       if (from == null || !append(from, Math.min(upTo, segmentEnds))) {
         resetPosition(); // compacted or not created yet; tried again next time
         return;
@@ -128,11 +128,11 @@ public final class RecordChecksums {
 
   /** Stores the next checksums of one segment. False if it has none. */
   private boolean append(SegmentFile.Bookmark from, long last) throws IOException {
-    long count = Math.clamp(last - next + 1, 0, MAX_AT_ONCE);
+    long count = Math.clamp(last - nextIndex + 1, 0, MAX_AT_ONCE);
     ByteBuffer sums = ByteBuffer.allocate((int) count * Integer.BYTES);
     try (SegmentFile segment = SegmentFile.open(from);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      long index = next;
+      long index = nextIndex;
       for (; sums.hasRemaining(); index++) {
         Integer sum = segment.checksum(index);
         if (sum == null) {
@@ -140,13 +140,13 @@ public final class RecordChecksums {
         }
         sums.putInt(sum);
       }
-      channel.position((next - base) * Integer.BYTES);
+      channel.position((nextIndex - baseIndex) * Integer.BYTES);
       sums.flip();
       while (sums.hasRemaining()) {
         channel.write(sums);
       }
-      next = index;
-      place = segment.bookmark(next);
+      nextIndex = index;
+      place = segment.bookmark(nextIndex);
       return sums.limit() > 0;
     } catch (NoSuchFileException compactedMeanwhile) {
       return false;
@@ -157,11 +157,11 @@ public final class RecordChecksums {
   private SegmentFile.@Nullable Bookmark findSegment() throws IOException {
     List<SegmentFile.Name> names = segments.list();
     if (!names.isEmpty()) {
-      discardBefore(Math.min(next, names.getFirst().firstIndex()));
-      next = Math.max(next, names.getFirst().firstIndex());
+      discardBefore(Math.min(nextIndex, names.getFirst().firstIndex()));
+      nextIndex = Math.max(nextIndex, names.getFirst().firstIndex());
     }
     for (int i = names.size() - 1; i >= 0; i--) {
-      if (names.get(i).firstIndex() <= next) {
+      if (names.get(i).firstIndex() <= nextIndex) {
         boolean last = i + 1 == names.size();
         segmentEnds = last ? Long.MAX_VALUE : names.get(i + 1).firstIndex() - 1;
         follower = last ? nextSegmentFile(names.get(i).file()) : null;
@@ -173,10 +173,10 @@ public final class RecordChecksums {
 
   private void discardBefore(long index) throws IOException {
     long raised = (index - 1) / UNIT * UNIT;
-    if (raised <= base) {
+    if (raised <= baseIndex) {
       return;
     }
-    long from = (raised + 1 - base) * Integer.BYTES;
+    long from = (raised + 1 - baseIndex) * Integer.BYTES;
     ByteBuffer kept;
     try (var _ = FileLease.acquireForOpen(file);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -189,7 +189,7 @@ public final class RecordChecksums {
     } finally {
       try (var _ = FileLease.acquireForOpen(file);
           FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-        base = readBaseIndex(channel);
+        baseIndex = readBaseIndex(channel);
       }
     }
   }

@@ -55,7 +55,7 @@ public final class SegmentFile implements AutoCloseable {
   /** The positions of the entries that were found so far. */
   private int[] positions = new int[256];
 
-  private int found = 1;
+  private int recordsFound = 1;
 
   /**
    * The place of an entry in a file, from which a later reader goes on.
@@ -124,7 +124,7 @@ public final class SegmentFile implements AutoCloseable {
   static int usedBytes(Name name) throws IOException {
     try (SegmentFile segment = open(name)) {
       segment.seekTo(Integer.MAX_VALUE);
-      return segment.positions[segment.found - 1];
+      return segment.positions[segment.recordsFound - 1];
     }
   }
 
@@ -144,7 +144,7 @@ public final class SegmentFile implements AutoCloseable {
       long end = entries.bytes.endOfData(range.from(), range.to());
       entries.seekTo(Integer.MAX_VALUE);
       MemorySegment file = channel.map(FileChannel.MapMode.READ_WRITE, 0, end, arena);
-      for (int i = entries.found - 1; i >= 0; i--) {
+      for (int i = entries.recordsFound - 1; i >= 0; i--) {
         long start = Math.min(entries.positions[i], end);
         if (start + ENTRY_HEADER <= end) {
           file.set(ValueLayout.JAVA_LONG_UNALIGNED, start, 0); // one store ends the log here
@@ -158,7 +158,7 @@ public final class SegmentFile implements AutoCloseable {
   /** The position of an entry, or of the next one after the last. */
   private long positionOf(long index) throws IOException {
     int steps = (int) Math.max(0, index - firstIndex);
-    return seekTo(steps) ? positions[steps] : positions[found - 1];
+    return seekTo(steps) ? positions[steps] : positions[recordsFound - 1];
   }
 
   /** Opens a file. Confined to the calling thread. */
@@ -187,7 +187,7 @@ public final class SegmentFile implements AutoCloseable {
 
   /** The place of this entry, or of the one after the last if there are fewer. */
   Bookmark bookmark(long index) throws IOException {
-    int steps = seekTo(index - firstIndex) ? (int) (index - firstIndex) : found - 1;
+    int steps = seekTo(index - firstIndex) ? (int) (index - firstIndex) : recordsFound - 1;
     return new Bookmark(name, firstIndex + steps, positions[steps]);
   }
 
@@ -238,16 +238,16 @@ public final class SegmentFile implements AutoCloseable {
   }
 
   private boolean seekTo(long steps) throws IOException {
-    while (found <= steps) {
-      int position = positions[found - 1];
+    while (recordsFound <= steps) {
+      int position = positions[recordsFound - 1];
       int length = lengthAt(position);
       if (length <= 0) {
         return false;
       }
-      if (found == positions.length) {
-        positions = Arrays.copyOf(positions, found * 2);
+      if (recordsFound == positions.length) {
+        positions = Arrays.copyOf(positions, recordsFound * 2);
       }
-      positions[found++] = position + ENTRY_HEADER + length;
+      positions[recordsFound++] = position + ENTRY_HEADER + length;
     }
     return true;
   }

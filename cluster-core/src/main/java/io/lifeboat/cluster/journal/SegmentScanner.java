@@ -49,13 +49,13 @@ final class SegmentScanner {
   private final List<DamagedRegion> spots = new ArrayList<>();
   private final List<Boolean> sure = new ArrayList<>();
 
-  private long at = SegmentHeader.BYTES;
+  private long position = SegmentHeader.BYTES;
   private long index;
   private boolean isIndexReliable = true;
   private long intactRecords;
-  private long checked;
+  private long checkedBytes;
   private long lastIntactAt;
-  private long end = SegmentHeader.BYTES;
+  private long endPosition = SegmentHeader.BYTES;
   private @Nullable String chainAtSeal;
   private final long sealedUpTo;
 
@@ -73,31 +73,31 @@ final class SegmentScanner {
   void scan() throws IOException {
     boolean goesOn = true;
     while (goesOn && index <= options.upTo()) {
-      if (reader.isIntactAt(at)) {
+      if (reader.isIntactAt(position)) {
         acceptRecord();
       } else {
         goesOn =
             !isComplete()
-                && reader.hasRoomAt(at)
-                && (reader.isIntactOnReread(at) || skipDamagedRegion());
+                && reader.hasRoomAt(position)
+                && (reader.isIntactOnReread(position) || skipDamagedRegion());
       }
     }
     validateIndices();
   }
 
   private void acceptRecord() throws IOException {
-    int length = reader.lengthAt(at);
+    int length = reader.lengthAt(position);
     if (!heads.hasRemaining()) {
       flushChecksumBuffer();
     }
-    heads.putInt(length).putInt(reader.checksumAt(at));
+    heads.putInt(length).putInt(reader.checksumAt(position));
     if (index == sealedUpTo) {
       chainAtSeal = chainedChecksum();
     }
-    lastIntactAt = at;
-    checked += length;
-    at += SegmentReader.RECORD_HEADER + length;
-    end = at;
+    lastIntactAt = position;
+    checkedBytes += length;
+    position += SegmentReader.RECORD_HEADER + length;
+    endPosition = position;
     index++;
     intactRecords++;
   }
@@ -116,23 +116,23 @@ final class SegmentScanner {
   /** Skips a region without an intact record; false when the log ends here. */
   private boolean skipDamagedRegion() throws IOException {
     boolean counted = true;
-    boolean zero = reader.isZeroAt(at);
-    int trueLength = zero ? 0 : reader.inferLengthFromChecksum(at);
+    boolean zero = reader.isZeroAt(position);
+    int trueLength = zero ? 0 : reader.inferLengthFromChecksum(position);
     long behind;
     if (trueLength > 0) {
-      behind = at + SegmentReader.RECORD_HEADER + trueLength;
-    } else if (reader.isPlausibleAt(at)
-        && reader.canEndAt(at + SegmentReader.RECORD_HEADER + reader.lengthAt(at))) {
-      behind = at + SegmentReader.RECORD_HEADER + reader.lengthAt(at);
+      behind = position + SegmentReader.RECORD_HEADER + trueLength;
+    } else if (reader.isPlausibleAt(position)
+        && reader.canEndAt(position + SegmentReader.RECORD_HEADER + reader.lengthAt(position))) {
+      behind = position + SegmentReader.RECORD_HEADER + reader.lengthAt(position);
     } else {
-      behind = reader.nextIntactOffset(at + 1);
+      behind = reader.nextIntactOffset(position + 1);
       counted = false;
     }
     long next = reader.nextIntactOffset(behind);
     boolean isLast = bounds.next() == 0;
     if (next >= reader.size() && counted && trueLength == 0) {
       // A damaged length may end past the last record, and so hide intact ones.
-      behind = reader.nextIntactOffset(at + 1);
+      behind = reader.nextIntactOffset(position + 1);
       next = behind;
       counted = false;
     }
@@ -142,12 +142,12 @@ final class SegmentScanner {
     if (isLast && index > bounds.known() && isStaleRecord(next)) {
       return false;
     }
-    if (reader.isIntactOnReread(at)) {
+    if (reader.isIntactOnReread(position)) {
       return true; // the engine has appended both records during the search
     }
     addDamagedRegion(behind, false);
     isIndexReliable &= counted;
-    at = behind;
+    position = behind;
     index++;
     return true;
   }
@@ -161,16 +161,16 @@ final class SegmentScanner {
         index > bounds.known()
             && trueLength == 0
             && (isTruncatedByEndOfFile()
-                || (reader.isPlausibleAt(at)
-                    && !reader.hasSingleBitErrorAt(at)
-                    && reader.isLikelyTornAt(at)));
+                || (reader.isPlausibleAt(position)
+                    && !reader.hasSingleBitErrorAt(position)
+                    && reader.isLikelyTornAt(position)));
     addDamagedRegion(damagedRecordEnd(trueLength), torn);
     return false;
   }
 
   private boolean finishInnerSegment(boolean zero) throws IOException {
     if (!zero) {
-      addDamagedRegion(damagedRecordEnd(reader.inferLengthFromChecksum(at)), false);
+      addDamagedRegion(damagedRecordEnd(reader.inferLengthFromChecksum(position)), false);
       index++;
     }
     return false;
@@ -179,19 +179,19 @@ final class SegmentScanner {
   /** The end of a damaged record without an intact one after it. */
   private long damagedRecordEnd(int trueLength) throws IOException {
     if (trueLength > 0) {
-      return at + SegmentReader.RECORD_HEADER + trueLength;
+      return position + SegmentReader.RECORD_HEADER + trueLength;
     }
-    return reader.isPlausibleAt(at)
-        ? at + SegmentReader.RECORD_HEADER + reader.lengthAt(at)
+    return reader.isPlausibleAt(position)
+        ? position + SegmentReader.RECORD_HEADER + reader.lengthAt(position)
         : reader.size();
   }
 
   private boolean isTruncatedByEndOfFile() throws IOException {
-    int length = reader.lengthAt(at);
+    int length = reader.lengthAt(position);
     return bounds.cut()
         && length > 0
         && length <= options.longestEntry()
-        && at + SegmentReader.RECORD_HEADER + length > reader.size();
+        && position + SegmentReader.RECORD_HEADER + length > reader.size();
   }
 
   /**
@@ -208,14 +208,17 @@ final class SegmentScanner {
   }
 
   private void addDamagedRegion(long behind, boolean torn) throws IOException {
-    boolean plausible = reader.isPlausibleAt(at);
+    boolean plausible = reader.isPlausibleAt(position);
     String stored =
         plausible
-            ? hex(reader.checksumAt(at))
-            : "length " + Integer.toUnsignedString(reader.lengthAt(at));
-    String computed = plausible ? hex(reader.computeChecksumAt(at, reader.lengthAt(at))) : null;
+            ? hex(reader.checksumAt(position))
+            : "length " + Integer.toUnsignedString(reader.lengthAt(position));
+    String computed =
+        plausible ? hex(reader.computeChecksumAt(position, reader.lengthAt(position))) : null;
     sure.add(isIndexReliable);
-    spots.add(new DamagedRegion(index, at, behind - at, stored, computed, torn, intactRecords));
+    spots.add(
+        new DamagedRegion(
+            index, position, behind - position, stored, computed, torn, intactRecords));
   }
 
   /**
@@ -266,12 +269,12 @@ final class SegmentScanner {
 
   /** The number of bytes whose checksum was computed. */
   long checkedBytes() {
-    return checked;
+    return checkedBytes;
   }
 
   /** The end of the last record. */
   long end() {
-    return end;
+    return endPosition;
   }
 
   /** The term of the last intact record, null when there is none or it cannot be decoded. */

@@ -27,7 +27,7 @@ public final class ReplicaProbe implements ReplicaView {
   private final long[] indices = new long[CAPACITY];
   private final long[] digests = new long[CAPACITY];
   private long lastIndex;
-  private int next;
+  private int nextSlot;
   private int count;
   final UndoLog undo = new UndoLog();
   private final StateCorruptor tamper = new StateCorruptor();
@@ -45,9 +45,9 @@ public final class ReplicaProbe implements ReplicaView {
     if (index <= lastIndex) {
       discardFrom(index);
     }
-    indices[next] = index;
-    digests[next] = digest;
-    next = (next + 1) % CAPACITY;
+    indices[nextSlot] = index;
+    digests[nextSlot] = digest;
+    nextSlot = (nextSlot + 1) % CAPACITY;
     count = Math.min(count + 1, CAPACITY);
     lastIndex = index;
   }
@@ -55,7 +55,7 @@ public final class ReplicaProbe implements ReplicaView {
   /** Called when a snapshot replaced the replica's state. */
   synchronized void onRestored(long index, long digest) {
     count = 0;
-    next = 0;
+    nextSlot = 0;
     lastIndex = 0;
     lastWrite = index;
     correction.set(0);
@@ -228,7 +228,7 @@ public final class ReplicaProbe implements ReplicaView {
   public synchronized OptionalLong digestAt(long index) {
     int low = 0;
     int high = count - 1;
-    int oldest = Math.floorMod(next - count, CAPACITY);
+    int oldest = Math.floorMod(nextSlot - count, CAPACITY);
     while (low <= high) {
       int middle = (low + high) >>> 1;
       int slot = (oldest + middle) % CAPACITY;
@@ -247,7 +247,7 @@ public final class ReplicaProbe implements ReplicaView {
   public synchronized Map<Long, Long> digestsAfter(long index) {
     Map<Long, Long> later = new TreeMap<>();
     for (int back = 1; back <= count; back++) {
-      int slot = Math.floorMod(next - back, CAPACITY);
+      int slot = Math.floorMod(nextSlot - back, CAPACITY);
       if (indices[slot] <= index) {
         break;
       }
@@ -258,11 +258,11 @@ public final class ReplicaProbe implements ReplicaView {
 
   private void discardFrom(long index) {
     while (count > 0) {
-      int last = Math.floorMod(next - 1, CAPACITY);
+      int last = Math.floorMod(nextSlot - 1, CAPACITY);
       if (indices[last] < index) {
         break;
       }
-      next = last;
+      nextSlot = last;
       count--;
     }
   }

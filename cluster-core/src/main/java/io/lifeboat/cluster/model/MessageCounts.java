@@ -20,11 +20,11 @@ public final class MessageCounts extends AbstractMap<MessageKind, Long> {
   private final long[] byKind;
 
   /** A bit for each kind that has an entry, even if its number is zero. */
-  private final int listed;
+  private final int listedKindBits;
 
-  private MessageCounts(long[] byKind, int listed) {
+  private MessageCounts(long[] byKind, int listedKindBits) {
     this.byKind = byKind;
-    this.listed = listed;
+    this.listedKindBits = listedKindBits;
   }
 
   public static MessageCounts copyOf(Map<MessageKind, Long> counts) {
@@ -42,7 +42,7 @@ public final class MessageCounts extends AbstractMap<MessageKind, Long> {
   public MessageCounts with(MessageKind kind, long count) {
     long[] next = Arrays.copyOf(byKind, byKind.length);
     next[kind.ordinal()] = count;
-    return new MessageCounts(next, listed | 1 << kind.ordinal());
+    return new MessageCounts(next, listedKindBits | 1 << kind.ordinal());
   }
 
   public MessageCounts plus(MessageCounts other) {
@@ -50,7 +50,7 @@ public final class MessageCounts extends AbstractMap<MessageKind, Long> {
     for (int kind = 0; kind < sums.length; kind++) {
       sums[kind] = byKind[kind] + other.byKind[kind];
     }
-    return new MessageCounts(sums, listed | other.listed);
+    return new MessageCounts(sums, listedKindBits | other.listedKindBits);
   }
 
   /** The number for this kind; zero if it has no entry. */
@@ -69,12 +69,12 @@ public final class MessageCounts extends AbstractMap<MessageKind, Long> {
 
   @Override
   public int size() {
-    return Integer.bitCount(listed);
+    return Integer.bitCount(listedKindBits);
   }
 
   @Override
   public boolean containsKey(@Nullable Object key) {
-    return key instanceof MessageKind kind && (listed & 1 << kind.ordinal()) != 0;
+    return key instanceof MessageKind kind && (listedKindBits & 1 << kind.ordinal()) != 0;
   }
 
   @Override

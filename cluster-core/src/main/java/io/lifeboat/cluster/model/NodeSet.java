@@ -94,20 +94,20 @@ public final class NodeSet extends AbstractSet<NodeId> {
   @Override
   public Iterator<NodeId> iterator() {
     return new Iterator<>() {
-      private int left = bits;
+      private int remainingBits = bits;
 
       @Override
       public boolean hasNext() {
-        return left != 0;
+        return remainingBits != 0;
       }
 
       @Override
       public NodeId next() {
-        if (left == 0) {
+        if (remainingBits == 0) {
           throw new NoSuchElementException();
         }
-        int number = Integer.numberOfTrailingZeros(left);
-        left &= left - 1;
+        int number = Integer.numberOfTrailingZeros(remainingBits);
+        remainingBits &= remainingBits - 1;
         return NodeId.endpoint(number);
       }
     };

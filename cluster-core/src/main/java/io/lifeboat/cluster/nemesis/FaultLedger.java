@@ -15,12 +15,12 @@ import java.util.Optional;
  */
 public final class FaultLedger {
   private final Map<String, ActiveFault> active = new LinkedHashMap<>();
-  private int numbered;
+  private int lastNumber;
 
   /** Adds a fault in its first phase. A duration of 0 means until it is reverted. */
   public ActiveFault add(
       FaultKind kind, List<NodeId> targets, CommandId cause, long nowMicros, long durationMs) {
-    String id = "f" + ++numbered;
+    String id = "f" + ++lastNumber;
     Long expires = durationMs > 0 ? nowMicros + durationMs * 1_000 : null;
     ActiveFault fault =
         new ActiveFault(

@@ -93,12 +93,12 @@ public final class LoadFaults {
   private final class LoadInjection implements FaultLifecycle.Injection {
     private final ToLongFunction<WorkloadGenerator.ExtraCounts> counter;
     private final Explanation evidence;
-    private final long before;
+    private final long countAtStart;
 
     LoadInjection(ToLongFunction<WorkloadGenerator.ExtraCounts> counter, Explanation evidence) {
       this.counter = counter;
       this.evidence = evidence;
-      this.before = counter.applyAsLong(workload.extraCounts());
+      this.countAtStart = counter.applyAsLong(workload.extraCounts());
     }
 
     @Override
@@ -110,7 +110,7 @@ public final class LoadFaults {
 
     @Override
     public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      long since = counter.applyAsLong(workload.extraCounts()) - before;
+      long since = counter.applyAsLong(workload.extraCounts()) - countAtStart;
       return since > 0 ? evidence.of(since) : null;
     }
   }

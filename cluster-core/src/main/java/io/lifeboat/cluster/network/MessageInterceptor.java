@@ -18,7 +18,7 @@ public final class MessageInterceptor {
   private final MessageKind kind;
   private final MessageAction action;
   private final Consumer<InFlightMessage> caught;
-  private final AtomicBoolean sprung = new AtomicBoolean();
+  private final AtomicBoolean hasTriggered = new AtomicBoolean();
 
   /**
    * @param caught called with the message, on any thread; it must not block
@@ -56,7 +56,7 @@ public final class MessageInterceptor {
     return !delayed.answer
         && delayed.kind == kind
         && isOnLink(delayed.from, delayed.to)
-        && !sprung.get();
+        && !hasTriggered.get();
   }
 
   /** Applies the action to a message that {@link #matches} has matched. */
@@ -73,7 +73,7 @@ public final class MessageInterceptor {
 
   /** Reports the intercepted message and stops waiting. */
   void reportIntercepted(InFlightMessage message) {
-    sprung.set(true);
+    hasTriggered.set(true);
     caught.accept(message);
   }
 }

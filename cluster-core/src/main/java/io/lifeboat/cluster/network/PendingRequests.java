@@ -22,7 +22,7 @@ final class PendingRequests {
   /** The longest pause between two checks. */
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  private final long since = System.nanoTime();
+  private final long originNanos = System.nanoTime();
   private final Map<Long, Call> calls = new ConcurrentHashMap<>();
   private final AtomicLong nextLook = new AtomicLong(LOOK_NANOS);
 
@@ -50,7 +50,7 @@ final class PendingRequests {
   }
 
   private long elapsedNanos() {
-    return System.nanoTime() - since;
+    return System.nanoTime() - originNanos;
   }
 
   /**

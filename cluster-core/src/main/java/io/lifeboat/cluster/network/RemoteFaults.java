@@ -23,7 +23,7 @@ public final class RemoteFaults {
   private final LinkedHashMap<Long, PendingMessage> waiting = new LinkedHashMap<>();
   private final LinkedHashMap<Long, PendingMessage> delivered = new LinkedHashMap<>();
   private long bytes;
-  private long last;
+  private long lastId;
 
   private record PendingMessage(int bytes, Runnable deliver, Runnable lost) {}
 
@@ -35,9 +35,9 @@ public final class RemoteFaults {
     while (!waiting.isEmpty() && (waiting.size() >= MAX_WAITING || bytes > MAX_BYTES)) {
       applyDecision(waiting.firstEntry().getKey(), false);
     }
-    waiting.put(++last, new PendingMessage(message.bytes(), deliver, lost));
+    waiting.put(++lastId, new PendingMessage(message.bytes(), deliver, lost));
     bytes += message.bytes();
-    ask.accept(last, message);
+    ask.accept(lastId, message);
   }
 
   /**

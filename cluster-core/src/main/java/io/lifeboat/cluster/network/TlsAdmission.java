@@ -30,7 +30,7 @@ final class TlsAdmission {
   private final TlsChannel tls;
   private final TlsProtection protection;
   private final int ownPort;
-  private final boolean connects;
+  private final boolean isClient;
   private final ByteBuffer theirs = ByteBuffer.allocate(VERDICT_BYTES);
   private int peerPort;
   private Credentials.@Nullable PeerCertificate shown;
@@ -44,7 +44,7 @@ final class TlsAdmission {
     this.protection = protection;
     this.ownPort = ownPort;
     this.peerPort = peerPort;
-    this.connects = peerPort != 0;
+    this.isClient = peerPort != 0;
   }
 
   int peerPort() {
@@ -79,7 +79,7 @@ final class TlsAdmission {
       log.debug("A handshake failed", e);
       sendAlert();
       // The JDK identifies an alert from the peer only by this text.
-      boolean byPeer = connects && String.valueOf(e.getMessage()).contains("Received fatal alert");
+      boolean byPeer = isClient && String.valueOf(e.getMessage()).contains("Received fatal alert");
       throw byPeer
           ? protection.reportRefusalByPeer(peerPort, RefusalReason.HANDSHAKE_FAILED)
           : protection.reportRefusalOfPeer(peerPort, RefusalReason.HANDSHAKE_FAILED);
@@ -103,7 +103,7 @@ final class TlsAdmission {
   }
 
   private boolean exchangeVerdicts() throws IOException {
-    if (connects && shown == null) {
+    if (isClient && shown == null) {
       verifyPeer();
     }
     while (theirs.hasRemaining()) {
@@ -111,7 +111,7 @@ final class TlsAdmission {
         return false;
       }
     }
-    if (!connects) {
+    if (!isClient) {
       peerPort = theirs.getInt(0);
     }
     int verdict = theirs.get(Integer.BYTES);
@@ -125,7 +125,7 @@ final class TlsAdmission {
               RefusalReason.values()[
                   Math.clamp(verdict, 0, RefusalReason.HANDSHAKE_FAILED.ordinal())]);
     }
-    if (!connects) {
+    if (!isClient) {
       verifyPeer();
     }
     return true;

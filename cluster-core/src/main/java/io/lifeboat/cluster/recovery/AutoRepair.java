@@ -46,7 +46,7 @@ public final class AutoRepair {
   private final RepairPreconditions preconditions;
   private final Map<NodeId, Backoff> pauses = new HashMap<>();
   private final Set<NodeId> evenWithoutSwitch = new HashSet<>();
-  private int automatic;
+  private int repairCount;
   private boolean repairing;
 
   /** The pause after a failed repair, which doubles each time. */
@@ -213,7 +213,7 @@ public final class AutoRepair {
             .thenCompose(
                 settled ->
                     repairs.underWay() == null && mayStart(handle)
-                        ? repair(new CommandId("repair-" + ++automatic), handle)
+                        ? repair(new CommandId("repair-" + ++repairCount), handle)
                         : Outcomes.ok()),
         (outcome, error) -> {
           repairing = false;

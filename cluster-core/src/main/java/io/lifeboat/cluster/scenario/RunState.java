@@ -54,7 +54,7 @@ final class RunState implements FactListener {
   private long lastSequence;
   private long elections;
   private long lastElectionMicros;
-  private long missing;
+  private long missingFacts;
   private boolean leaderReady;
   private boolean firstWrite;
   private long quietSequence;
@@ -122,7 +122,7 @@ final class RunState implements FactListener {
       }
       case Fact.LeaderReady ready -> leaderReady = true;
       case Fact.FirstWriteAcknowledged first -> firstWrite = true;
-      case Fact.FactsDropped dropped -> missing += dropped.count();
+      case Fact.FactsDropped dropped -> missingFacts += dropped.count();
       case Fact.ClientOperations period -> {
         quietSequence = isQuiet(period) ? record.sequence() : 0;
         calmMs = firstWrite && isHealthyPeriod(period) ? calmMs + period.periodMs() : 0;
@@ -253,7 +253,7 @@ final class RunState implements FactListener {
   }
 
   synchronized long missingFactCount() {
-    return missing;
+    return missingFacts;
   }
 
   synchronized ServiceAccount account() {

@@ -19,7 +19,7 @@ final class TargetParser {
   static final Target STAND_IN = new Target(List.of(Target.ByRole.RANDOM));
 
   private final ObjectReader step;
-  private final int nodes;
+  private final int nodeCount;
   private final List<String> names;
   private final boolean withClient;
   private final @Nullable EventKind event;
@@ -31,14 +31,14 @@ final class TargetParser {
    */
   TargetParser(
       ObjectReader step,
-      int nodes,
+      int nodeCount,
       List<String> names,
       boolean withClient,
       @Nullable EventKind event) {
     this.event = event;
     this.step = step;
     this.names = List.copyOf(names);
-    this.nodes = nodes;
+    this.nodeCount = nodeCount;
     this.withClient = withClient;
   }
 
@@ -156,8 +156,9 @@ final class TargetParser {
   }
 
   private void rejectEmptyMinority(Target.Selector selector, Located.Place place) {
-    if (selector == Target.ByRole.MINORITY && nodes == Quorum.of(nodes)) {
-      step.report(place, FileError.NO_MINORITY.of(nodes), FileError.THREE_NODES_FOR.of(selector));
+    if (selector == Target.ByRole.MINORITY && nodeCount == Quorum.of(nodeCount)) {
+      step.report(
+          place, FileError.NO_MINORITY.of(nodeCount), FileError.THREE_NODES_FOR.of(selector));
     }
   }
 }

@@ -116,10 +116,10 @@ public final class OperationRecorder {
   /** Names the clients of one kind. Each has at most one operation at a time. */
   private static final class ClientNames {
     private final ArrayList<String> free = new ArrayList<>();
-    private int given;
+    private int namesIssued;
 
     String next(String kind) {
-      return free.isEmpty() ? kind + "-" + ++given : free.removeLast();
+      return free.isEmpty() ? kind + "-" + ++namesIssued : free.removeLast();
     }
   }
 

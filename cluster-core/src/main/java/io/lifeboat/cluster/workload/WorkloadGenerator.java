@@ -75,7 +75,7 @@ public final class WorkloadGenerator {
   private @Nullable ScheduledFuture<?> ticking;
   private long startedMicros;
   private long issued;
-  private long written;
+  private long writeCount;
   private long extraIssued;
   private long hotIssued;
 
@@ -361,7 +361,7 @@ public final class WorkloadGenerator {
   }
 
   private String nextValue() {
-    String number = Long.toString(++written);
+    String number = Long.toString(++writeCount);
     return number + ".".repeat(Math.max(0, settings.valueBytes() - number.length()));
   }
 }

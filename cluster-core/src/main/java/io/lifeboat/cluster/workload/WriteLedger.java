@@ -67,9 +67,9 @@ public final class WriteLedger {
   private long lostInRestarts;
   private long restores;
   private long linearizable;
-  private long wrong;
-  private long stale;
-  private long behind;
+  private long wrongReads;
+  private long staleReads;
+  private long outdatedReads;
 
   /** The accounts since the start, or since a restore. */
   private static final class Generation {
@@ -394,11 +394,11 @@ public final class WriteLedger {
     switch (result) {
       case OperationResult.Ok ok -> {
         linearizable++;
-        wrong += isBehind(ok.entry(), floor) ? 1 : 0;
+        wrongReads += isBehind(ok.entry(), floor) ? 1 : 0;
       }
       case OperationResult.Stale answer -> {
-        stale++;
-        behind += isBehind(answer.entry(), floor) ? 1 : 0;
+        staleReads++;
+        outdatedReads += isBehind(answer.entry(), floor) ? 1 : 0;
       }
       case OperationResult.Fail _, OperationResult.NotKnown _ -> {
         // The key was not read.
@@ -417,7 +417,7 @@ public final class WriteLedger {
         lostInRecoveries == 0
             ? book.restoredOver > 0 || book.hasReplacedUnaudited
             : restoredSinceRecovery;
-    boolean doubtful = isRolledBack || (wrong > 0 && lost == 0);
+    boolean doubtful = isRolledBack || (wrongReads > 0 && lost == 0);
     return new Fact.WritesCounted(
         beforeRestarts + book.restoredOver + book.acknowledged + unaudited,
         doubtful ? null : (Long) lost,
@@ -426,7 +426,7 @@ public final class WriteLedger {
   }
 
   public synchronized ReadAudit readAudit() {
-    return new ReadAudit(linearizable, wrong, stale, behind);
+    return new ReadAudit(linearizable, wrongReads, staleReads, outdatedReads);
   }
 
   /** The keys that were written, with or without an acknowledgement. */

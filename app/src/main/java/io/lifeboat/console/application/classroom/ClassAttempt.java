@@ -11,7 +11,7 @@ final class ClassAttempt {
   private final DrillSession session;
   private final Runnable stopRecording;
 
-  private long activity;
+  private long lastActivity;
   private long activeMicros;
 
   ClassAttempt(int round, DrillSession session, Runnable stopRecording) {
@@ -42,8 +42,8 @@ final class ClassAttempt {
             + progress.response().diagnoses().size()
             + progress.response().acknowledged().size()
             + progress.tasks().stream().mapToLong(TaskState::hints).sum();
-    if (done != activity) {
-      activity = done;
+    if (done != lastActivity) {
+      lastActivity = done;
       activeMicros = progress.time().nowMicros();
     }
     return TraineeProgress.of(

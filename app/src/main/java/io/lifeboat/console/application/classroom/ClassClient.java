@@ -56,7 +56,7 @@ public final class ClassClient implements AutoCloseable {
   // Used on the client's thread
   private int round;
   private @Nullable TraineeProgress lastResult;
-  private boolean held;
+  private boolean isOnHold;
 
   /** Receives the instructor's orders, on the client's thread. It must not block. */
   public interface Listener {
@@ -309,8 +309,8 @@ public final class ClassClient implements AutoCloseable {
   }
 
   private void setHeld(boolean on) {
-    if (held != on) {
-      held = on;
+    if (isOnHold != on) {
+      isOnHold = on;
       listener.onHold(on);
     }
   }

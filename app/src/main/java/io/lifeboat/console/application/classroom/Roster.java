@@ -36,7 +36,7 @@ public final class Roster {
   private final AtomicLong noticeNumber = new AtomicLong(System.currentTimeMillis());
 
   private volatile ClassPlan plan;
-  private volatile boolean held;
+  private volatile boolean isOnHold;
   private volatile @Nullable IOException saveFailure;
 
   /** One connection to a seat. A newer one replaces it. */
@@ -67,7 +67,7 @@ public final class Roster {
               .map(ClassMessage.Assignment::of)
               .orElse(null),
           now.ended(),
-          held,
+          isOnHold,
           notices.getOrDefault(seat, ClassMessage.Notice.NONE),
           stored);
     }
@@ -161,11 +161,11 @@ public final class Roster {
   }
 
   public void hold(boolean on) {
-    held = on;
+    isOnHold = on;
   }
 
   public boolean isHeld() {
-    return held;
+    return isOnHold;
   }
 
   /**

@@ -36,7 +36,7 @@ public final class TraineeClassController implements AutoCloseable {
   private ClassPlan.@Nullable Round playing;
 
   private @Nullable DrillSession session;
-  private boolean held;
+  private boolean isOnHold;
   private long dismissedNotice;
   private @Nullable ClassStatus dismissedStatus;
 
@@ -126,8 +126,8 @@ public final class TraineeClassController implements AutoCloseable {
   }
 
   private void setHeld(boolean on) {
-    if (held != on) {
-      held = on;
+    if (isOnHold != on) {
+      isOnHold = on;
       window.setBlocked(on);
       Optional.ofNullable(session).ifPresent(drill -> drill.clock().hold(on));
     }
@@ -165,8 +165,8 @@ public final class TraineeClassController implements AutoCloseable {
         joined.play(round.number(), drill, recording, stopRecording);
       }
     }
-    if (held) {
-      held = false;
+    if (isOnHold) {
+      isOnHold = false;
       setHeld(true);
     }
     uiThread.execute(this::openPending);

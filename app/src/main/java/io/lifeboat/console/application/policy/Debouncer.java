@@ -10,8 +10,8 @@ final class Debouncer {
   private final LongSupplier nanoTime;
   private final BiConsumer<Long, Runnable> timer;
   private final Runnable action;
-  private boolean armed;
-  private long last;
+  private boolean isScheduled;
+  private long lastTriggerNanos;
 
   /**
    * Creates an idle debouncer.
@@ -29,19 +29,19 @@ final class Debouncer {
 
   /** Reports an event. */
   void touch() {
-    last = nanoTime.getAsLong();
-    if (!armed) {
-      armed = true;
+    lastTriggerNanos = nanoTime.getAsLong();
+    if (!isScheduled) {
+      isScheduled = true;
       timer.accept(quietMs, this::onTimer);
     }
   }
 
   private void onTimer() {
-    long left = quietMs - TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - last);
+    long left = quietMs - TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - lastTriggerNanos);
     if (left > 0) {
       timer.accept(left, this::onTimer);
     } else {
-      armed = false;
+      isScheduled = false;
       action.run();
     }
   }

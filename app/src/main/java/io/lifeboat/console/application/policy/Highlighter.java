@@ -88,7 +88,7 @@ public final class Highlighter {
   private final PolicyLanguage language;
   private final String text;
   private final List<Token> tokens = new ArrayList<>();
-  private int at;
+  private int position;
 
   private Highlighter(PolicyLanguage language, String text) {
     this.language = language;
@@ -136,40 +136,40 @@ public final class Highlighter {
   }
 
   private List<Token> scan() {
-    while (at < text.length()) {
-      char c = text.charAt(at);
+    while (position < text.length()) {
+      char c = text.charAt(position);
       if (isComment()) {
         scanComment();
       } else if (c == '"' || c == '\'') {
         scanString(c);
-      } else if (language == PolicyLanguage.LUA && c == '[' && longBracketLevel(at) >= 0) {
-        add(Kind.STRING, longBracketEnd(at));
+      } else if (language == PolicyLanguage.LUA && c == '[' && longBracketLevel(position) >= 0) {
+        add(Kind.STRING, longBracketEnd(position));
       } else if (isDigit(c)) {
         add(Kind.NUMBER, numberEnd());
       } else if (isWordStart(c)) {
         scanWord();
       } else {
-        at++;
+        position++;
       }
     }
     return List.copyOf(tokens);
   }
 
   private void add(Kind kind, int end) {
-    tokens.add(new Token(at, end, kind));
-    at = end;
+    tokens.add(new Token(position, end, kind));
+    position = end;
   }
 
   private boolean isComment() {
     return switch (language) {
-      case LUA -> text.startsWith("--", at);
-      case PYTHON -> text.charAt(at) == '#';
+      case LUA -> text.startsWith("--", position);
+      case PYTHON -> text.charAt(position) == '#';
     };
   }
 
   private void scanComment() {
-    boolean isLong = language == PolicyLanguage.LUA && longBracketLevel(at + 2) >= 0;
-    add(Kind.COMMENT, isLong ? longBracketEnd(at + 2) : lineEnd(at));
+    boolean isLong = language == PolicyLanguage.LUA && longBracketLevel(position + 2) >= 0;
+    add(Kind.COMMENT, isLong ? longBracketEnd(position + 2) : lineEnd(position));
   }
 
   private int lineEnd(int from) {
@@ -199,25 +199,25 @@ public final class Highlighter {
 
   private void scanString(char quote) {
     String three = String.valueOf(quote).repeat(3);
-    if (language == PolicyLanguage.PYTHON && text.startsWith(three, at)) {
-      int end = text.indexOf(three, at + 3);
+    if (language == PolicyLanguage.PYTHON && text.startsWith(three, position)) {
+      int end = text.indexOf(three, position + 3);
       add(Kind.STRING, end < 0 ? text.length() : end + 3);
       return;
     }
-    int end = at + 1;
+    int end = position + 1;
     while (end < text.length() && text.charAt(end) != quote && text.charAt(end) != '\n') {
       end += text.charAt(end) == '\\' ? 2 : 1;
     }
     boolean closed = end < text.length() && text.charAt(end) == quote;
     end = Math.min(text.length(), closed ? end + 1 : end);
-    boolean known = closed && VALUES.contains(text.substring(at + 1, end - 1));
+    boolean known = closed && VALUES.contains(text.substring(position + 1, end - 1));
     add(known ? Kind.KNOWN : Kind.STRING, end);
   }
 
   private int numberEnd() {
-    int end = at;
+    int end = position;
     while (end < text.length() && (isWordPart(text.charAt(end)) || text.charAt(end) == '.')) {
-      boolean exponent = "eE".indexOf(text.charAt(end)) >= 0 && !text.startsWith("0x", at);
+      boolean exponent = "eE".indexOf(text.charAt(end)) >= 0 && !text.startsWith("0x", position);
       end++;
       if (exponent && end < text.length() && "+-".indexOf(text.charAt(end)) >= 0) {
         end++;
@@ -227,23 +227,23 @@ public final class Highlighter {
   }
 
   private void scanWord() {
-    int end = at;
+    int end = position;
     while (end < text.length() && isWordPart(text.charAt(end))) {
       end++;
     }
-    String word = text.substring(at, end);
+    String word = text.substring(position, end);
     Set<String> keywords =
         switch (language) {
           case LUA -> LUA;
           case PYTHON -> PYTHON;
         };
-    boolean member = at > 0 && text.charAt(at - 1) == '.';
+    boolean member = position > 0 && text.charAt(position - 1) == '.';
     if (keywords.contains(word)) {
       add(Kind.KEYWORD, end);
     } else if (FIELDS.contains(word) && (member || word.equals("decide"))) {
       add(Kind.KNOWN, end);
     } else {
-      at = end;
+      position = end;
     }
   }
 

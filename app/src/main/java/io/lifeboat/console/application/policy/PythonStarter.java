@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 final class PythonStarter {
   private final Supplier<CompletableFuture<Boolean>> warmUp;
   private final Executor uiThread;
-  private boolean asked;
+  private boolean isRequested;
   private boolean ready;
-  private @Nullable Runnable then;
+  private @Nullable Runnable onReady;
 
   PythonStarter(Supplier<CompletableFuture<Boolean>> warmUp, Executor uiThread) {
     this.warmUp = warmUp;
@@ -28,17 +28,17 @@ final class PythonStarter {
 
   /** Runs this task when Python is ready, replacing any task that is already waiting. */
   void whenReady(Runnable next) {
-    then = next;
-    if (!asked) {
-      asked = true;
+    onReady = next;
+    if (!isRequested) {
+      isRequested = true;
       warmUp.get().whenComplete((ok, error) -> uiThread.execute(this::onStarted));
     }
   }
 
   private void onStarted() {
     ready = true;
-    Runnable next = then;
-    then = null;
+    Runnable next = onReady;
+    onReady = null;
     if (next != null) {
       next.run();
     }

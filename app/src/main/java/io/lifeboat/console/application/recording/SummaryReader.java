@@ -45,11 +45,11 @@ public final class SummaryReader {
           .map(name -> bytes("\"do\":\"" + name + "\""))
           .toList();
 
-  private long facts;
+  private long factCount;
   private long lastMicros;
-  private int nodes;
+  private int nodeCount;
   private @Nullable Long seed;
-  private long elected;
+  private long electionCount;
   private long faults;
   private @Nullable Fault firstFault;
   private long bookmarks;
@@ -79,11 +79,11 @@ public final class SummaryReader {
     }
     return new RecordingContent(
         startedAt,
-        skim.facts,
+        skim.factCount,
         skim.lastMicros,
-        skim.nodes,
+        skim.nodeCount,
         skim.seed,
-        Math.max(0, skim.elected - 1),
+        Math.max(0, skim.electionCount - 1),
         skim.faults,
         skim.firstFault,
         skim.bookmarks,
@@ -134,9 +134,9 @@ public final class SummaryReader {
     // Another program saved the file in a different layout.
     switch (tape.parse(bytes, from, to, line)) {
       case HistoryLine.OfFact read -> {
-        facts++;
+        factCount++;
         lastMicros = Math.max(lastMicros, read.fact().atMicros());
-        elected += read.fact().fact() instanceof Fact.LeaderElected ? 1 : 0;
+        electionCount += read.fact().fact() instanceof Fact.LeaderElected ? 1 : 0;
         count(read.fact());
       }
       case HistoryLine.OfNote said -> {
@@ -148,13 +148,13 @@ public final class SummaryReader {
 
   private void readFact(HistoryTape tape, byte[] bytes, int from, int to, int kind, long line)
       throws HistoryDamagedException {
-    facts++;
+    factCount++;
     int at = find(bytes, from, to, AT);
     if (at >= 0) {
       lastMicros = Math.max(lastMicros, parseNumber(bytes, at + AT.length, to));
     }
     if (matchesAt(bytes, kind, to, ELECTED)) {
-      elected++;
+      electionCount++;
     } else if (matchesAt(bytes, kind, to, STARTING)
         || matchesAt(bytes, kind, to, FAULT)
         || (matchesAt(bytes, kind, to, REQUESTED) && isLogbookEntry(bytes, kind, to))) {
@@ -173,7 +173,7 @@ public final class SummaryReader {
     attendance = drillEnded ? attendance : attendance.next(record, drill != null);
     switch (record.fact()) {
       case Fact.ClusterStarting f -> {
-        nodes = f.nodes().size();
+        nodeCount = f.nodes().size();
         seed = f.seed();
       }
       case Fact.FaultChanged f -> {

@@ -11,8 +11,8 @@ public final class ProgressLine {
 
   private final PrintWriter out;
   private final boolean shown;
-  private final long began = System.nanoTime();
-  private long printedNanos = began;
+  private final long startNanos = System.nanoTime();
+  private long printedNanos = startNanos;
   private int width;
 
   public ProgressLine(PrintWriter out) {

@@ -38,7 +38,7 @@ final class EventPrinter implements RunListener, AutoCloseable {
 
   private final PrintWriter out;
   private final Messages messages;
-  private final boolean everything;
+  private final boolean printsAll;
   private final BlockingQueue<FactRecord> queue = new ArrayBlockingQueue<>(CAPACITY);
   private final AtomicLong notTold = new AtomicLong();
   private final StartupSummary startup;
@@ -49,7 +49,7 @@ final class EventPrinter implements RunListener, AutoCloseable {
   EventPrinter(PrintWriter out, Messages messages, Verbosity verbosity) {
     this.out = out;
     this.messages = messages;
-    this.everything = verbosity == Verbosity.EVERYTHING;
+    this.printsAll = verbosity == Verbosity.EVERYTHING;
     this.startup = new StartupSummary(verbosity == Verbosity.SHORT_STARTUP);
     this.thread = new Thread(this::run, "narrative");
     this.thread.setDaemon(true);
@@ -107,7 +107,7 @@ final class EventPrinter implements RunListener, AutoCloseable {
 
   private void print(FactRecord record, ConsoleReducer before, ConsoleReducer after) {
     boolean worthALine =
-        everything
+        printsAll
             || shouldPrint(record.fact())
             || isReadResult(record.fact(), after.state())
             || isFirstSnapshotChunk(record.fact(), after.state());

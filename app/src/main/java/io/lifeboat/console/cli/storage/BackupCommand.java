@@ -22,17 +22,17 @@ abstract class BackupCommand extends BaseCommand {
   /** Where a cluster keeps its backups, in its data directory. */
   private static final String BACKUPS = "backups";
 
-  private final boolean wholly;
+  private final boolean verifies;
 
   @Parameters(paramLabel = "DIR", description = "${cli.parameter-backups}")
   private String requested = "";
 
-  BackupCommand(CommandContext context, boolean wholly) {
+  BackupCommand(CommandContext context, boolean verifies) {
     super(context);
-    this.wholly = wholly;
+    this.verifies = verifies;
   }
 
-  /** Prints each backup's manifest. With {@code wholly}, also verifies every file's checksum. */
+  /** Prints each backup's manifest. With {@code verifies}, also verifies every file's checksum. */
   @Override
   protected int run() throws UserErrorException {
     int damaged = 0;
@@ -41,7 +41,7 @@ abstract class BackupCommand extends BaseCommand {
       for (Path backup : backups) {
         damaged += printBackup(backup) ? 0 : 1;
       }
-      if (wholly && backups.size() > 1) {
+      if (verifies && backups.size() > 1) {
         terminal
             .out()
             .println(messages.get(CliMsg.BACKUP_TOTAL, backups.size() - damaged, backups.size()));
@@ -60,12 +60,12 @@ abstract class BackupCommand extends BaseCommand {
   private boolean printBackup(Path backup) throws IOException {
     String name = String.valueOf(backup.getFileName());
     try {
-      BackupInfo info = wholly ? BackupFolder.verify(backup) : BackupFolder.open(backup).info();
+      BackupInfo info = verifies ? BackupFolder.verify(backup) : BackupFolder.open(backup).info();
       terminal
           .out()
           .println(
               messages.get(
-                  wholly ? CliMsg.BACKUP_SOUND : CliMsg.BACKUP_LISTED,
+                  verifies ? CliMsg.BACKUP_SOUND : CliMsg.BACKUP_LISTED,
                   name,
                   info.keys(),
                   info.index(),

@@ -47,7 +47,7 @@ final class CommandDispatcher {
   private final StageParts stage;
   private final StageKeys stageKeys;
   private @Nullable SpeakerWindow speaker;
-  private int writes;
+  private int writeCount;
 
   /** The parts of the console that commands act on. */
   record Parts(
@@ -136,8 +136,8 @@ final class CommandDispatcher {
       case NEXT -> step(1);
       case PREVIOUS -> step(-1);
       case WRITE -> {
-        writes++;
-        context.actions().submit(new ClientWrite("console", "write " + writes));
+        writeCount++;
+        context.actions().submit(new ClientWrite("console", "write " + writeCount));
       }
       case ACKNOWLEDGE -> acknowledge();
       case ACKNOWLEDGE_ALL -> parts.alarms.submit(new AlarmAction.AcknowledgeAll());

@@ -23,7 +23,7 @@ final class ConflictFinder {
 
   private final String key;
   private final StartingValue startingValue;
-  private final long deadline = System.nanoTime() + MAX_NANOS;
+  private final long deadlineNanos = System.nanoTime() + MAX_NANOS;
 
   ConflictFinder(String key, StartingValue startingValue) {
     this.key = key;
@@ -94,9 +94,9 @@ final class ConflictFinder {
   private List<ClientOperation> shrink(List<ClientOperation> history) {
     List<ClientOperation> smallest = history;
     int group = Math.max(1, history.size() / 2);
-    while (System.nanoTime() - deadline < 0) {
+    while (System.nanoTime() - deadlineNanos < 0) {
       int before = smallest.size();
-      for (int from = 0; from < smallest.size() && System.nanoTime() - deadline < 0; ) {
+      for (int from = 0; from < smallest.size() && System.nanoTime() - deadlineNanos < 0; ) {
         int to = Math.min(smallest.size(), from + group);
         List<ClientOperation> rest = new ArrayList<>(smallest.subList(0, from));
         rest.addAll(smallest.subList(to, smallest.size()));
@@ -118,7 +118,9 @@ final class ConflictFinder {
   private @Nullable ClientOperation findUnexplained(List<ClientOperation> history) {
     try {
       return ConfigurationSearch.firstUnexplained(
-          history, startingValue, new SearchBudget(MAX_CONFIGURATIONS, deadline, System::nanoTime));
+          history,
+          startingValue,
+          new SearchBudget(MAX_CONFIGURATIONS, deadlineNanos, System::nanoTime));
     } catch (ExceededException e) {
       return null; // The rest is not known to be broken, so this group of operations stays.
     }

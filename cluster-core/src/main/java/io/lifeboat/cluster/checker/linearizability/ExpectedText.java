@@ -26,7 +26,7 @@ final class ExpectedText {
 
   private final List<ClientOperation> history;
   private final int[] endings;
-  private final boolean appends;
+  private final boolean hasAppends;
   private final boolean onlyGrows;
   private final boolean allKnown;
   private final NavigableSet<String> read = new TreeSet<>();
@@ -42,10 +42,10 @@ final class ExpectedText {
     this.history = history;
     this.endings = endings;
     this.onlyGrows = onlyGrows;
-    appends = history.stream().anyMatch(one -> one.action() == ClientAction.APPEND);
+    hasAppends = history.stream().anyMatch(one -> one.action() == ClientAction.APPEND);
     allKnown =
         whole
-            && appends
+            && hasAppends
             && history.stream().noneMatch(one -> one.action() == ClientAction.COMPARE_AND_SET);
     if (allKnown) {
       history.stream().map(ClientOperation::result).filter(Objects::nonNull).forEach(read::add);
@@ -90,7 +90,7 @@ final class ExpectedText {
    * @param slots the slot of each operation of the history
    */
   List<PendingRead> pendingReadsAt(int ending, int[] slots) {
-    if (!appends || !onlyGrows) {
+    if (!hasAppends || !onlyGrows) {
       return List.of();
     }
     long until = nextWriteCallTime(KeyHistory.endMicros(history.get(endings[ending])));

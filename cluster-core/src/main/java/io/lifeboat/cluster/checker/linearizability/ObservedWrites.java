@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 final class ObservedWrites {
   private final List<ClientOperation> whole;
   private final Set<ClientOperation> part = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final boolean appends;
+  private final boolean hasAppends;
 
   private ObservedWrites(List<ClientOperation> part, List<ClientOperation> whole) {
     this.whole = whole;
     this.part.addAll(part);
-    this.appends = whole.stream().anyMatch(one -> one.action() == ClientAction.APPEND);
+    this.hasAppends = whole.stream().anyMatch(one -> one.action() == ClientAction.APPEND);
   }
 
   /** The subset plus the writes that it needs, in the order of the whole history. */
@@ -70,7 +70,7 @@ final class ObservedWrites {
       }
       if (part.contains(write)) {
         hasSource = true;
-      } else if (appends || KeyHistory.endMicros(write) >= overwrittenUntil) {
+      } else if (hasAppends || KeyHistory.endMicros(write) >= overwrittenUntil) {
         part.add(write);
         to.add(write);
         hasSource = true;
@@ -88,9 +88,9 @@ final class ObservedWrites {
     String seen = observer.action() == ClientAction.READ ? observer.result() : observer.expected();
     String written = KeyHistory.writtenValue(write);
     if (isFailedCompareAndSet(observer)) {
-      return appends || !Objects.equals(seen, written);
+      return hasAppends || !Objects.equals(seen, written);
     }
-    return appends ? orEmpty(seen).contains(orEmpty(written)) : Objects.equals(seen, written);
+    return hasAppends ? orEmpty(seen).contains(orEmpty(written)) : Objects.equals(seen, written);
   }
 
   private static String orEmpty(@Nullable String value) {

@@ -25,20 +25,20 @@ final class SearchBudget {
 
   private final LongSupplier nanoTime;
   private final long deadlineNanos;
-  private long left;
+  private long remainingSteps;
 
   SearchBudget(long configurations, long deadlineNanos, LongSupplier nanoTime) {
-    this.left = configurations;
+    this.remainingSteps = configurations;
     this.deadlineNanos = deadlineNanos;
     this.nanoTime = nanoTime;
   }
 
   /** Counts one examined configuration. */
   void spend() throws ExceededException {
-    if (--left < 0) {
+    if (--remainingSteps < 0) {
       throw new ExceededException(Bound.CONFIGURATIONS);
     }
-    if (left % LOOK_AT_CLOCK_EVERY == 0) {
+    if (remainingSteps % LOOK_AT_CLOCK_EVERY == 0) {
       checkTime();
     }
   }

@@ -27,7 +27,7 @@ final class UnansweredEffects {
 
   private final Map<Effect, Integer> numbers = new HashMap<>();
   private final Set<Optional<String>> expected = new HashSet<>();
-  private boolean appends;
+  private boolean hasAppends;
   private int total;
   private boolean repeatable;
 
@@ -62,7 +62,7 @@ final class UnansweredEffects {
       available.get(number).add(total);
     }
     total++;
-    appends |= effect.action() == ClientAction.APPEND;
+    hasAppends |= effect.action() == ClientAction.APPEND;
     if (effect.action() == ClientAction.COMPARE_AND_SET) {
       expected.add(Optional.ofNullable(effect.expected()));
     }
@@ -70,7 +70,7 @@ final class UnansweredEffects {
 
   /** Whether one of them would take effect on a key that holds this value. */
   boolean canChange(@Nullable String value) {
-    return appends || expected.contains(Optional.ofNullable(value));
+    return hasAppends || expected.contains(Optional.ofNullable(value));
   }
 
   /** How many different effects there are; they are numbered from 0. */
@@ -105,7 +105,7 @@ final class UnansweredEffects {
 
   /** Whether all of them are plain writes of different values. */
   boolean areUniqueWrites() {
-    return !appends && expected.isEmpty() && total == effects.size();
+    return !hasAppends && expected.isEmpty() && total == effects.size();
   }
 
   /** Returns a copy without the effects that all these configurations used. */

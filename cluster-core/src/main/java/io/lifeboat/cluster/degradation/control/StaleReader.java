@@ -27,7 +27,7 @@ public final class StaleReader implements Gateway.StaleReads {
   private final LocalReader asking;
   private final Predicate<NodeId> isDamaged;
   private final Predicate<NodeId> isReachable;
-  private final AtomicInteger turn = new AtomicInteger();
+  private final AtomicInteger rotation = new AtomicInteger();
 
   /** See {@code EngineClient.localRead}. */
   @FunctionalInterface
@@ -70,7 +70,7 @@ public final class StaleReader implements Gateway.StaleReads {
       }
     }
     if (!candidates.isEmpty()) {
-      Collections.rotate(candidates, Math.floorMod(turn.getAndIncrement(), candidates.size()));
+      Collections.rotate(candidates, Math.floorMod(rotation.getAndIncrement(), candidates.size()));
     }
     candidates.sort(
         Comparator.comparing(Candidate::reachable)

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class ApplyingReader extends SeekingReader implements LogListener {
   private final IndexedLog log;
   private @Nullable Indexed<RaftLogEntry> verified;
-  private long expected;
+  private long expectedIndex;
   private boolean stopped;
 
   ApplyingReader(IndexedLog log, SegmentedJournal<RaftLogEntry> journal, long index) {
@@ -28,11 +28,12 @@ final class ApplyingReader extends SeekingReader implements LogListener {
     if (!log.verifier().isEnabled()) {
       return super.hasNext();
     }
-    if (super.getNextIndex() < expected) {
+    if (super.getNextIndex() < expectedIndex) {
       reset(
-          expected); // a truncation has left it at a damaged record, which may be rewritten by now
+          expectedIndex); // a truncation has left it at a damaged record, which may be rewritten by
+                          // now
     }
-    long index = Math.max(expected, super.getNextIndex());
+    long index = Math.max(expectedIndex, super.getNextIndex());
     Indexed<RaftLogEntry> entry = super.hasNext() ? super.next() : null;
     if (entry != null && entry.index() == index && !log.isMisplaced(entry)) {
       verified = entry;
@@ -52,7 +53,7 @@ final class ApplyingReader extends SeekingReader implements LogListener {
   public Indexed<RaftLogEntry> next() {
     Indexed<RaftLogEntry> entry = verified == null ? super.next() : verified;
     verified = null;
-    expected = entry.index() + 1;
+    expectedIndex = entry.index() + 1;
     return entry;
   }
 

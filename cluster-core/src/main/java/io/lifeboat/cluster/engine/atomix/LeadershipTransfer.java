@@ -105,7 +105,7 @@ final class LeadershipTransfer {
     private final Supplier<CompletableFuture<T>> stepDown;
     private final CompletableFuture<T> result;
     private final long lastAtStart;
-    private long deadline = log.nanoTime() + limit.toNanos();
+    private long deadlineNanos = log.nanoTime() + limit.toNanos();
 
     Attempt(
         NodeId heir,
@@ -125,13 +125,13 @@ final class LeadershipTransfer {
         refuse(result, Explanation.NO_LONGER_LEADER.of(self));
       } else if (has >= last && log.commitIndex() >= last) {
         handOver();
-      } else if (log.nanoTime() - deadline >= 0) {
+      } else if (log.nanoTime() - deadlineNanos >= 0) {
         giveUp(last - has);
       } else {
         if (!writesWait && has >= lastAtStart) {
           writesWait = true;
           // The last writes still need a round trip to the node, and another one to be committed.
-          deadline = log.nanoTime() + limit.toNanos();
+          deadlineNanos = log.nanoTime() + limit.toNanos();
         }
         log.schedule(CHECK, this::check);
       }

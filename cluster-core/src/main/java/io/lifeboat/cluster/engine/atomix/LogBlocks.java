@@ -19,10 +19,10 @@ final class LogBlocks {
   private final long[] terms;
 
   /** The first entry that is kept or expected. It is always the start of a block. */
-  private long from = 1;
+  private long firstIndex = 1;
 
   /** The last entry that is kept. */
-  private long last;
+  private long lastIndex;
 
   /**
    * @param capacity how many entries are kept, a multiple of 64
@@ -35,8 +35,8 @@ final class LogBlocks {
 
   /** Sets the index of the next entry. */
   void restart(long index) {
-    from = blockStart(index + BLOCK - 1);
-    last = index - 1;
+    firstIndex = blockStart(index + BLOCK - 1);
+    lastIndex = index - 1;
   }
 
   /** The first index of the block that contains this entry. */
@@ -48,12 +48,12 @@ final class LogBlocks {
    * @param digest the digest of the next entry
    */
   void add(long index, long term, long digest) {
-    last = index;
-    if (index < from) {
+    lastIndex = index;
+    if (index < firstIndex) {
       return;
     }
-    if (index - from >= digests.length) {
-      from += BLOCK;
+    if (index - firstIndex >= digests.length) {
+      firstIndex += BLOCK;
     }
     int slot = slot(index);
     digests[slot] = digest;
@@ -62,10 +62,10 @@ final class LogBlocks {
 
   /** Removes the entries after this one. */
   void truncateAfter(long lastKept) {
-    last = Math.min(last, lastKept);
-    if (last + 1 < from) {
+    lastIndex = Math.min(lastIndex, lastKept);
+    if (lastIndex + 1 < firstIndex) {
       // Reported blocks lost entries, which never happens with a correct engine.
-      restart(last + 1);
+      restart(lastIndex + 1);
     }
   }
 
@@ -76,12 +76,12 @@ final class LogBlocks {
    */
   List<Fact.LogBlock> completedBlocks(long commitIndex, int limit) {
     List<Fact.LogBlock> blocks = new ArrayList<>();
-    long ready = Math.min(commitIndex, last);
-    while (blocks.size() < limit && from + BLOCK - 1 <= ready) {
-      long to = from + BLOCK - 1;
-      String digest = HexFormat.of().toHexDigits(EntryDigest.of(digests, slot(from), BLOCK));
-      blocks.add(new Fact.LogBlock(node, from, to, terms[slot(to)], digest));
-      from += BLOCK;
+    long ready = Math.min(commitIndex, lastIndex);
+    while (blocks.size() < limit && firstIndex + BLOCK - 1 <= ready) {
+      long to = firstIndex + BLOCK - 1;
+      String digest = HexFormat.of().toHexDigits(EntryDigest.of(digests, slot(firstIndex), BLOCK));
+      blocks.add(new Fact.LogBlock(node, firstIndex, to, terms[slot(to)], digest));
+      firstIndex += BLOCK;
     }
     return blocks;
   }

@@ -55,7 +55,7 @@ final class EtcdClient implements EngineClient {
   private final BooleanSupplier readsNeedQuorum;
   private final BooleanSupplier isOutOfSpace;
   private final Semaphore places = new Semaphore(MAX_OPERATIONS);
-  private final AtomicInteger turn = new AtomicInteger();
+  private final AtomicInteger rotation = new AtomicInteger();
   private final Set<Attempt> open = new HashSet<>();
   private @Nullable NodeId leader;
   private long term;
@@ -163,7 +163,7 @@ final class EtcdClient implements EngineClient {
       return run(() -> sendToLeader(operation, deadline));
     }
     List<NodeId> inTurn = new ArrayList<>(any);
-    Collections.rotate(inTurn, -turn.getAndIncrement());
+    Collections.rotate(inTurn, -rotation.getAndIncrement());
     return HedgedRead.from(inTurn, timeoutMs, (node, leftMs) -> localRead(node, operation, leftMs))
         .thenApply(
             result ->

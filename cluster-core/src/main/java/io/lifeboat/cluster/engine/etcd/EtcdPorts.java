@@ -34,11 +34,11 @@ final class EtcdPorts implements AutoCloseable {
   private static final int BLOCK = 100;
   private static final int BLOCKS = 120;
 
-  private final int base;
+  private final int basePort;
   private final Map<NodeId, ServerSocket> proxies = new TreeMap<>();
 
-  private EtcdPorts(int base) throws IOException {
-    this.base = base;
+  private EtcdPorts(int basePort) throws IOException {
+    this.basePort = basePort;
     try {
       for (NodeId node : NodeId.ALL) {
         proxies.put(node, listen(proxyPort(node)));
@@ -70,7 +70,7 @@ final class EtcdPorts implements AutoCloseable {
         continue;
       }
       try {
-        DurableFile.replace(file, (ports.base + "\n").getBytes(StandardCharsets.UTF_8));
+        DurableFile.replace(file, (ports.basePort + "\n").getBytes(StandardCharsets.UTF_8));
       } catch (IOException e) {
         ports.close();
         throw e;
@@ -95,16 +95,16 @@ final class EtcdPorts implements AutoCloseable {
   }
 
   int clientPort(NodeId node) {
-    return base + node.number();
+    return basePort + node.number();
   }
 
   private int proxyPort(NodeId node) {
-    return base + 10 + node.number();
+    return basePort + 10 + node.number();
   }
 
   /** Where the member itself listens for its peers. Only Lifeboat connects there. */
   int peerPort(NodeId node) {
-    return base + 20 + node.number();
+    return basePort + 20 + node.number();
   }
 
   String clientUrl(NodeId node) {

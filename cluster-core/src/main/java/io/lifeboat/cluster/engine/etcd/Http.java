@@ -87,12 +87,12 @@ final class Http {
   /** A body of known length, or one in chunks. It ends with an exception if it is cut short. */
   private static final class Body extends InputStream {
     private final InputStream in;
-    private long left;
+    private long remainingBytes;
     private boolean hasMoreChunks;
 
     Body(InputStream in, long length, boolean chunked) {
       this.in = in;
-      this.left = length;
+      this.remainingBytes = length;
       this.hasMoreChunks = chunked;
     }
 
@@ -107,24 +107,24 @@ final class Http {
       if (length == 0) {
         return 0;
       }
-      if (left == 0 && hasMoreChunks) {
+      if (remainingBytes == 0 && hasMoreChunks) {
         startChunk();
       }
-      if (left == 0) {
+      if (remainingBytes == 0) {
         return -1;
       }
-      int count = in.read(into, offset, (int) Math.min(length, left));
+      int count = in.read(into, offset, (int) Math.min(length, remainingBytes));
       if (count < 0) {
         throw new EOFException("the body is incomplete");
       }
-      left -= count;
+      remainingBytes -= count;
       return count;
     }
 
     private void startChunk() throws IOException {
       String size = readLine(in);
-      left = parseSize(size.isEmpty() ? readLine(in) : size, 16);
-      hasMoreChunks = left > 0;
+      remainingBytes = parseSize(size.isEmpty() ? readLine(in) : size, 16);
+      hasMoreChunks = remainingBytes > 0;
       for (boolean trailers = !hasMoreChunks; trailers; ) {
         trailers = !readLine(in).isEmpty();
       }

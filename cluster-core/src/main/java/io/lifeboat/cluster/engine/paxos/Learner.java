@@ -14,7 +14,7 @@ final class Learner {
 
   private final PaxosDurableState durableState;
   private final Outbox outbox;
-  private long target;
+  private long targetSlot;
   private @Nullable NodeId source;
   private boolean asked;
 
@@ -72,7 +72,7 @@ final class Learner {
   /** Fetches decrees from a node that knows more of them. */
   void catchUp(NodeId from, long upTo) {
     if (upTo > durableState.decidedSlot()) {
-      target = Math.max(target, upTo);
+      targetSlot = Math.max(targetSlot, upTo);
       source = from;
       fetch();
     }
@@ -80,7 +80,7 @@ final class Learner {
 
   private void fetch() {
     NodeId from = source;
-    if (from != null && !asked && durableState.decidedSlot() < target) {
+    if (from != null && !asked && durableState.decidedSlot() < targetSlot) {
       asked = true;
       outbox.send(from, new PaxosMessage.Fetch(durableState.decidedSlot()));
     }

@@ -34,20 +34,20 @@ public final class PaxosDisk implements AutoCloseable {
   private final PaxosDurableState durableState;
   private final AcknowledgedState acknowledged;
   private FileChannel channel;
-  private long last;
-  private long size;
+  private long lastRecord;
+  private long sizeBytes;
 
   private PaxosDisk(Path directory, NodeId node, boolean flush, PaxosFile read) throws IOException {
     this.file = directory.resolve(FILE);
     this.node = node;
     this.flush = flush;
     this.durableState = read.memory();
-    this.last = read.lastRecordNumber();
-    this.size = read.gaps().isEmpty() ? read.size() : read.gaps().getFirst().offset();
+    this.lastRecord = read.lastRecordNumber();
+    this.sizeBytes = read.gaps().isEmpty() ? read.size() : read.gaps().getFirst().offset();
     this.acknowledged = AcknowledgedState.open(node, directory);
     this.channel = FileChannel.open(file, StandardOpenOption.WRITE);
-    channel.truncate(size).position(size);
-    acknowledged.recordAppended(last);
+    channel.truncate(sizeBytes).position(sizeBytes);
+    acknowledged.recordAppended(lastRecord);
   }
 
   /**
@@ -121,7 +121,7 @@ public final class PaxosDisk implements AutoCloseable {
   }
 
   long size() {
-    return size;
+    return sizeBytes;
   }
 
   /** Appends records, and returns when they may be acknowledged. */
@@ -129,31 +129,31 @@ public final class PaxosDisk implements AutoCloseable {
     if (records.isEmpty()) {
       return;
     }
-    ByteBuffer bytes = PaxosFile.encodeRecords(last + 1, records);
-    size += bytes.remaining();
+    ByteBuffer bytes = PaxosFile.encodeRecords(lastRecord + 1, records);
+    sizeBytes += bytes.remaining();
     while (bytes.hasRemaining()) {
       channel.write(bytes);
     }
     if (flush) {
       channel.force(false);
     }
-    last += records.size();
-    acknowledged.recordAppended(last);
+    lastRecord += records.size();
+    acknowledged.recordAppended(lastRecord);
   }
 
   /** Atomically replaces all records with an equivalent set. */
   void replace(List<DiskRecord> records) throws IOException {
-    byte[] content = PaxosFile.encode(node, last + 1, records);
+    byte[] content = PaxosFile.encode(node, lastRecord + 1, records);
     channel.close();
     try {
       DurableFile.replace(file, content);
     } finally {
       channel = FileChannel.open(file, StandardOpenOption.WRITE);
-      size = channel.size();
-      channel.position(size);
+      sizeBytes = channel.size();
+      channel.position(sizeBytes);
     }
-    last += records.size();
-    acknowledged.recordAppended(last);
+    lastRecord += records.size();
+    acknowledged.recordAppended(lastRecord);
   }
 
   @Override

@@ -14,7 +14,7 @@ final class PaxosDurableState {
   private Ballot promised = Ballot.NONE;
   private final NavigableMap<Long, Vote> votes = new TreeMap<>();
   private final NavigableMap<Long, Decree> known = new TreeMap<>();
-  private long decided;
+  private long decidedSlot;
   private DiskRecord.@Nullable Checkpoint checkpoint;
   private DiskRecord.@Nullable Wiped wiped;
   private long incarnation;
@@ -35,9 +35,9 @@ final class PaxosDurableState {
       case DiskRecord.DecidedUpTo(long slot) -> decideUpTo(slot);
       case DiskRecord.Checkpoint taken -> {
         checkpoint = taken;
-        decided = taken.slot();
-        known.headMap(decided, true).clear();
-        votes.headMap(decided, true).clear();
+        decidedSlot = taken.slot();
+        known.headMap(decidedSlot, true).clear();
+        votes.headMap(decidedSlot, true).clear();
       }
       case DiskRecord.Wiped loss -> {
         wiped = loss;
@@ -51,7 +51,7 @@ final class PaxosDurableState {
   }
 
   private void decideUpTo(long last) {
-    for (long slot = decided + 1; slot <= last; slot++) {
+    for (long slot = decidedSlot + 1; slot <= last; slot++) {
       Vote vote = votes.remove(slot);
       if (!known.containsKey(slot)) {
         if (vote == null) {
@@ -59,7 +59,7 @@ final class PaxosDurableState {
         }
         known.put(slot, vote.decree());
       }
-      decided = slot;
+      decidedSlot = slot;
     }
   }
 
@@ -85,7 +85,7 @@ final class PaxosDurableState {
 
   /** All slots up to this one are decided, and their decrees known. */
   long decidedSlot() {
-    return decided;
+    return decidedSlot;
   }
 
   /** The decided decree of a slot; null if it is unknown or was discarded. */
@@ -105,7 +105,7 @@ final class PaxosDurableState {
 
   /** Forgets decrees that only nodes far behind could ask for. */
   void trimDecrees(int decrees) {
-    known.headMap(decided - decrees, true).clear();
+    known.headMap(decidedSlot - decrees, true).clear();
   }
 
   /**
@@ -121,11 +121,11 @@ final class PaxosDurableState {
       records.add(new DiskRecord.Rejoined(incarnation));
     }
     records.add(new DiskRecord.Promised(promised));
-    records.add(new DiskRecord.Checkpoint(decided, state));
+    records.add(new DiskRecord.Checkpoint(decidedSlot, state));
     votes.forEach(
         (slot, vote) -> records.add(new DiskRecord.Voted(slot, vote.ballot(), vote.decree())));
     known
-        .tailMap(decided, false)
+        .tailMap(decidedSlot, false)
         .forEach((slot, decree) -> records.add(new DiskRecord.Learned(slot, decree)));
     return records;
   }

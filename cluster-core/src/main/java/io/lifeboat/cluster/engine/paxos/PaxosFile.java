@@ -41,7 +41,7 @@ final class PaxosFile {
   private final List<Gap> gaps = new ArrayList<>();
   private final PaxosDurableState durableState = new PaxosDurableState();
   private @Nullable NodeId owner;
-  private long last;
+  private long lastRecord;
   private long writtenWithHeader;
 
   /** An intact record. Its content is the last part of its bytes. */
@@ -120,7 +120,7 @@ final class PaxosFile {
       if (size() < HEADER || bytes.getLong(0) != MAGIC || !endsWithChecksum(0, HEADER)) {
         return;
       }
-      last = bytes.getLong(2 * Long.BYTES) - 1;
+      lastRecord = bytes.getLong(2 * Long.BYTES) - 1;
       writtenWithHeader = bytes.getLong(3 * Long.BYTES);
     }
     long node = bytes.getLong(Long.BYTES);
@@ -138,7 +138,7 @@ final class PaxosFile {
     while (at < size()) {
       Frame frame = frameAt(at);
       boolean followsGap = !gaps.isEmpty() && gaps.getLast().recordsBefore() == records.size();
-      if (frame != null && (followsGap || frame.number() == last + 1) && add(at, frame)) {
+      if (frame != null && (followsGap || frame.number() == lastRecord + 1) && add(at, frame)) {
         at = (int) frame.end();
       } else {
         at = skipGap(at, frame);
@@ -156,7 +156,7 @@ final class PaxosFile {
     if (size() - at < header || bytes.getInt(at) <= 0 || !endsWithChecksum(at, header)) {
       return null;
     }
-    long number = isFirstFormat ? last + 1 : bytes.getLong(at + 2 * Integer.BYTES);
+    long number = isFirstFormat ? lastRecord + 1 : bytes.getLong(at + 2 * Integer.BYTES);
     return new Frame(at + header, bytes.getInt(at), bytes.getInt(at + Integer.BYTES), number);
   }
 
@@ -180,13 +180,13 @@ final class PaxosFile {
       return false;
     }
     records.add(new RecordLocation(at, end - at, frame.length(), content));
-    last = frame.number();
+    lastRecord = frame.number();
     return true;
   }
 
   /** Notes the gap that starts here, and returns where the next record header is. */
   private int skipGap(int at, @Nullable Frame frame) {
-    boolean isNext = frame != null && frame.number() == last + 1;
+    boolean isNext = frame != null && frame.number() == lastRecord + 1;
     int next = frame != null && isNext ? (int) Math.min(frame.end(), size()) : at + 1;
     while (next < size() && frameAt(next) == null) {
       next++;
@@ -196,7 +196,8 @@ final class PaxosFile {
     if (frame != null && frame.end() <= size()) {
       boolean matches = checksumOf(frame) == frame.checksum();
       stored = matches ? "record " + frame.number() : HexFormat.of().toHexDigits(frame.checksum());
-      expected = matches ? "record " + (last + 1) : HexFormat.of().toHexDigits(checksumOf(frame));
+      expected =
+          matches ? "record " + (lastRecord + 1) : HexFormat.of().toHexDigits(checksumOf(frame));
     }
     Gap gap = new Gap(at, next - at, records.size(), stored, expected);
     if (!gaps.isEmpty() && gaps.getLast().recordsBefore() == records.size()) {
@@ -253,7 +254,7 @@ final class PaxosFile {
 
   /** The number of the last intact record. */
   long lastRecordNumber() {
-    return last;
+    return lastRecord;
   }
 
   /** Records up to this number were flushed with the header, so a crash cannot have torn them. */

@@ -31,9 +31,9 @@ final class PaxosNode {
   private @Nullable NodeId leader;
   private int silentTicks;
   private long ticks;
-  private int patience;
+  private int timeoutTicks;
   private boolean overtaken;
-  private long inquiry;
+  private long inquiryNumber;
   private final Set<NodeId> consents = new HashSet<>();
 
   /**
@@ -67,7 +67,7 @@ final class PaxosNode {
     this.acceptor = acceptors.create(durableState, outbox);
     this.learner = new Learner(durableState, outbox);
     this.proposer = new Proposer(self, this.members, timing, acceptor, learner, outbox, takeovers);
-    this.patience = randomElectionTimeout();
+    this.timeoutTicks = randomElectionTimeout();
     DiskRecord.Wiped wiped = durableState.pendingWipe();
     if (wiped != null) {
       rejoin = new Rejoin(self, this.members, wiped, durableState, learner, outbox);
@@ -181,7 +181,7 @@ final class PaxosNode {
       if (!proposer.tick()) {
         follow(null);
       }
-    } else if (silentTicks >= patience) {
+    } else if (silentTicks >= timeoutTicks) {
       leader = null;
       startElection();
     } else if (proposer.isPreparing() && silentTicks % timing.heartbeat() == 0) {
@@ -195,7 +195,7 @@ final class PaxosNode {
    */
   private void startElection() {
     silentTicks = 0;
-    patience = randomElectionTimeout();
+    timeoutTicks = randomElectionTimeout();
     if (overtaken) {
       overtaken = false;
       campaign();
@@ -204,8 +204,8 @@ final class PaxosNode {
     proposer.stop();
     consents.clear();
     consents.add(self);
-    inquiry++;
-    outbox.broadcast(new PaxosMessage.Inquiry(inquiry));
+    inquiryNumber++;
+    outbox.broadcast(new PaxosMessage.Inquiry(inquiryNumber));
     campaignIfMajorityConsents();
   }
 
@@ -249,7 +249,7 @@ final class PaxosNode {
     consents.clear();
     leader = node;
     silentTicks = 0;
-    patience = randomElectionTimeout();
+    timeoutTicks = randomElectionTimeout();
   }
 
   // Messages
@@ -285,7 +285,7 @@ final class PaxosNode {
         }
       }
       case PaxosMessage.Consent(long number) -> {
-        if (number == inquiry && !consents.isEmpty()) {
+        if (number == inquiryNumber && !consents.isEmpty()) {
           consents.add(from);
           campaignIfMajorityConsents();
         }
@@ -362,7 +362,7 @@ final class PaxosNode {
     if (isProposing() && rejected.ballot().equals(proposer.ballot())) {
       follow(null);
       overtaken = true;
-      patience = 2 * timing.heartbeat() + random.nextInt(2 * timing.heartbeat());
+      timeoutTicks = 2 * timing.heartbeat() + random.nextInt(2 * timing.heartbeat());
     }
   }
 }

@@ -26,7 +26,7 @@ final class PaxosNodeMonitor {
   private Fact.@Nullable Slots end;
   private Role role = Role.INACTIVE;
   private long term;
-  private long leads;
+  private long leadingBallot;
   private Ballot inquiredIn = Ballot.NONE;
   private boolean ready;
   private Fact.@Nullable LeaderHeard heard;
@@ -70,10 +70,10 @@ final class PaxosNodeMonitor {
         && rival.number() > term) {
       offer(new Fact.BallotOvertaken(self, term, rival.proposer(), rival.number()));
     }
-    if (leads != 0 && (now != Role.LEADER || ballot != leads)) {
-      offer(new Fact.SteppedDown(self, leads));
-      leaders.onLeadershipLost(self, leads);
-      leads = 0;
+    if (leadingBallot != 0 && (now != Role.LEADER || ballot != leadingBallot)) {
+      offer(new Fact.SteppedDown(self, leadingBallot));
+      leaders.onLeadershipLost(self, leadingBallot);
+      leadingBallot = 0;
     }
     if (ballot > term) {
       term = ballot;
@@ -84,8 +84,8 @@ final class PaxosNodeMonitor {
       offer(new Fact.RoleChanged(self, now, ballot));
       sample();
     }
-    if (now == Role.LEADER && leads == 0) {
-      leads = ballot;
+    if (now == Role.LEADER && leadingBallot == 0) {
+      leadingBallot = ballot;
       ready = false;
       offer(new Fact.LeaderElected(self, ballot));
       Fact.SlotsTakenOver takeover =
@@ -95,7 +95,7 @@ final class PaxosNodeMonitor {
       }
       leaders.onElected(self, ballot);
     }
-    if (leads != 0 && !ready && node.isReady()) {
+    if (leadingBallot != 0 && !ready && node.isReady()) {
       ready = true;
       offer(new Fact.LeaderReady(self, ballot, node.decidedSlot()));
       leaders.onReady(self, ballot);

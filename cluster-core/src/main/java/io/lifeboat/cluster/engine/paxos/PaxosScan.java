@@ -27,7 +27,7 @@ public final class PaxosScan {
   private final NodeId node;
   private final ScanOptions options;
   private final List<Finding> findings = new ArrayList<>();
-  private final long began = System.nanoTime();
+  private final long startNanos = System.nanoTime();
   private @Nullable Long acknowledged;
   private @Nullable PaxosFile file;
 
@@ -194,7 +194,7 @@ public final class PaxosScan {
         last,
         read == null ? 0 : lastSlot(read.readableRecords()),
         snapshot,
-        (System.nanoTime() - began) / 1e6,
+        (System.nanoTime() - startNanos) / 1e6,
         acknowledged != null,
         read == null
             ? List.of()

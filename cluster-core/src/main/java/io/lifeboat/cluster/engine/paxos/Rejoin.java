@@ -37,7 +37,7 @@ final class Rejoin {
   private final Set<NodeId> voters = new HashSet<>();
   private final NavigableMap<Long, Vote> votes = new TreeMap<>();
   private Ballot promised = Ballot.NONE;
-  private long decided;
+  private long decidedSlot;
 
   Rejoin(
       NodeId self,
@@ -82,13 +82,13 @@ final class Rejoin {
 
   private void merge(PaxosMessage.RejoinResponse answer) {
     promised = Ballot.max(promised, answer.promised());
-    decided = Math.max(decided, answer.decided());
+    decidedSlot = Math.max(decidedSlot, answer.decided());
     answer.votes().forEach((slot, vote) -> votes.merge(slot, vote, Vote::higher));
   }
 
   /** Stores the promise and the votes if all is known. Returns whether the node may vote now. */
   boolean tryFinish() {
-    if (voters.size() < votersNeeded || durableState.decidedSlot() < decided) {
+    if (voters.size() < votersNeeded || durableState.decidedSlot() < decidedSlot) {
       return false;
     }
     votes

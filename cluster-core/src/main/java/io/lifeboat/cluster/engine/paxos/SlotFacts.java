@@ -25,7 +25,7 @@ final class SlotFacts {
   private final NodeId self;
   private final CRC32C digest = new CRC32C();
   private long blockFrom;
-  private long next;
+  private long nextSlot;
 
   SlotFacts(NodeId self) {
     this.self = self;
@@ -37,10 +37,10 @@ final class SlotFacts {
     if (number % BLOCK == 1) {
       digest.reset();
       blockFrom = number;
-    } else if (number != next) {
+    } else if (number != nextSlot) {
       return null; // a checkpoint replaced the start of this block
     }
-    next = number + 1;
+    nextSlot = number + 1;
     digest.update(PaxosCodec.write(slot.decree()));
     return number % BLOCK == 0
         ? new Fact.LogBlock(

@@ -50,17 +50,17 @@ public final class ConflictText {
   private static final class Row {
     private final StringBuilder line = new StringBuilder();
     private final int start;
-    private int at;
+    private int position;
 
     Row(String name, int names) {
       line.append(name).append(" ".repeat(names - ConflictLayout.displayWidth(name) + 2));
       start = names + 2;
-      at = start;
+      position = start;
     }
 
     void put(int column, String text) {
-      line.append(" ".repeat(Math.max(0, start + column - at))).append(text);
-      at = Math.max(at, start + column) + ConflictLayout.displayWidth(text);
+      line.append(" ".repeat(Math.max(0, start + column - position))).append(text);
+      position = Math.max(position, start + column) + ConflictLayout.displayWidth(text);
     }
 
     void drawBar(int from, int to, String label, boolean open) {

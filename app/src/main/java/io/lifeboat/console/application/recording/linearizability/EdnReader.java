@@ -17,10 +17,10 @@ final class EdnReader {
 
   private final String text;
   private final int end;
-  private int at;
+  private int position;
   private long line;
   private int lineStart;
-  private int deep;
+  private int depth;
   private @Nullable Receiver receiver;
 
   /** Receives the parsed values. */
@@ -40,7 +40,7 @@ final class EdnReader {
    */
   EdnReader(String text, int from, int to, long line, int lineStart) {
     this.text = text;
-    this.at = from;
+    this.position = from;
     this.end = to;
     this.line = line;
     this.lineStart = lineStart;
@@ -61,12 +61,12 @@ final class EdnReader {
   /** The next value, or null at the end. */
   @Nullable Edn next() throws HistoryFormatException {
     skipWhitespace();
-    return at >= end ? null : readValue();
+    return position >= end ? null : readValue();
   }
 
   /** Whether more than spaces follow, be it EDN or not. */
   boolean hasMoreText() {
-    return !text.substring(at, end).isBlank();
+    return !text.substring(position, end).isBlank();
   }
 
   /**
@@ -82,14 +82,14 @@ final class EdnReader {
   private Edn readValue() throws HistoryFormatException {
     long valueLine = line;
     int column = column();
-    char first = text.charAt(at);
+    char first = text.charAt(position);
     return switch (first) {
       case '(', '[' -> readCollection(Form.LIST, first == '(' ? ')' : ']');
       case '{' -> readCollection(Form.MAP, '}');
       case '"' -> new Edn(Form.STRING, readString(false), List.of(), valueLine, column);
       case '#' -> readTagged();
       case '^' -> {
-        at++;
+        position++;
         readRequired();
         yield readRequired();
       }
@@ -101,29 +101,29 @@ final class EdnReader {
 
   /** The value that must follow here. */
   Edn readRequired() throws HistoryFormatException {
-    if (++deep > MAX_DEEP) {
+    if (++depth > MAX_DEEP) {
       throw syntaxError(LinearizabilityMsg.MISTAKE_TOO_DEEP);
     }
     Edn value = next();
     if (value == null) {
       throw syntaxError(LinearizabilityMsg.MISTAKE_ENDS_EARLY);
     }
-    deep--;
+    depth--;
     return value;
   }
 
   private Edn readCollection(Form kind, char close) throws HistoryFormatException {
     long openLine = line;
     int openColumn = column();
-    at++;
-    if (++deep > MAX_DEEP) {
+    position++;
+    if (++depth > MAX_DEEP) {
       throw syntaxError(LinearizabilityMsg.MISTAKE_TOO_DEEP);
     }
     List<Edn> items = new ArrayList<>();
-    for (skipWhitespace(); at < end && text.charAt(at) != close; skipWhitespace()) {
+    for (skipWhitespace(); position < end && text.charAt(position) != close; skipWhitespace()) {
       Edn item = readValue();
       if (receiver != null
-          && deep == 1
+          && depth == 1
           && kind == Form.LIST
           && items.isEmpty()
           && item.is(Form.MAP)) {
@@ -132,12 +132,12 @@ final class EdnReader {
         items.add(item);
       }
     }
-    if (at >= end) {
+    if (position >= end) {
       throw new HistoryFormatException(
           openLine, openColumn, Text.of(LinearizabilityMsg.MISTAKE_NOT_CLOSED));
     }
-    at++;
-    deep--;
+    position++;
+    depth--;
     if (kind == Form.MAP && items.size() % 2 != 0) {
       throw new HistoryFormatException(
           openLine, openColumn, Text.of(LinearizabilityMsg.MISTAKE_ODD_MAP));
@@ -147,17 +147,17 @@ final class EdnReader {
 
   /** After {@code #}: a set, a pattern, a namespaced map, or a tag with its value. */
   private Edn readTagged() throws HistoryFormatException {
-    at++;
-    if (at >= end) {
+    position++;
+    if (position >= end) {
       throw syntaxError(LinearizabilityMsg.MISTAKE_ENDS_EARLY);
     }
-    if (text.charAt(at) == '{') {
+    if (text.charAt(position) == '{') {
       return readCollection(Form.SET, '}');
     }
-    if (text.charAt(at) == '#' || text.charAt(at) == '\'') {
+    if (text.charAt(position) == '#' || text.charAt(position) == '\'') {
       return readToken(line, column()); // ##Inf, or a var
     }
-    if (text.charAt(at) == '"') {
+    if (text.charAt(position) == '"') {
       long patternLine = line;
       int column = column();
       return new Edn(Form.STRING, readString(true), List.of(), patternLine, column);
@@ -175,18 +175,18 @@ final class EdnReader {
     long openLine = line;
     int openColumn = column();
     StringBuilder out = new StringBuilder();
-    for (at++; at < end; at++) {
-      char next = text.charAt(at);
+    for (position++; position < end; position++) {
+      char next = text.charAt(position);
       if (next == '"') {
-        at++;
+        position++;
         return out.toString();
       }
-      if (next == '\\' && at + 1 < end) {
-        at++;
-        out.append(isPattern ? text.charAt(at) : readEscape());
+      if (next == '\\' && position + 1 < end) {
+        position++;
+        out.append(isPattern ? text.charAt(position) : readEscape());
       } else {
         out.append(next);
-        countLine(next, at + 1);
+        countLine(next, position + 1);
       }
     }
     throw new HistoryFormatException(
@@ -194,7 +194,7 @@ final class EdnReader {
   }
 
   private char readEscape() throws HistoryFormatException {
-    char escape = text.charAt(at);
+    char escape = text.charAt(position);
     return switch (escape) {
       case 'n' -> '\n';
       case 't' -> '\t';
@@ -203,11 +203,11 @@ final class EdnReader {
       case 'f' -> '\f';
       case '"', '\\', '/', '\'' -> escape;
       case 'u' -> {
-        String digits = text.substring(at + 1, Math.min(end, at + 5));
+        String digits = text.substring(position + 1, Math.min(end, position + 5));
         if (!digits.matches("[0-9a-fA-F]{4}")) {
           throw syntaxError(LinearizabilityMsg.MISTAKE_ESCAPE, "\\u" + digits);
         }
-        at += 4;
+        position += 4;
         yield (char) Integer.parseInt(digits, 16);
       }
       default -> throw syntaxError(LinearizabilityMsg.MISTAKE_ESCAPE, "\\" + escape);
@@ -215,13 +215,13 @@ final class EdnReader {
   }
 
   private Edn readToken(long wordLine, int column) {
-    int from = at;
-    boolean character = text.charAt(at) == '\\';
-    at += character ? Math.min(2, end - at) : 1;
-    while (at < end && isTokenPart(text.charAt(at))) {
-      at++;
+    int from = position;
+    boolean character = text.charAt(position) == '\\';
+    position += character ? Math.min(2, end - position) : 1;
+    while (position < end && isTokenPart(text.charAt(position))) {
+      position++;
     }
-    String word = text.substring(from, at);
+    String word = text.substring(from, position);
     if (word.equals("nil")) {
       return new Edn(Form.NIL, word, List.of(), wordLine, column);
     }
@@ -238,17 +238,17 @@ final class EdnReader {
 
   /** Skips spaces, commas, comments, and the value after {@code #_}. */
   private void skipWhitespace() throws HistoryFormatException {
-    while (at < end) {
-      char next = text.charAt(at);
+    while (position < end) {
+      char next = text.charAt(position);
       if (isSpace(next) || next == ',') {
-        at++;
-        countLine(next, at);
-      } else if (next == ';' || text.startsWith("#!", at)) {
-        while (at < end && text.charAt(at) != '\n') {
-          at++;
+        position++;
+        countLine(next, position);
+      } else if (next == ';' || text.startsWith("#!", position)) {
+        while (position < end && text.charAt(position) != '\n') {
+          position++;
         }
-      } else if (text.startsWith("#_", at)) {
-        at += 2;
+      } else if (text.startsWith("#_", position)) {
+        position += 2;
         readRequired();
       } else {
         return;
@@ -273,7 +273,7 @@ final class EdnReader {
   }
 
   private int column() {
-    return at - lineStart + 1;
+    return position - lineStart + 1;
   }
 
   private HistoryFormatException syntaxError(LinearizabilityMsg key, Object... arguments) {

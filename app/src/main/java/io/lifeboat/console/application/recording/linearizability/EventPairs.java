@@ -32,14 +32,14 @@ final class EventPairs {
   private final boolean keyedValues;
 
   /** Whether values are strings that are appended to, so that an empty string means no value. */
-  private final boolean texts;
+  private final boolean hasTextValues;
 
   /** Whether strings keep their quotes, because other values could be mistaken for them. */
   private final boolean quotesValues;
 
   private final boolean quotesKeys;
   private final boolean strictCas;
-  private final boolean timed;
+  private final boolean hasTimes;
   private final Map<String, Call> open = new LinkedHashMap<>();
   private final List<ClientOperation> operations = new ArrayList<>();
   private final Map<String, Long> faultsSince = new LinkedHashMap<>();
@@ -52,10 +52,10 @@ final class EventPairs {
         events.stream().filter(one -> !one.isFault() && one.type() == Stage.INVOKE).toList();
     this.keyedValues =
         !calls.isEmpty() && calls.stream().allMatch(one -> one.key() == null && hasKeyInValue(one));
-    this.texts =
+    this.hasTextValues =
         calls.stream()
             .anyMatch(one -> one.action() == ClientAction.APPEND || one.function().equals("get"));
-    this.timed = !events.isEmpty() && events.stream().allMatch(one -> one.nanos() != null);
+    this.hasTimes = !events.isEmpty() && events.stream().allMatch(one -> one.nanos() != null);
     // Appends join texts, whatever they are made of.
     this.quotesValues =
         calls.stream().noneMatch(one -> one.action() == ClientAction.APPEND)
@@ -103,7 +103,7 @@ final class EventPairs {
       pairs.addInitialWrites(initial);
     }
     return new ClientHistory(
-        pairs.operations, StartingValue.ABSENT, pairs.timed, pairs.faults, false, false);
+        pairs.operations, StartingValue.ABSENT, pairs.hasTimes, pairs.faults, false, false);
   }
 
   /** The first value of each key counts as a write that ends before all other operations. */
@@ -136,7 +136,7 @@ final class EventPairs {
     for (ClientEvent event : events) {
       // The order of the lines is the order in time, even when two times are equal.
       Long nanos = event.nanos();
-      micros = Math.max(micros + 1, timed && nanos != null ? nanos / NANOS_PER_MICRO : 0);
+      micros = Math.max(micros + 1, hasTimes && nanos != null ? nanos / NANOS_PER_MICRO : 0);
       if (event.isFault()) {
         onFault(event, micros);
       } else if (event.type() == Stage.INVOKE) {
@@ -243,7 +243,7 @@ final class EventPairs {
     if (value == null || value.is(Form.NIL)) {
       return null;
     }
-    if (texts && value.is(Form.STRING) && value.text().isEmpty()) {
+    if (hasTextValues && value.is(Form.STRING) && value.text().isEmpty()) {
       return null;
     }
     return quotesValues ? value.toEdn() : value.value();

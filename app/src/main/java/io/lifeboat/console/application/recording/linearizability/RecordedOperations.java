@@ -31,7 +31,7 @@ final class RecordedOperations {
   private final Map<String, StartedFault> active = new LinkedHashMap<>();
   private final List<FaultBand> faults = new ArrayList<>();
   private final Map<String, String> names = new HashMap<>();
-  private long facts;
+  private long factCount;
   private long completeUntil = Long.MIN_VALUE;
   private boolean isMissing;
   private boolean isCutShort;
@@ -72,7 +72,7 @@ final class RecordedOperations {
 
   private void accept(FactRecord record) {
     if (record.fact() instanceof Fact.OperationHistory history) {
-      isMissing |= history.number() != ++facts;
+      isMissing |= history.number() != ++factCount;
       if (!isMissing) {
         history.operations().forEach(one -> operations.add(compact(one)));
         completeUntil = history.completeUntilMicros();

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 /** The cluster of a recording. It can be read, but accepts no commands. */
 public final class RecordedCluster implements Cluster {
   private final Supplier<ConsoleState> shown;
-  private final AtomicLong asked = new AtomicLong();
+  private final AtomicLong commandCount = new AtomicLong();
 
   /**
    * Creates the cluster of a recording.
@@ -54,7 +54,7 @@ public final class RecordedCluster implements Cluster {
   @Override
   public Submission submit(Command command, Actor actor) {
     return new Submission(
-        new CommandId("r" + asked.incrementAndGet()),
+        new CommandId("r" + commandCount.incrementAndGet()),
         CompletableFuture.completedStage(
             new Outcome.Fail(FailReason.RECORDING, Phrase.verbatim("this is a recording"))));
   }

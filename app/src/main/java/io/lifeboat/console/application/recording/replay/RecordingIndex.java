@@ -55,7 +55,7 @@ public final class RecordingIndex implements AutoCloseable {
 
   private final CountDownLatch resumed = new CountDownLatch(1);
   private final HistoryTape tape;
-  private final boolean follows;
+  private final boolean followsGrowth;
 
   // The position and the time of the first line of each block
   private final LongColumn offsets = new LongColumn();
@@ -125,10 +125,10 @@ public final class RecordingIndex implements AutoCloseable {
       List<Integer> starts,
       @Nullable HistoryDamagedException damage) {}
 
-  private RecordingIndex(HistoryTape tape, boolean follows) throws IOException {
+  private RecordingIndex(HistoryTape tape, boolean followsGrowth) throws IOException {
     this.tape = tape;
     this.order = new HistoryOrder(tape);
-    this.follows = follows;
+    this.followsGrowth = followsGrowth;
     this.checkpoints = new Checkpoints(tape.size() / USUAL_LINE_BYTES);
     Progress none =
         new Progress(0, 0, tape.begin(), tape.size(), false, History.End.OPEN, false, null);
@@ -247,7 +247,7 @@ public final class RecordingIndex implements AutoCloseable {
       long offset = tape.begin();
       while (!closing) {
         offset = indexFrom(parser, offset);
-        if (order.isClosed() || closing || !follows) {
+        if (order.isClosed() || closing || !followsGrowth) {
           break;
         }
         LockSupport.parkNanos(FOLLOW_NANOS);

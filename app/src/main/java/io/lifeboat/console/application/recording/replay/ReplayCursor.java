@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplayCursor {
   private final RecordingIndex index;
-  private int at;
+  private int linesRead;
   private ConsoleReducer reducer = ConsoleReducer.initial();
   private @Nullable Block block;
 
@@ -60,18 +60,18 @@ final class ReplayCursor {
   ConsoleReducer goToLine(int lines) throws IOException {
     RecordingIndex.IndexSnapshot reached = index.snapshot();
     if (lines == reached.progress().lines()) {
-      at = lines;
+      linesRead = lines;
       reducer = reached.reducer();
       return reducer;
     }
     Checkpoint checkpoint = index.checkpointBefore(lines);
-    if (at > lines || checkpoint.lines() > at) {
-      at = checkpoint.lines();
+    if (linesRead > lines || checkpoint.lines() > linesRead) {
+      linesRead = checkpoint.lines();
       reducer = checkpoint.reducer();
     }
-    while (at < lines) {
-      reducer = ReplayReducer.next(reducer, line(at));
-      at++;
+    while (linesRead < lines) {
+      reducer = ReplayReducer.next(reducer, line(linesRead));
+      linesRead++;
     }
     return reducer;
   }

@@ -45,11 +45,11 @@ public final class ReplayPlayer implements AutoCloseable {
   private final Condition asked = lock.newCondition();
 
   // Guarded by the lock
-  private @Nullable Long target = 0L;
+  private @Nullable Long targetMicros = 0L;
   private long takenMicros; // the moment that is shown, or being computed
   private boolean playing;
   private boolean toEnd;
-  private boolean first;
+  private boolean isFirstFrame;
   private ReplaySpeed speed = ReplaySpeed.ONE;
   private long anchorMicros;
   private long anchorNanos;
@@ -135,7 +135,7 @@ public final class ReplayPlayer implements AutoCloseable {
           playing = true;
           setAnchor(over ? 0 : from);
           // Playing from the current position needs no new state.
-          target = takenMicros == anchorMicros ? null : anchorMicros;
+          targetMicros = takenMicros == anchorMicros ? null : anchorMicros;
         });
   }
 
@@ -184,8 +184,8 @@ public final class ReplayPlayer implements AutoCloseable {
   public void seekToFirstLeader() {
     runLocked(
         () -> {
-          first = true;
-          target = null;
+          isFirstFrame = true;
+          targetMicros = null;
         });
   }
 
@@ -338,9 +338,9 @@ public final class ReplayPlayer implements AutoCloseable {
   }
 
   private void goTo(long micros) {
-    first = false;
-    target = Math.max(0, micros);
-    setAnchor(target);
+    isFirstFrame = false;
+    targetMicros = Math.max(0, micros);
+    setAnchor(targetMicros);
   }
 
   private void setAnchor(long micros) {
@@ -350,7 +350,7 @@ public final class ReplayPlayer implements AutoCloseable {
 
   /** The current moment, or the one that was requested. */
   private long currentMicros() {
-    Long wanted = target;
+    Long wanted = targetMicros;
     long end = index.progress().endMicros();
     return Math.min(wanted == null ? takenMicros : wanted, Math.max(end, takenMicros));
   }
@@ -384,14 +384,14 @@ public final class ReplayPlayer implements AutoCloseable {
         Progress progress = index.progress();
         long end = progress.endMicros();
         long ready = index.firstReadyMicros();
-        if (first && (ready >= 0 || progress.lines() > FIRST_LINES || progress.complete())) {
+        if (isFirstFrame && (ready >= 0 || progress.lines() > FIRST_LINES || progress.complete())) {
           goTo(Math.max(0, ready));
         }
-        Long wanted = target;
+        Long wanted = targetMicros;
         if (wanted != null && (wanted <= end || progress.complete() || shown.micros < end)) {
           long moment = Math.min(wanted, end);
-          target = wanted <= end || progress.complete() ? null : wanted;
-          if (target == null && playing) {
+          targetMicros = wanted <= end || progress.complete() ? null : wanted;
+          if (targetMicros == null && playing) {
             setAnchor(moment);
           }
           return markTaken(moment);
@@ -412,7 +412,7 @@ public final class ReplayPlayer implements AutoCloseable {
             return markTaken(Math.min(moment, end));
           }
         }
-        long nanos = playing || first || wanted != null ? FRAME_NANOS : IDLE_NANOS;
+        long nanos = playing || isFirstFrame || wanted != null ? FRAME_NANOS : IDLE_NANOS;
         long left = asked.awaitNanos(nanos);
         log.trace("Woken {} ns before its time", left);
       }

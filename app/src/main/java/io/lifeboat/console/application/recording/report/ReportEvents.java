@@ -13,7 +13,7 @@ final class ReportEvents {
   /** An event may still change for some seconds. Older ones are final. */
   private static final int MAY_GROW = 128;
 
-  private final int half;
+  private final int halfCapacity;
 
   /** The first half, then a ring with the latest events. */
   private final List<ClusterEvent> kept = new ArrayList<>();
@@ -21,7 +21,7 @@ final class ReportEvents {
   private long count;
 
   ReportEvents(int most) {
-    this.half = most / 2;
+    this.halfCapacity = most / 2;
   }
 
   /** Takes the new and the changed events of this log. */
@@ -39,14 +39,14 @@ final class ReportEvents {
   }
 
   private int slot(long position) {
-    return (int) (position < half ? position : half + position % half);
+    return (int) (position < halfCapacity ? position : halfCapacity + position % halfCapacity);
   }
 
   /** The kept events, oldest first. */
   List<ClusterEvent> events() {
     List<ClusterEvent> events = new ArrayList<>(kept.size());
     for (int i = 0; i < kept.size(); i++) {
-      events.add(kept.get(slot(i < half ? i : i + omittedCount())));
+      events.add(kept.get(slot(i < halfCapacity ? i : i + omittedCount())));
     }
     return events;
   }

@@ -52,8 +52,8 @@ public final class RunReader {
   private static final Logger log = LoggerFactory.getLogger(RunReader.class);
 
   private ConsoleReducer reducer = ConsoleReducer.initial();
-  private long facts;
-  private long missing;
+  private long factCount;
+  private long missingFacts;
   private long lastMicros;
   private History.End end = History.End.OPEN;
   private boolean shortOfSpace;
@@ -114,11 +114,11 @@ public final class RunReader {
     switch (line) {
       case HistoryLine.OfFact(FactRecord record) -> {
         lastMicros = Math.max(lastMicros, record.atMicros());
-        facts++;
+        factCount++;
         onFact(record);
       }
       case HistoryLine.OfNote(HistoryNote note) -> {
-        missing += note.note() == HistoryNote.Kind.FACTS_MISSING ? note.count() : 0;
+        missingFacts += note.note() == HistoryNote.Kind.FACTS_MISSING ? note.count() : 0;
         shortOfSpace |= note.note().isLackOfSpace();
       }
     }
@@ -253,7 +253,7 @@ public final class RunReader {
             notes.title(),
             tape.header().startedAt(),
             lastMicros),
-        new RunReport.Completeness(facts, missing, end, shortOfSpace, damage),
+        new RunReport.Completeness(factCount, missingFacts, end, shortOfSpace, damage),
         last,
         failovers,
         new RunReport.EventLog(occurrences.events(), occurrences.omittedCount()),

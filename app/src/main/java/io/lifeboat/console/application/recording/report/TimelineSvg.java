@@ -54,7 +54,7 @@ final class TimelineSvg {
 
   private final ReportFormatter formatter;
   private final TimelineState timeline;
-  private final long end;
+  private final long endMicros;
   private final List<Row> lanes = new ArrayList<>();
 
   record Drawing(
@@ -82,7 +82,7 @@ final class TimelineSvg {
   TimelineSvg(ReportFormatter formatter, RunReport report) {
     this.formatter = formatter;
     this.timeline = report.last().timeline();
-    this.end = Math.max(1, report.recording().lengthMicros());
+    this.endMicros = Math.max(1, report.recording().lengthMicros());
   }
 
   Drawing draw() {
@@ -102,11 +102,11 @@ final class TimelineSvg {
   private List<Label> ticks() {
     long step =
         Arrays.stream(STEPS_MS)
-            .filter(each -> end / 1_000 / each <= MAX_TICKS)
+            .filter(each -> endMicros / 1_000 / each <= MAX_TICKS)
             .findFirst()
             .orElse(STEPS_MS[STEPS_MS.length - 1]);
     List<Label> ticks = new ArrayList<>();
-    for (long at = 0; at <= end / 1_000; at += step) {
+    for (long at = 0; at <= endMicros / 1_000; at += step) {
       ticks.add(new Label("time", x(at * 1_000), tickLabel(at, step)));
     }
     return ticks;
@@ -129,7 +129,7 @@ final class TimelineSvg {
     for (Interval<IsolationSpan> cut : intervals(node.cuts())) {
       String style = cut.value() == IsolationSpan.FULLY ? "cut" : "partly";
       String title = formatter.get(ReportMsg.LEGEND_CUT);
-      drawRectangle(cut.fromMicros(), cut.endMicros(end), BAND, 4, style, title, null);
+      drawRectangle(cut.fromMicros(), cut.endMicros(endMicros), BAND, 4, style, title, null);
     }
   }
 
@@ -142,7 +142,7 @@ final class TimelineSvg {
           case FOLLOWER, PROMOTABLE, PASSIVE, INACTIVE -> "follower";
         };
     double x = x(band.fromMicros());
-    boolean hasLabel = role.role() == Role.LEADER && x(band.endMicros(end)) - x > 30;
+    boolean hasLabel = role.role() == Role.LEADER && x(band.endMicros(endMicros)) - x > 30;
     drawBand(
         band,
         role.stale() ? "stale" : style,
@@ -151,7 +151,7 @@ final class TimelineSvg {
   }
 
   private void drawFault(FaultSpan fault) {
-    long to = Objects.requireNonNullElse(fault.toMicros(), end);
+    long to = Objects.requireNonNullElse(fault.toMicros(), endMicros);
     String title =
         fault.id() + " " + formatter.format(FaultKindNames.noun(fault.kind(), fault.targets()));
     Label label = new Label("faultName", x(fault.fromMicros()) + 4, title);
@@ -187,7 +187,8 @@ final class TimelineSvg {
   }
 
   private void drawBand(Interval<?> interval, String style, String title, @Nullable Label label) {
-    drawRectangle(interval.fromMicros(), interval.endMicros(end), 0, BAND, style, title, label);
+    drawRectangle(
+        interval.fromMicros(), interval.endMicros(endMicros), 0, BAND, style, title, label);
   }
 
   /** Draws into the last lane, this far below its top. */
@@ -209,6 +210,6 @@ final class TimelineSvg {
   }
 
   private double x(long micros) {
-    return LEFT + Math.clamp((double) micros / end, 0, 1) * (WIDTH - LEFT - RIGHT);
+    return LEFT + Math.clamp((double) micros / endMicros, 0, 1) * (WIDTH - LEFT - RIGHT);
   }
 }

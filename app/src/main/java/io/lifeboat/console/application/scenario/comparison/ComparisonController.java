@@ -40,7 +40,7 @@ public final class ComparisonController {
   private final ThreadFactory threads;
   private final Executor uiThread;
   private Map<String, ScenarioSummary> offers = Map.of();
-  private boolean looked;
+  private boolean isLoaded;
   private @Nullable Progress progress;
   private @Nullable ComparisonReport report;
   private @Nullable ComparisonResults shown;
@@ -132,8 +132,8 @@ public final class ComparisonController {
 
   /** Loads the scenarios if necessary. Called when the panel is visible. */
   public void refresh() {
-    if (!looked) {
-      looked = true;
+    if (!isLoaded) {
+      isLoaded = true;
       threads
           .newThread(
               () -> {

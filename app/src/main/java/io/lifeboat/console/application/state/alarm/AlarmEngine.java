@@ -20,12 +20,12 @@ public final class AlarmEngine {
 
   private final AlarmConditionMonitor watch;
   private final AlarmRegistry book;
-  private final boolean over;
+  private final boolean hasRunEnded;
 
-  private AlarmEngine(AlarmConditionMonitor watch, AlarmRegistry book, boolean over) {
+  private AlarmEngine(AlarmConditionMonitor watch, AlarmRegistry book, boolean hasRunEnded) {
     this.watch = watch;
     this.book = book;
-    this.over = over;
+    this.hasRunEnded = hasRunEnded;
   }
 
   /** The state after a step, and the transitions, oldest first. */
@@ -48,7 +48,7 @@ public final class AlarmEngine {
    * @param after the state of the console including this fact
    */
   public Step next(FactRecord record, AlarmContext after) {
-    if (over) {
+    if (hasRunEnded) {
       return new Step(this, List.of());
     }
     if (isDue(record.atMicros())) {
@@ -64,7 +64,7 @@ public final class AlarmEngine {
 
   /** The state after some time without a fact. */
   public Step next(long nowMicros) {
-    if (over) {
+    if (hasRunEnded) {
       return new Step(this, List.of());
     }
     return isDue(nowMicros)
@@ -76,7 +76,7 @@ public final class AlarmEngine {
   public Step next(AlarmAction action, long nowMicros) {
     return isDue(nowMicros)
         ? advanceThenApply(controller -> controller.next(action, nowMicros))
-        : step(watch, book.next(action, over ? Long.MIN_VALUE : nowMicros));
+        : step(watch, book.next(action, hasRunEnded ? Long.MIN_VALUE : nowMicros));
   }
 
   /**
@@ -84,12 +84,14 @@ public final class AlarmEngine {
    * need not advance the time before then.
    */
   public long nextDueMicros() {
-    return over ? Long.MAX_VALUE : Math.min(book.nextDueMicros(), watch.progress().dueMicros());
+    return hasRunEnded
+        ? Long.MAX_VALUE
+        : Math.min(book.nextDueMicros(), watch.progress().dueMicros());
   }
 
   private boolean isDue(long nowMicros) {
     long due = watch.progress().dueMicros();
-    return !over && due != Long.MAX_VALUE && due <= nowMicros;
+    return !hasRunEnded && due != Long.MAX_VALUE && due <= nowMicros;
   }
 
   /** Starts the next condition on a replica's progress at its own time, then takes a step. */
@@ -106,6 +108,6 @@ public final class AlarmEngine {
   private Step step(AlarmConditionMonitor nextWatch, AlarmRegistry.Step step) {
     boolean same = nextWatch == watch && step.book() == book;
     return new Step(
-        same ? this : new AlarmEngine(nextWatch, step.book(), over), step.transitions());
+        same ? this : new AlarmEngine(nextWatch, step.book(), hasRunEnded), step.transitions());
   }
 }

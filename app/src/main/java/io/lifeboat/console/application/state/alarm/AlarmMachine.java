@@ -102,14 +102,14 @@ final class AlarmMachine {
     private final AlarmInstance before;
     private AlarmState state;
     private Condition condition;
-    private long since;
+    private long sinceMicros;
     private @Nullable Signal signal;
     private boolean unseen;
     private long shelvedUntil;
     private long raisedMicros;
     private @Nullable Long clearedMicros;
     private @Nullable Long acknowledgedMicros;
-    private int raises;
+    private int raiseCount;
     private List<Long> lastRaises;
     private @Nullable Text title;
     private final List<AlarmTransition> transitions = new ArrayList<>();
@@ -121,14 +121,14 @@ final class AlarmMachine {
       before = alarm;
       state = alarm.state();
       condition = alarm.condition();
-      since = alarm.conditionSinceMicros();
+      sinceMicros = alarm.conditionSinceMicros();
       signal = alarm.signal();
       unseen = alarm.unseen();
       shelvedUntil = alarm.shelvedUntilMicros();
       raisedMicros = alarm.raisedMicros();
       clearedMicros = alarm.clearedMicros();
       acknowledgedMicros = alarm.acknowledgedMicros();
-      raises = alarm.raises();
+      raiseCount = alarm.raises();
       lastRaises = alarm.lastRaises();
       title = alarm.title();
     }
@@ -139,14 +139,14 @@ final class AlarmMachine {
               before.key(),
               state,
               condition,
-              since,
+              sinceMicros,
               signal,
               unseen,
               shelvedUntil,
               raisedMicros,
               clearedMicros,
               acknowledgedMicros,
-              raises,
+              raiseCount,
               lastRaises,
               title);
       return new Step(after, transitions);
@@ -169,11 +169,12 @@ final class AlarmMachine {
     }
 
     long dueMicros() {
-      return AlarmMachine.dueMicros(before.key(), state, shelvedUntil, condition, since, signal);
+      return AlarmMachine.dueMicros(
+          before.key(), state, shelvedUntil, condition, sinceMicros, signal);
     }
 
     private long conditionDueMicros() {
-      return AlarmMachine.conditionDueMicros(before.key(), condition, since, signal);
+      return AlarmMachine.conditionDueMicros(before.key(), condition, sinceMicros, signal);
     }
 
     private void advanceCondition(long due, long at) {
@@ -181,7 +182,7 @@ final class AlarmMachine {
       switch (condition) {
         case CLEAR -> enter(Condition.RISING, due);
         case RISING -> {
-          if (now != null && since + now.onDelayMicros() <= due) {
+          if (now != null && sinceMicros + now.onDelayMicros() <= due) {
             enter(Condition.ACTIVE, due);
             raise(at);
           } else {
@@ -205,11 +206,11 @@ final class AlarmMachine {
 
     private void enter(Condition next, long at) {
       condition = next;
-      since = at;
+      sinceMicros = at;
     }
 
     private void endSignal() {
-      enter(Condition.CLEAR, since);
+      enter(Condition.CLEAR, sinceMicros);
       signal = null;
     }
 
@@ -230,7 +231,7 @@ final class AlarmMachine {
           if (!holdsNow) {
             enter(Condition.CLEAR, now);
           } else if (next != null) {
-            since = Math.min(since, next.fromMicros());
+            sinceMicros = Math.min(sinceMicros, next.fromMicros());
           }
         }
         case ACTIVE -> {
@@ -248,7 +249,7 @@ final class AlarmMachine {
     // The alarm
 
     private void raise(long at) {
-      raises++;
+      raiseCount++;
       lastRaises = appendRecent(lastRaises, at);
       raisedMicros = at;
       clearedMicros = null;

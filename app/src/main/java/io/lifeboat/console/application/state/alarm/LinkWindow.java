@@ -13,7 +13,7 @@ final class LinkWindow {
   private final long lost;
 
   /** How many periods have a response time, and the sum of these times. */
-  private final int timed;
+  private final int timedPeriods;
 
   private final long timedMicros;
 
@@ -36,7 +36,7 @@ final class LinkWindow {
     this.periods = periods;
     this.sent = allSent;
     this.lost = allLost;
-    this.timed = count;
+    this.timedPeriods = count;
     this.timedMicros = micros;
   }
 
@@ -69,7 +69,7 @@ final class LinkWindow {
 
   /** The average response time, or -1 when it is not known. */
   long averageResponseMicros() {
-    return timed == 0 ? -1 : timedMicros / timed;
+    return timedPeriods == 0 ? -1 : timedMicros / timedPeriods;
   }
 
   /** Whether at least this many messages, and at least this share of them, were lost. */
@@ -79,6 +79,6 @@ final class LinkWindow {
 
   /** Whether the average response time is longer than this. */
   boolean isSlowerThan(long micros) {
-    return timed >= TIMED_PERIODS && micros > 0 && timedMicros > timed * micros;
+    return timedPeriods >= TIMED_PERIODS && micros > 0 && timedMicros > timedPeriods * micros;
   }
 }

@@ -20,13 +20,14 @@ public final class ConflictFormatter {
   private static final KeysByName<ReachedLimit.Bound> LIMITS =
       KeysByName.of(ReachedLimit.Bound.class, LinearizabilityMsg.class, "limit-*");
 
-  private final boolean timed;
+  private final boolean showsTimes;
 
   /**
-   * @param timed whether times are in microseconds; if not, they only number calls and responses
+   * @param showsTimes whether times are in microseconds; if not, they only number calls and
+   *     responses
    */
-  public ConflictFormatter(boolean timed) {
-    this.timed = timed;
+  public ConflictFormatter(boolean showsTimes) {
+    this.showsTimes = showsTimes;
   }
 
   public static Text verdict(Verdict verdict) {
@@ -110,7 +111,7 @@ public final class ConflictFormatter {
   }
 
   public Text formatTime(long micros) {
-    return timed
+    return showsTimes
         ? Text.of(
             LinearizabilityMsg.SECONDS,
             String.format(Locale.ROOT, "%.3f", micros / MICROS_PER_SECOND))

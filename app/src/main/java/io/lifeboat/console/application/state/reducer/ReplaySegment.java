@@ -11,7 +11,7 @@ public final class ReplaySegment {
   private final ConsoleReducer first;
   private final List<FactRecord> facts;
   private ConsoleReducer reached;
-  private int next;
+  private int nextIndex;
 
   ReplaySegment(ConsoleReducer first, List<FactRecord> facts) {
     this.first = first;
@@ -21,13 +21,13 @@ public final class ReplaySegment {
 
   /** The state at this moment of the run, or the nearest available one. */
   public ConsoleState stateAt(long micros) {
-    if (next > 0 && facts.get(next - 1).atMicros() > micros) {
-      next = 0;
+    if (nextIndex > 0 && facts.get(nextIndex - 1).atMicros() > micros) {
+      nextIndex = 0;
       reached = first;
     }
-    while (next < facts.size() && facts.get(next).atMicros() <= micros) {
-      reached = reached.next(facts.get(next));
-      next++;
+    while (nextIndex < facts.size() && facts.get(nextIndex).atMicros() <= micros) {
+      reached = reached.next(facts.get(nextIndex));
+      nextIndex++;
     }
     return reached.state();
   }

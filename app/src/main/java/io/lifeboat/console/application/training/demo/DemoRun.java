@@ -38,12 +38,12 @@ public final class DemoRun {
   private final Demo demo;
 
   /** The number of the first part that runs on this cluster. */
-  private final int first;
+  private final int firstNumber;
 
   private final DemoActions actions;
-  private int at = -1;
+  private int partIndex = -1;
   private boolean isPreparing;
-  private int back;
+  private int partsBack;
   private boolean begun;
   private long sinceNanos;
   private long restNanos;
@@ -53,11 +53,11 @@ public final class DemoRun {
   /** Null while the cluster starts, and after an interruption. */
   private @Nullable WaitCondition awaited;
 
-  private boolean seen;
-  private boolean missed;
+  private boolean hasEventHappened;
+  private boolean hasTimedOut;
   private boolean paused;
   private boolean asked;
-  private boolean over;
+  private boolean isOver;
 
   /**
    * Creates a run that is positioned before the first part. If the talk starts later, the run goes
@@ -70,7 +70,7 @@ public final class DemoRun {
     this.actions = new DemoActions(seed);
     int wanted = demo.start().part();
     isPreparing = wanted > 1;
-    first =
+    firstNumber =
         demo.chapters().headMap(wanted, true).descendingMap().entrySet().stream()
             .filter(chapter -> chapter.getValue().setup() != null)
             .map(Map.Entry::getKey)
@@ -85,12 +85,12 @@ public final class DemoRun {
 
   /** Whether the part before the displayed one has run on this cluster. */
   boolean hasEarlierPart() {
-    return number() > first;
+    return number() > firstNumber;
   }
 
   /** How long the running part still takes if no click ends it; empty if it waits for one. */
   OptionalLong remainingMs() {
-    return at >= 0 && !isPreparing && (current().inRealTime() || advancesByItself())
+    return partIndex >= 0 && !isPreparing && (current().inRealTime() || advancesByItself())
         ? OptionalLong.of(
             Math.max(0, current().lastStepMs() - passedMs(lastNanos))
                 + Math.max(0, restNanos) / NANOS_PER_MS)
@@ -103,32 +103,32 @@ public final class DemoRun {
 
   /** The displayed part, or the first while the cluster starts. */
   public Part part() {
-    return demo.parts().get(Math.max(0, at - back));
+    return demo.parts().get(Math.max(0, partIndex - partsBack));
   }
 
   /** The displayed part's number, from 1; 0 while the cluster starts. */
   public int number() {
-    return at + 1 - back;
+    return partIndex + 1 - partsBack;
   }
 
   /** Whether an earlier part is displayed. */
   public boolean isShowingEarlierPart() {
-    return back > 0;
+    return partsBack > 0;
   }
 
   /** The running part. */
   private Part current() {
-    return demo.parts().get(Math.max(0, at));
+    return demo.parts().get(Math.max(0, partIndex));
   }
 
   /** Whether an action or the condition is still pending. */
   public boolean isWaiting() {
-    return !seen && !missed;
+    return !hasEventHappened && !hasTimedOut;
   }
 
   /** Whether the condition timed out. */
   public boolean hasTimedOut() {
-    return missed;
+    return hasTimedOut;
   }
 
   /** Why a step of the running part has failed or cannot go on; null if all is well. */
@@ -148,7 +148,7 @@ public final class DemoRun {
   }
 
   public boolean isOver() {
-    return over;
+    return isOver;
   }
 
   /** Whether a killed follower can simply be started again, and the captions stay true. */
@@ -179,8 +179,8 @@ public final class DemoRun {
   void awaitRecovery() {
     isPreparing = true;
     awaited = null;
-    seen = false;
-    missed = false;
+    hasEventHappened = false;
+    hasTimedOut = false;
     sinceNanos = lastNanos;
   }
 
@@ -195,7 +195,7 @@ public final class DemoRun {
 
   /** The number of the part whose caption describes the cluster as it is now, or 0. */
   int liveNumber() {
-    return current().inRealTime() && restNanos < ENDING_NANOS ? 0 : at + 1;
+    return current().inRealTime() && restNanos < ENDING_NANOS ? 0 : partIndex + 1;
   }
 
   /**
@@ -204,13 +204,13 @@ public final class DemoRun {
    */
   public void skipToNext() {
     earlierNanos = 0;
-    if (back > 0) {
-      back--;
+    if (partsBack > 0) {
+      partsBack--;
     } else {
       boolean hasReadWhy = isWaiting() && problem() != null;
-      asked = at >= 0;
+      asked = partIndex >= 0;
       if (hasReadWhy) {
-        missed = true; // What the part waits for may never happen.
+        hasTimedOut = true; // What the part waits for may never happen.
         actions.abort();
       }
     }
@@ -218,14 +218,14 @@ public final class DemoRun {
 
   /** Shows the previous part without repeating its steps. */
   public void goBack() {
-    back = Math.clamp(back + 1, 0, Math.max(0, at + 1 - first));
+    partsBack = Math.clamp(partsBack + 1, 0, Math.max(0, partIndex + 1 - firstNumber));
     earlierNanos = 0;
     asked = false;
   }
 
   /** The commands that are due, in order. Usually empty. */
   public List<Command> next(ConsoleState state, long nowNanos) {
-    if (over) {
+    if (isOver) {
       return List.of();
     }
     if (!begun) {
@@ -235,7 +235,7 @@ public final class DemoRun {
     }
     List<Command> commands = actions.next(state, passedMs(nowNanos));
     checkProgress(state, nowNanos);
-    isPreparing &= isWaiting() || at + 1 < demo.start().part();
+    isPreparing &= isWaiting() || partIndex + 1 < demo.start().part();
     return commands.isEmpty() && canAdvance() ? startNextPart(state, nowNanos) : commands;
   }
 
@@ -248,29 +248,30 @@ public final class DemoRun {
   }
 
   private boolean canAdvance() {
-    if (isWaiting() || at < 0) {
+    if (isWaiting() || partIndex < 0) {
       return !isWaiting();
     }
     if (current().inRealTime() || isPreparing) {
       return restNanos <= 0;
     }
-    return back == 0 && (asked || (advancesByItself() && restNanos <= 0));
+    return partsBack == 0 && (asked || (advancesByItself() && restNanos <= 0));
   }
 
   private void checkProgress(ConsoleState state, long nowNanos) {
     long passedNanos = nowNanos - lastNanos;
     lastNanos = nowNanos;
     if (isWaiting()) {
-      long limitMs = at < 0 ? START_LIMIT_MS : current().lastStepMs() + current().atMostMs();
-      seen = actions.isDone() && (awaited == null ? isReady(state) : awaited.isMet(state));
-      missed = !seen && passedMs(nowNanos) > limitMs;
-      if (missed) {
+      long limitMs = partIndex < 0 ? START_LIMIT_MS : current().lastStepMs() + current().atMostMs();
+      hasEventHappened =
+          actions.isDone() && (awaited == null ? isReady(state) : awaited.isMet(state));
+      hasTimedOut = !hasEventHappened && passedMs(nowNanos) > limitMs;
+      if (hasTimedOut) {
         actions.abort();
       }
-    } else if (current().inRealTime() || isPreparing || (advancesByItself() && back == 0)) {
+    } else if (current().inRealTime() || isPreparing || (advancesByItself() && partsBack == 0)) {
       restNanos -= passedNanos;
     }
-    earlierNanos += advancesByItself() && back > 0 ? passedNanos : 0;
+    earlierNanos += advancesByItself() && partsBack > 0 ? passedNanos : 0;
     if (earlierNanos > EARLIER_NANOS) {
       skipToNext();
     }
@@ -283,7 +284,7 @@ public final class DemoRun {
   }
 
   private long restNanosOf(Part part) {
-    if (at + 1 >= demo.start().part() || part.inRealTime()) {
+    if (partIndex + 1 >= demo.start().part() || part.inRealTime()) {
       return part.restMs() * NANOS_PER_MS;
     }
     return part.steps().isEmpty() ? 0 : PREPARED_NANOS;
@@ -295,23 +296,24 @@ public final class DemoRun {
   }
 
   private List<Command> startNextPart(ConsoleState state, long nowNanos) {
-    if (at + 1 >= demo.parts().size()) {
-      over = true;
+    if (partIndex + 1 >= demo.parts().size()) {
+      isOver = true;
       return List.of();
     }
-    if (at >= 0 && !isPreparing && (back > 0 || !(asked || advancesByItself()))) {
-      back++; // A timed fault has ended, but the speaker is still talking about it.
+    if (partIndex >= 0 && !isPreparing && (partsBack > 0 || !(asked || advancesByItself()))) {
+      partsBack++; // A timed fault has ended, but the speaker is still talking about it.
     }
     asked = false;
-    boolean isFirst = at < 0;
-    at = isFirst ? first - 1 : at + 1;
+    boolean isFirst = partIndex < 0;
+    partIndex = isFirst ? firstNumber - 1 : partIndex + 1;
     sinceNanos = nowNanos;
     restNanos = restNanosOf(current());
-    missed = false;
+    hasTimedOut = false;
     awaited = WaitCondition.from(state, current().until());
-    actions.enqueue(at + 1, isFirst && first > 1 ? withSetup(current()) : current().steps());
+    actions.enqueue(
+        partIndex + 1, isFirst && firstNumber > 1 ? withSetup(current()) : current().steps());
     List<Command> commands = actions.next(state, 0);
-    seen = actions.isDone() && current().until() == Demo.Condition.NOTHING;
+    hasEventHappened = actions.isDone() && current().until() == Demo.Condition.NOTHING;
     return commands;
   }
 }

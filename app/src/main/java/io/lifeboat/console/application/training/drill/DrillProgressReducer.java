@@ -66,7 +66,7 @@ final class DrillProgressReducer {
   private @Nullable CausedOutage causedOutage;
   private Outages outages;
   private @Nullable Long riskMicros;
-  private long missing;
+  private long missingFacts;
   private long deadlineMicros;
   private final Pauses pauses;
   private @Nullable DrillEnd end;
@@ -86,7 +86,7 @@ final class DrillProgressReducer {
     causedOutage = was.causedOutage();
     outages = was.outages();
     riskMicros = was.data().riskMicros();
-    missing = was.missing();
+    missingFacts = was.missing();
     deadlineMicros = was.time().deadlineMicros();
     // The clock is already stopped during a hold or a sleep.
     pauses =
@@ -172,7 +172,7 @@ final class DrillProgressReducer {
           values = values.withLoss(Text.of(ChecklistMsg.WRITES_LOST, f.lostWrites()));
       case Fact.MachinePaused f when !was.time().holds().isHeld() ->
           postpone(transition.at(), transition.at() + f.pausedMs() * 1_000);
-      case Fact.FactsDropped f -> missing += f.count();
+      case Fact.FactsDropped f -> missingFacts += f.count();
       default -> {
         // This fact only matters through the states of the cluster.
       }
@@ -244,7 +244,7 @@ final class DrillProgressReducer {
         left,
         causedOutage,
         outages,
-        missing,
+        missingFacts,
         end,
         transition.attendance());
   }

@@ -103,7 +103,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private long heardMicros;
   private long heardNanos;
   private long awakeNanos = System.nanoTime();
-  private boolean written;
+  private boolean hasFirstWrite;
   private long restSince;
   private long answersUntil;
   private boolean planned;
@@ -319,7 +319,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private void onFact(FactRecord record) {
     heardMicros = Math.max(heardMicros, record.atMicros());
     heardNanos = nanoTime.getAsLong();
-    written = written || record.fact() instanceof Fact.FirstWriteAcknowledged;
+    hasFirstWrite = hasFirstWrite || record.fact() instanceof Fact.FirstWriteAcknowledged;
     director.accept(record);
     clock.accept(record.fact());
     reducer = reducer.next(record);
@@ -357,7 +357,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   private void checkReadiness(long now) {
     boolean writes = drill.initialCluster().workload().enabled();
-    boolean served = reducer.actualState().service().leaderReady() && (written || !writes);
+    boolean served = reducer.actualState().service().leaderReady() && (hasFirstWrite || !writes);
     obstacle = unsupportedStepReason();
     if (obstacle != null) {
       phase = Phase.FAILED;

@@ -88,8 +88,8 @@ public record RecordedScore(
     private final HistoryOrder order;
     private final Consumer<FactRecord> observer;
     private DrillReducer drill = DrillReducer.initial();
-    private long noted;
-    private boolean thinned;
+    private long missingFacts;
+    private boolean isIncomplete;
 
     Accumulator(HistoryTape tape, Consumer<FactRecord> observer) {
       this.tape = tape;
@@ -113,14 +113,15 @@ public record RecordedScore(
           observer.accept(record);
         }
         case HistoryLine.OfNote(HistoryNote(HistoryNote.Kind kind, long count)) -> {
-          noted += kind == HistoryNote.Kind.FACTS_MISSING ? count : 0;
-          thinned |= kind == HistoryNote.Kind.LEVELS_LEFT_OUT || kind == HistoryNote.Kind.FULL;
+          missingFacts += kind == HistoryNote.Kind.FACTS_MISSING ? count : 0;
+          isIncomplete |= kind == HistoryNote.Kind.LEVELS_LEFT_OUT || kind == HistoryNote.Kind.FULL;
         }
       }
     }
 
     RecordedScore result(@Nullable Damage damage) {
-      return new RecordedScore(drill, tape.header().startedAt(), damage, noted, thinned);
+      return new RecordedScore(
+          drill, tape.header().startedAt(), damage, missingFacts, isIncomplete);
     }
   }
 

@@ -18,18 +18,18 @@ public final class NumberEntry implements FormField {
   private static final int MS_DIGITS = 3;
 
   private final int decimals;
-  private final long least;
-  private final long most;
+  private final long minimum;
+  private final long maximum;
   private final LongFunction<@Nullable Text> conflict;
   private final long original;
   private String typed;
 
   private NumberEntry(
-      long value, int decimals, long least, long most, LongFunction<@Nullable Text> conflict) {
+      long value, int decimals, long minimum, long maximum, LongFunction<@Nullable Text> conflict) {
     this.original = value;
     this.decimals = decimals;
-    this.least = least;
-    this.most = most;
+    this.minimum = minimum;
+    this.maximum = maximum;
     this.conflict = conflict;
     this.typed = format(value, decimals);
   }
@@ -75,8 +75,8 @@ public final class NumberEntry implements FormField {
     }
     return Text.of(
         decimals == 0 ? DrillFormMsg.NOT_WHOLE : DrillFormMsg.NOT_SECONDS,
-        format(least, decimals),
-        format(most, decimals));
+        format(minimum, decimals),
+        format(maximum, decimals));
   }
 
   /** The value for the file; empty if what was typed is no such number. */
@@ -91,7 +91,7 @@ public final class NumberEntry implements FormField {
   }
 
   OptionalLong inRange() {
-    return parse().stream().filter(number -> number >= least && number <= most).findAny();
+    return parse().stream().filter(number -> number >= minimum && number <= maximum).findAny();
   }
 
   /** The value that other fields rely on, which is the original while this one is invalid. */

@@ -50,7 +50,7 @@ public final class InstructorController {
   private final Executor uiThread;
   private List<ClusterCheckpoint> listed = List.of();
   private int unreadable;
-  private boolean looked;
+  private boolean isLoaded;
   private boolean busy;
   private @Nullable Text note;
 
@@ -138,8 +138,8 @@ public final class InstructorController {
 
   /** Loads the list if necessary. Called when the panel is visible. */
   public void refresh() {
-    if (!looked) {
-      looked = true;
+    if (!isLoaded) {
+      isLoaded = true;
       background.execute(this::reload);
     }
   }

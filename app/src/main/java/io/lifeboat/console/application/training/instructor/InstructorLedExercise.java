@@ -34,8 +34,8 @@ public final class InstructorLedExercise {
   private final AtomicLong refusals = new AtomicLong();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final Team team;
-  private volatile boolean held;
-  private volatile boolean taking;
+  private volatile boolean isOnHold;
+  private volatile boolean isSavingCheckpoint;
 
   /** Creates an exercise that is not paused. */
   public InstructorLedExercise(Cluster cluster) {
@@ -58,10 +58,10 @@ public final class InstructorLedExercise {
 
   /** A hold outlasts the saving of a checkpoint. */
   public ExerciseStatus.Phase phase() {
-    if (taking) {
+    if (isSavingCheckpoint) {
       return ExerciseStatus.Phase.SAVING_CHECKPOINT;
     }
-    return held ? ExerciseStatus.Phase.HELD : ExerciseStatus.Phase.RUNNING;
+    return isOnHold ? ExerciseStatus.Phase.HELD : ExerciseStatus.Phase.RUNNING;
   }
 
   /**
@@ -119,7 +119,7 @@ public final class InstructorLedExercise {
 
   /** While a checkpoint is saved, no node may be started or stopped. */
   void setSavingCheckpoint(boolean on) {
-    taking = on;
+    isSavingCheckpoint = on;
     notifyListeners();
   }
 
@@ -131,13 +131,13 @@ public final class InstructorLedExercise {
 
   /** Whether the trainee is paused. */
   public boolean isTraineePaused() {
-    return held;
+    return isOnHold;
   }
 
   /** Pauses the trainee and the drill's clock, or ends the pause. */
   public synchronized void setTraineePaused(boolean on) {
-    if (held != on) {
-      held = on;
+    if (isOnHold != on) {
+      isOnHold = on;
       cluster.submit(new LogbookCommand.Hold(on), Actor.INSTRUCTOR);
       notifyListeners();
     }
@@ -173,7 +173,7 @@ public final class InstructorLedExercise {
 
     @Override
     public Submission submit(Command command, Actor actor) {
-      return taking
+      return isSavingCheckpoint
           ? createRefusal(Explanation.SAVING_CHECKPOINT)
           : cluster.submit(command, actor == Actor.OPERATOR ? Actor.INSTRUCTOR : actor);
     }

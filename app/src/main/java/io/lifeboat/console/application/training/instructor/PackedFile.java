@@ -62,17 +62,17 @@ final class PackedFile {
 
   /** Limits the output, because a small untrusted file could expand to a very large one. */
   private static final class BoundedOutput extends FilterOutputStream {
-    private long left;
+    private long remainingBytes;
 
     BoundedOutput(OutputStream out, long most) {
       super(out);
-      left = most;
+      remainingBytes = most;
     }
 
     @Override
     public void write(byte[] bytes, int from, int count) throws IOException {
-      left -= count;
-      if (left < 0) {
+      remainingBytes -= count;
+      if (remainingBytes < 0) {
         throw new IOException("it is longer than the file that was copied");
       }
       out.write(bytes, from, count);

@@ -9,7 +9,7 @@ final class AlarmBlink {
   private static final long HALF_NANOS = 600_000_000L;
 
   private final Node node;
-  private boolean on;
+  private boolean isLit;
 
   AlarmBlink(Node node) {
     this.node = node;
@@ -18,9 +18,9 @@ final class AlarmBlink {
   /** Applies the blink phase for this time. */
   void show(long nowNanos, boolean pulses) {
     boolean next = pulses && isOn(nowNanos);
-    if (next != on) {
-      on = next;
-      node.pseudoClassStateChanged(BEAT, on);
+    if (next != isLit) {
+      isLit = next;
+      node.pseudoClassStateChanged(BEAT, isLit);
     }
   }
 

@@ -18,7 +18,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 final class TimelineTools extends HBox {
   private final I18n i18n;
   private final ToggleButton follow = new ToggleButton();
-  private boolean telling = true;
+  private boolean notifiesChanges = true;
 
   TimelineTools(
       I18n i18n, Consumer<Boolean> onFollow, Runnable in, Runnable out, Runnable wholeRun) {
@@ -38,7 +38,7 @@ final class TimelineTools extends HBox {
         .selectedProperty()
         .addListener(
             (o, was, is) -> {
-              if (telling) {
+              if (notifiesChanges) {
                 onFollow.accept(is);
               }
             });
@@ -54,8 +54,8 @@ final class TimelineTools extends HBox {
 
   /** Updates the follow button without triggering it. */
   void setFollowing(boolean on) {
-    telling = false;
+    notifiesChanges = false;
     follow.setSelected(on);
-    telling = true;
+    notifiesChanges = true;
   }
 }

@@ -9,7 +9,7 @@ import org.controlsfx.control.ToggleSwitch;
 /** A toggle switch with a clickable label. */
 public final class Switch extends ToggleSwitch {
 
-  private boolean showing;
+  private boolean isUpdating;
 
   /** Creates a switch in the off position. */
   public Switch() {
@@ -29,16 +29,16 @@ public final class Switch extends ToggleSwitch {
     selectedProperty()
         .subscribe(
             (was, is) -> {
-              if (!showing) {
+              if (!isUpdating) {
                 listener.accept(is);
               }
             });
   }
 
   public void show(boolean on) {
-    showing = true;
+    isUpdating = true;
     setSelected(on);
-    showing = false;
+    isUpdating = false;
   }
 
   private boolean isPartOfThumb(Node target) {

@@ -33,7 +33,7 @@ public final class Display {
   private final List<Consumer<NodeId>> onPick = new ArrayList<>();
   private ConsoleState latest;
   private ConsoleState shown;
-  private boolean past;
+  private boolean showsPast;
 
   public Display(ConsoleState first) {
     this.latest = first;
@@ -51,7 +51,7 @@ public final class Display {
 
   /** Whether the displayed state follows the latest one, and is neither frozen nor replayed. */
   public boolean isLive() {
-    return !frozen.get() && !past;
+    return !frozen.get() && !showsPast;
   }
 
   /** Shows another moment of the run while the display is frozen. */
@@ -63,8 +63,8 @@ public final class Display {
 
   /** Shows a past state instead of the latest one. Null shows the latest again. */
   public void overrideShownState(@Nullable ConsoleState picture) {
-    if (picture != null || past) {
-      past = picture != null;
+    if (picture != null || showsPast) {
+      showsPast = picture != null;
       shown = picture == null ? latest : picture;
     }
   }

@@ -19,7 +19,7 @@ public final class FrameClock {
 
   private final LongConsumer frame;
   private final boolean hasGraphicsCard = Platform.isSupported(ConditionalFeature.SCENE3D);
-  private final AtomicBoolean asked = new AtomicBoolean();
+  private final AtomicBoolean isFrameRequested = new AtomicBoolean();
   private final AnimationTimer pulses =
       new AnimationTimer() {
         @Override
@@ -72,14 +72,14 @@ public final class FrameClock {
     while (running) {
       LockSupport.parkNanos(lively && !hasGraphicsCard ? LIVELY_NANOS : CALM_NANOS);
       // Keep one request pending at most, so that they do not pile up on a busy JavaFX thread.
-      if (asked.compareAndSet(false, true)) {
+      if (isFrameRequested.compareAndSet(false, true)) {
         FxThread.later(this::runFrame);
       }
     }
   }
 
   private void runFrame() {
-    asked.set(false);
+    isFrameRequested.set(false);
     if (running && !(lively && hasGraphicsCard)) {
       frame.accept(System.nanoTime());
     }

@@ -29,7 +29,7 @@ public final class WindowKeyHandler {
   private final Predicate<Node> enter;
   private final Consumer<ShellCommand> commandRunner;
   private final Consumer<Command> fault;
-  private final Runnable back;
+  private final Runnable onBack;
   private final Predicate<KeyEvent> stageKeys;
 
   /**
@@ -38,7 +38,7 @@ public final class WindowKeyHandler {
    * @param enter receives Enter before the focused control and returns whether it consumed the key
    * @param commandRunner runs a window command
    * @param fault receives a single-key action on the selected node
-   * @param back goes back a step
+   * @param onBack goes back a step
    * @param stageKeys receives keys first and returns whether it consumed them
    */
   public WindowKeyHandler(
@@ -47,14 +47,14 @@ public final class WindowKeyHandler {
       Predicate<Node> enter,
       Consumer<ShellCommand> commandRunner,
       Consumer<Command> fault,
-      Runnable back,
+      Runnable onBack,
       Predicate<KeyEvent> stageKeys) {
     this.display = display;
     this.isPaletteOpen = isPaletteOpen;
     this.enter = enter;
     this.commandRunner = commandRunner;
     this.fault = fault;
-    this.back = back;
+    this.onBack = onBack;
     this.stageKeys = stageKeys;
   }
 
@@ -88,7 +88,7 @@ public final class WindowKeyHandler {
     } else if (!isTyping(scene) && stageKeys.test(e)) {
       e.consume();
     } else if (e.getCode() == KeyCode.ESCAPE) {
-      back.run();
+      onBack.run();
     } else if (swallowsSpace(scene.getFocusOwner())) {
       freezeOnSpace(e);
     }

@@ -20,7 +20,7 @@ final class CommandChoice extends HBox {
   private final Actions actions;
   private final I18n i18n;
   private final List<Option> options = new ArrayList<>();
-  private int chosen = -1;
+  private int chosenIndex = -1;
 
   private record Option(
       ToggleButton button, Tooltip tooltip, Text meaning, Supplier<Command> command) {}
@@ -38,8 +38,8 @@ final class CommandChoice extends HBox {
     button.setMinWidth(USE_PREF_SIZE);
     button.setOnAction(
         e -> {
-          button.setSelected(place == chosen);
-          if (place != chosen) {
+          button.setSelected(place == chosenIndex);
+          if (place != chosenIndex) {
             actions.submit(command.get());
           }
         });
@@ -54,7 +54,7 @@ final class CommandChoice extends HBox {
 
   /** Marks the option at this place as in force; -1 while that is not known. */
   void show(int place) {
-    chosen = place;
+    chosenIndex = place;
     for (int i = 0; i < options.size(); i++) {
       Option option = options.get(i);
       Text refusal = i == place ? null : actions.item("", option.command.get()).refusal();

@@ -66,7 +66,7 @@ public final class ReplayBar extends VBox {
   /** The target of the last step that was too small for the clock. */
   private long smallStepMicros = -1;
 
-  private boolean showing;
+  private boolean isUpdating;
   private boolean playing;
 
   /**
@@ -154,7 +154,7 @@ public final class ReplayBar extends VBox {
         .valueProperty()
         .addListener(
             (o, was, is) -> {
-              if (!showing && is != null) {
+              if (!isUpdating && is != null) {
                 withPlayer(player -> player.setSpeed(is));
               }
             });
@@ -330,9 +330,9 @@ public final class ReplayBar extends VBox {
             ReplayMsg.POSITION,
             ReplayTimeFormatter.format(at),
             ReplayTimeFormatter.format(Math.max(end, controller.endMicros()))));
-    showing = true;
+    isUpdating = true;
     speed.setValue(playback.speed());
-    showing = false;
+    isUpdating = false;
     if (playback.playing() != playing || play.getTooltip() == null) {
       playing = playback.playing();
       ReplayMsg name = playing ? ReplayMsg.PAUSE : ReplayMsg.PLAY;

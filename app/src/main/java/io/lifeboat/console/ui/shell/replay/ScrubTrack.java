@@ -41,9 +41,9 @@ final class ScrubTrack extends Region {
 
   private final LongConsumer onScrub;
   private List<Landmark> landmarks = List.of();
-  private long at;
-  private long readable;
-  private long whole = 1;
+  private long positionMicros;
+  private long readableUntilMicros;
+  private long durationMicros = 1;
 
   /**
    * @param onScrub called with the moment the user points to
@@ -70,13 +70,13 @@ final class ScrubTrack extends Region {
    * @param wholeMicros the total length, as far as known
    */
   void show(long atMicros, long readableMicros, long wholeMicros, List<Landmark> found) {
-    boolean sameMarks = whole == Math.max(1, wholeMicros) && landmarks.equals(found);
-    if (sameMarks && at == atMicros && readable == readableMicros) {
+    boolean sameMarks = durationMicros == Math.max(1, wholeMicros) && landmarks.equals(found);
+    if (sameMarks && positionMicros == atMicros && readableUntilMicros == readableMicros) {
       return;
     }
-    at = atMicros;
-    readable = readableMicros;
-    whole = Math.max(1, wholeMicros);
+    positionMicros = atMicros;
+    readableUntilMicros = readableMicros;
+    durationMicros = Math.max(1, wholeMicros);
     landmarks = found;
     if (!sameMarks) {
       paintMarks();
@@ -88,17 +88,17 @@ final class ScrubTrack extends Region {
   private void scrubToPointer(MouseEvent e) {
     requestFocus();
     double part = (e.getX() - MARGIN) / Math.max(1, getWidth() - 2 * MARGIN);
-    onScrub.accept((long) (Math.clamp(part, 0, 1) * whole));
+    onScrub.accept((long) (Math.clamp(part, 0, 1) * durationMicros));
     e.consume();
   }
 
   @Override
   public @Nullable Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... more) {
     return switch (attribute) {
-      case VALUE -> at / 1e6;
+      case VALUE -> positionMicros / 1e6;
       case ORIENTATION -> Orientation.HORIZONTAL;
       case MIN_VALUE -> 0.0;
-      case MAX_VALUE -> whole / 1e6;
+      case MAX_VALUE -> durationMicros / 1e6;
       default -> super.queryAccessibleAttribute(attribute, more);
     };
   }
@@ -114,8 +114,8 @@ final class ScrubTrack extends Region {
   @Override
   public void executeAccessibleAction(AccessibleAction action, Object... parameters) {
     switch (action) {
-      case INCREMENT -> seek(at + STEP_MICROS);
-      case DECREMENT -> seek(at - STEP_MICROS);
+      case INCREMENT -> seek(positionMicros + STEP_MICROS);
+      case DECREMENT -> seek(positionMicros - STEP_MICROS);
       case SET_VALUE -> {
         if (parameters[0] instanceof Number seconds) {
           seek(Math.round(seconds.doubleValue() * 1e6));
@@ -126,11 +126,11 @@ final class ScrubTrack extends Region {
   }
 
   private void seek(long micros) {
-    onScrub.accept(Math.clamp(micros, 0, whole));
+    onScrub.accept(Math.clamp(micros, 0, durationMicros));
   }
 
   private double x(long micros) {
-    return MARGIN + Math.clamp((double) micros / whole, 0, 1) * (getWidth() - 2 * MARGIN);
+    return MARGIN + Math.clamp((double) micros / durationMicros, 0, 1) * (getWidth() - 2 * MARGIN);
   }
 
   private void paintAll() {
@@ -169,9 +169,9 @@ final class ScrubTrack extends Region {
     g.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
     double right = getWidth() - MARGIN;
     drawLine(g, palette.faint(), MARGIN, right, 4);
-    drawLine(g, palette.muted(), MARGIN, x(readable), 4);
-    drawLine(g, palette.notice(), MARGIN, x(at), 4);
-    double x = x(at);
+    drawLine(g, palette.muted(), MARGIN, x(readableUntilMicros), 4);
+    drawLine(g, palette.notice(), MARGIN, x(positionMicros), 4);
+    double x = x(positionMicros);
     g.setFill(palette.plot());
     g.setStroke(isFocused() ? palette.notice() : palette.line());
     g.setLineWidth(2.5);

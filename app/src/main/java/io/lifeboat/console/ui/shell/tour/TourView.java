@@ -35,7 +35,7 @@ public final class TourView extends Pane {
 
   private final I18n i18n;
   private final TourHost host;
-  private final Runnable seen;
+  private final Runnable onSeen;
   private final Region frame = new Region();
   private final Label title = Labels.plain("muted");
   private final Label label = Labels.wrapping();
@@ -54,12 +54,12 @@ public final class TourView extends Pane {
   /**
    * Creates a tour that has not started.
    *
-   * @param seen called when the tour is finished or skipped
+   * @param onSeen called when the tour is finished or skipped
    */
-  public TourView(I18n i18n, TourHost host, Runnable seen) {
+  public TourView(I18n i18n, TourHost host, Runnable onSeen) {
     this.i18n = i18n;
     this.host = host;
-    this.seen = seen;
+    this.onSeen = onSeen;
     setId("tour");
     setPickOnBounds(false);
     setVisible(false);
@@ -109,7 +109,7 @@ public final class TourView extends Pane {
     if (tour != null) {
       goToStep(null);
       setVisible(false);
-      seen.run();
+      onSeen.run();
     }
   }
 

@@ -14,7 +14,7 @@ import javafx.util.StringConverter;
 public final class Choice<T> extends ChoiceBox<T> {
   private final I18n i18n;
   private final Function<T, Text> name;
-  private boolean showing;
+  private boolean isUpdating;
 
   /** Creates an empty choice box. */
   public Choice(
@@ -28,7 +28,7 @@ public final class Choice<T> extends ChoiceBox<T> {
     valueProperty()
         .addListener(
             (o, was, is) -> {
-              if (!showing && is != null) {
+              if (!isUpdating && is != null) {
                 onChosen.accept(is);
               }
             });
@@ -37,7 +37,7 @@ public final class Choice<T> extends ChoiceBox<T> {
 
   /** Shows these values and the selected one. */
   public void show(List<T> offered, T chosen) {
-    showing = true;
+    isUpdating = true;
     try {
       if (!offered.equals(getItems())) {
         getItems().setAll(offered);
@@ -46,13 +46,13 @@ public final class Choice<T> extends ChoiceBox<T> {
         setValue(chosen);
       }
     } finally {
-      showing = false;
+      isUpdating = false;
     }
   }
 
   /** Names may depend on the state, not on the value alone. */
   public void relabel() {
-    showing = true;
+    isUpdating = true;
     try {
       T chosen = getValue();
       List<T> all = List.copyOf(getItems());
@@ -60,7 +60,7 @@ public final class Choice<T> extends ChoiceBox<T> {
       getItems().setAll(all);
       setValue(chosen);
     } finally {
-      showing = false;
+      isUpdating = false;
     }
   }
 

@@ -33,7 +33,7 @@ final class NumbersPart extends FormPart {
   private final Choice<DelayShape> shape;
   private final HBox shapeRow;
   private @Nullable FaultType built;
-  private boolean showing;
+  private boolean isUpdating;
 
   NumbersPart(I18n i18n, Editor editor) {
     super(i18n, editor);
@@ -57,7 +57,7 @@ final class NumbersPart extends FormPart {
     if (!form.type().equals(built)) {
       build(form.type());
     }
-    showing = true;
+    isUpdating = true;
     try {
       fields.forEach(
           (parameter, field) -> {
@@ -68,7 +68,7 @@ final class NumbersPart extends FormPart {
             field.pseudoClassStateChanged(WRONG, new NumberInput(parameter).parse(text).isEmpty());
           });
     } finally {
-      showing = false;
+      isUpdating = false;
     }
     shape.show(List.of(DelayShape.values()), form.shape());
   }
@@ -112,7 +112,7 @@ final class NumbersPart extends FormPart {
         .textProperty()
         .addListener(
             (o, was, is) -> {
-              if (!showing) {
+              if (!isUpdating) {
                 editor.change(f -> f.withParameterText(parameter, is));
               }
             });

@@ -60,24 +60,24 @@ record LogDifference(long from, long to, boolean committed) {
   /** A forward-only cursor over a log's term runs. */
   private static final class TermCursor {
     private final List<TermRun> runs;
-    private int at;
+    private int runIndex;
 
     TermCursor(List<TermRun> runs) {
       this.runs = runs;
     }
 
     void advanceTo(long index) {
-      while (at + 1 < runs.size() && runs.get(at + 1).fromIndex() <= index) {
-        at++;
+      while (runIndex + 1 < runs.size() && runs.get(runIndex + 1).fromIndex() <= index) {
+        runIndex++;
       }
     }
 
     long term() {
-      return runs.get(at).term();
+      return runs.get(runIndex).term();
     }
 
     long end() {
-      return at + 1 < runs.size() ? runs.get(at + 1).fromIndex() - 1 : Long.MAX_VALUE;
+      return runIndex + 1 < runs.size() ? runs.get(runIndex + 1).fromIndex() - 1 : Long.MAX_VALUE;
     }
   }
 }

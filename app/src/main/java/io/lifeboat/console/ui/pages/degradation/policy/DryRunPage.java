@@ -54,7 +54,7 @@ final class DryRunPage extends VBox {
   private final VerdictGrid mine;
   private final VerdictGrid other;
   private final FlowPane tables;
-  private boolean showing;
+  private boolean isUpdating;
 
   DryRunPage(PolicyController policies, I18n i18n) {
     this.editor = policies.editor();
@@ -101,7 +101,7 @@ final class DryRunPage extends VBox {
         .valueProperty()
         .addListener(
             (o, was, is) -> {
-              if (is != null && !showing) {
+              if (is != null && !isUpdating) {
                 dryRun.choose(is);
               }
             });
@@ -113,7 +113,7 @@ final class DryRunPage extends VBox {
         .valueProperty()
         .addListener(
             (o, was, is) -> {
-              if (is != null && !showing) {
+              if (is != null && !isUpdating) {
                 dryRun.compareWith(is.equals(ACTIVE) ? null : is);
                 show();
               }
@@ -130,18 +130,18 @@ final class DryRunPage extends VBox {
 
   /** Labels the choices in the current language. */
   void refresh() {
-    showing = true;
+    isUpdating = true;
     samples.setConverter(Converters.of(sample -> i18n.text(PolicyLabels.of(sample))));
     yardstick.setConverter(
         Converters.of(name -> name.equals(ACTIVE) ? i18n.text(PolicyMsg.THE_ACTIVE) : name));
-    showing = false;
+    isUpdating = false;
   }
 
   // Display
 
   /** The current choices. Cheap enough to call many times a second. */
   void showChoices() {
-    showing = true;
+    isUpdating = true;
     choices.forEach(
         (each, button) -> {
           boolean possible = dryRun.isPossible(each);
@@ -154,7 +154,7 @@ final class DryRunPage extends VBox {
             Labels.showOrHide(label, possible ? "" : "(" + i18n.text(reason) + ")");
           }
         });
-    showing = false;
+    isUpdating = false;
   }
 
   void show() {

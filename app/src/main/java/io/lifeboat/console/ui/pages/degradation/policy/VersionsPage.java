@@ -45,7 +45,7 @@ final class VersionsPage extends VBox {
   private final Label summary = Labels.wrapping();
   private final DiffView lines;
   private final FlowPane tools;
-  private boolean showing;
+  private boolean isUpdating;
 
   VersionsPage(PolicyController policies, I18n i18n, Runnable onEdit) {
     this.editor = policies.editor();
@@ -66,7 +66,7 @@ final class VersionsPage extends VBox {
         .selectedItemProperty()
         .addListener(
             (o, was, is) -> {
-              if (!showing) {
+              if (!isUpdating) {
                 versions.select(is);
               }
             });
@@ -107,13 +107,13 @@ final class VersionsPage extends VBox {
   }
 
   void show() {
-    showing = true;
+    isUpdating = true;
     if (!list.getItems().equals(versions.versions())) {
       list.getItems().setAll(versions.versions());
       list.getSelectionModel().select(versions.selected());
     }
     list.refresh();
-    showing = false;
+    isUpdating = false;
     Labels.showOrHide(problem, i18n, versions.problem());
     boolean none = versions.versions().isEmpty();
     empty.setText(
