@@ -242,7 +242,6 @@ public final class RecordingWindows implements AutoCloseable {
     return List.copyOf(opened);
   }
 
-  /** Closes all windows. */
   @Override
   public void close() {
     openWindows().forEach(this::close);

@@ -52,7 +52,6 @@ final class SessionManager {
     this.recordings = recordings;
   }
 
-  /** The initial session. */
   Session createInitial() {
     Drill drill = options.drill();
     if (options.demo() != null) {

@@ -20,7 +20,6 @@ public final class SwitchSettings {
     }
   }
 
-  /** The setting of one switch. */
   public Setting<SwitchOverride> setting(DegradeSwitch degradeSwitch) {
     return Objects.requireNonNull(settings.get(degradeSwitch));
   }

@@ -50,7 +50,6 @@ final class StepRun {
     commands.add(command);
   }
 
-  /** The commands of the step. */
   synchronized Set<CommandId> commands() {
     return Set.copyOf(commands);
   }

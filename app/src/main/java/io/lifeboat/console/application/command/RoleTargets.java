@@ -39,7 +39,6 @@ public final class RoleTargets {
     }
   }
 
-  /** The name of a role. */
   public static Text name(TargetRole role) {
     return NAMES.text(role);
   }

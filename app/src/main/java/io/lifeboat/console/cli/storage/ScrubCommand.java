@@ -50,7 +50,6 @@ public final class ScrubCommand extends BaseCommand {
     }
   }
 
-  /** One node. */
   record Node(String node, ScanResult result) {}
 
   @Override

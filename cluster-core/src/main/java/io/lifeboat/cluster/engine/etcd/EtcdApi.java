@@ -34,7 +34,6 @@ final class EtcdApi implements AutoCloseable {
 
   private record Connection(Socket socket, InputStream in) {}
 
-  /** An answer that is an error. */
   static final class ErrorAnswer extends ExplainedIOException {
     private static final long serialVersionUID = 1L;
 

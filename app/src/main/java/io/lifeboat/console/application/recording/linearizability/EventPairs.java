@@ -227,7 +227,6 @@ final class EventPairs {
     return key == null ? ONLY_KEY : quotesKeys ? key.toEdn() : String.valueOf(key.value());
   }
 
-  /** The value without its key. */
   private @Nullable Edn valueWithoutKey(ClientEvent event) throws HistoryFormatException {
     Edn value = event.value();
     if (!keyedValues || value == null) {

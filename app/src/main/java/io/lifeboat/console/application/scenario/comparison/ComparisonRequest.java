@@ -20,7 +20,6 @@ public record ComparisonRequest(String scenario, List<ComparedCluster> clusters,
     clusters = List.copyOf(clusters);
   }
 
-  /** A random seed. */
   public static long randomSeed() {
     return RandomGenerator.getDefault().nextInt(1, SEEDS);
   }

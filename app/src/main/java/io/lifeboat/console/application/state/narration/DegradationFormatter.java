@@ -97,7 +97,6 @@ public final class DegradationFormatter {
     return (on ? SWITCHED_ON : SWITCHED_OFF).text(degradeSwitch);
   }
 
-  /** "on" or "off". */
   public static Text onOrOff(boolean on) {
     return Text.of(on ? DegradationMsg.VALUE_ON : DegradationMsg.VALUE_OFF);
   }

@@ -50,7 +50,6 @@ public final class BuiltInDrills {
 
   private BuiltInDrills() {}
 
-  /** Loads a built-in drill. */
   public static Drill load(String name) {
     return BuiltInFile.read("drills", name + SUFFIX, DrillParser::read);
   }

@@ -50,7 +50,6 @@ public record DrillStatus(
     choices = List.copyOf(choices);
   }
 
-  /** The phases of a drill. */
   public enum Phase {
     /** The trainee reads the story, and has not clicked <em>Start the clock</em> yet. */
     BRIEFING,

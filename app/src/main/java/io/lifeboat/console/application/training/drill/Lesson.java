@@ -20,7 +20,6 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
   private static final KeysByName<Checklist.Kind> ADVICE =
       KeysByName.of(Checklist.Kind.class, ChecklistMsg.class, "advice-*");
 
-  /** The kinds of lessons. */
   public enum Kind {
     MISSED,
     DONE,

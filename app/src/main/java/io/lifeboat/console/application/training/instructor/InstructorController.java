@@ -190,7 +190,6 @@ public final class InstructorController {
     return CheckpointSaver.refusalReason(cluster.report(), faults.getAsInt());
   }
 
-  /** Saves a checkpoint with this name. */
   public void saveCheckpoint(String name) {
     Text obstacle = refusalReason();
     if (obstacle != null) {
@@ -241,7 +240,6 @@ public final class InstructorController {
     }
   }
 
-  /** Deletes a checkpoint. */
   public void deleteCheckpoint(ClusterCheckpoint checkpoint) {
     runInBackground(
         Text.of(InstructorMsg.NOTE_DELETING),

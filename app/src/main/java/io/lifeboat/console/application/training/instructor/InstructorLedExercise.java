@@ -81,7 +81,6 @@ public final class InstructorLedExercise {
     }
   }
 
-  /** The cluster for the instructor. */
   public Cluster instructorCluster() {
     return new InstructorHandle();
   }
@@ -129,7 +128,6 @@ public final class InstructorLedExercise {
         CompletableFuture.completedStage(new Outcome.Fail(FailReason.WRONG_STATE, reason.of())));
   }
 
-  /** Whether the trainee is paused. */
   public boolean isTraineePaused() {
     return isOnHold;
   }

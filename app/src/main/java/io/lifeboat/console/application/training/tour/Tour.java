@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
 
-  /** The steps of the tour. */
   public enum Step {
     WELCOME,
     DAMAGE,

@@ -12,6 +12,5 @@ public interface AlarmOperator {
   /** Opens the relevant panel and selects the alarm's nodes. */
   void open(AlarmDisplay display, AlarmKey alarm);
 
-  /** Opens the list of alarms. */
   void openList();
 }

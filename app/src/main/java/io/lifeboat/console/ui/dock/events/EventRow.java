@@ -11,7 +11,6 @@ sealed interface EventRow {
   /** A single event, which is indented if it belongs to an open group. */
   record Single(ClusterEvent event, boolean nested) implements EventRow {}
 
-  /** The heading of a group. */
   record Heading(EventGroup group, boolean open) implements EventRow {}
 
   static List<EventRow> flatRows(List<ClusterEvent> events) {

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 record LaneRows(List<Row> rows, double height) {
 
-  /** The kind of a row. */
   enum Kind {
     FAULTS,
     LEADERSHIP,

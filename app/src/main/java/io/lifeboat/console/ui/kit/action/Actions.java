@@ -255,7 +255,6 @@ public final class Actions {
     return reason != null && reason.key() == ReplayMsg.CANNOT_COMMAND;
   }
 
-  /** Whether a command is possible in this state. */
   public boolean isPossible(Command command, ConsoleState state) {
     return service.check(command, state).isAllowed();
   }

@@ -23,7 +23,6 @@ public final class Labels {
     return label;
   }
 
-  /** A label of one line with this text. */
   public static Label line(String text, String... styles) {
     Label label = plain(styles);
     label.setText(text);

@@ -48,7 +48,6 @@ final class RecordInspector extends VBox {
   private Fact.@Nullable JournalRecords listed;
   private @Nullable DumpContent last;
 
-  /** The content of the dump. */
   private record DumpContent(@Nullable JournalRecord record, @Nullable JournalRecord copy) {}
 
   RecordInspector(Actions actions, I18n i18n) {

@@ -201,7 +201,6 @@ final class DebriefCanvas extends Pane {
     }
   }
 
-  /** One paint pass. */
   private final class PaintPass {
     private final GraphicsContext g;
     private final Palette palette;

@@ -60,7 +60,6 @@ public final class DrillCatalogue extends BorderPane {
   private Optional<Drill> shownNext = Optional.empty();
   private DrillHistory.@Nullable LoadResult shownDone;
 
-  /** Creates the catalogue. */
   public DrillCatalogue(DrillController drills, I18n i18n, Appearance appearance) {
     this.drills = drills;
     this.i18n = i18n;

@@ -51,7 +51,6 @@ public final class DrillPane extends BorderPane implements Foldable {
   private boolean hadDebrief;
   private boolean hasOpenedEditor;
 
-  /** The pages of the pane. */
   public enum Page {
     CATALOGUE,
     DRILL,
@@ -111,7 +110,6 @@ public final class DrillPane extends BorderPane implements Foldable {
     drill.makeReadOnly();
   }
 
-  /** Opens a page. */
   public void openPage(Page wanted) {
     page = wanted;
     discard.close();

@@ -120,7 +120,6 @@ public final class GlossaryView extends SearchOverlay {
     FxThread.later(field::requestFocus);
   }
 
-  /** Opens the glossary at this term. */
   public void open(Term term) {
     open();
     // The list must know the heights of its new rows before it scrolls.

@@ -29,7 +29,6 @@ public interface ReplayController {
     return 0;
   }
 
-  /** Saves a note. */
   void saveNote(String text, boolean bookmark);
 
   /** The timestamp for a new note. */

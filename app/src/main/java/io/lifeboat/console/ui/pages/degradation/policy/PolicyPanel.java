@@ -52,7 +52,6 @@ public final class PolicyPanel extends BorderPane implements Foldable {
   private boolean wide;
   private boolean stepOpen;
 
-  /** The pages of the panel. */
   public enum Page {
     TEXT,
     DRY_RUN,
