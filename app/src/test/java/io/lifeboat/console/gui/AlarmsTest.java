@@ -15,6 +15,7 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.kit.theme.Theme;
 import java.util.Optional;
 import javafx.scene.Node;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +53,12 @@ class AlarmsTest extends GuiTest {
         "its words",
         () -> textOf("banner-title").equals("Clients are served. No further failure tolerated."));
     assertThat(textOf("banner-priority")).isEqualTo("Urgent");
+    click("show-alarms");
+    await(
+        "the same name in the list",
+        () ->
+            stage().getScene().getRoot().lookupAll(".alarm-cell-priority").stream()
+                .anyMatch(label -> ((Labeled) label).getText().equals("Urgent")));
 
     click("banner-acknowledge");
 

@@ -170,6 +170,15 @@ class DegradationTest extends GuiTest {
   }
 
   @Test
+  void paletteLeadsToTheQueues() {
+    click("show-cluster");
+
+    openByPalette("queues");
+
+    await("the gateway", () -> isThere("degradation-gateway"));
+  }
+
+  @Test
   void formerPageOfPoliciesLeadsToItsTab() throws Exception {
     click("show-cluster");
 

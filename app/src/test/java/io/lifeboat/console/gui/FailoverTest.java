@@ -70,6 +70,17 @@ class FailoverTest extends GuiTest {
   }
 
   @Test
+  void paletteFindsCopyFromAnotherPage() throws Exception {
+    onFx(() -> Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, "")));
+    click("events-page-all");
+    click("show-degradation");
+
+    openByPalette("Copy as table");
+
+    await("the table", () -> Clipboard.getSystemClipboard().getString().startsWith("No.\t"));
+  }
+
+  @Test
   void failoverLeadsToTimeline() throws Exception {
     assertThat(find("failover-timeline").isDisabled()).isTrue();
     openLast();
@@ -136,6 +147,9 @@ class FailoverTest extends GuiTest {
     String copied = onFx(() -> String.valueOf(Clipboard.getSystemClipboard().getString()));
     assertThat(copied)
         .startsWith("No.\tLeader · term")
-        .contains("n1 · 3 → n2 · 4", "Elected: median 65");
+        .contains(
+            "\tAcknowledged\tRefused\tFailed\tNot known\n",
+            "n1 · 3 → n2 · 4",
+            "Elected: median 65");
   }
 }

@@ -119,6 +119,47 @@ class FaultsPanelTest extends GuiTest {
   }
 
   @Test
+  void clickOnNodeShowsItsFactsAndKeepsTheForm() {
+    chooseFault("Lose messages");
+
+    click("node-n2");
+
+    await("the node", () -> isThere("action-kill") && textOf("action-kill").equals("Kill n2"));
+    click("show-faults");
+    await("the form", () -> isThere("number-lossPercent"));
+  }
+
+  @Test
+  void lowWindowKeepsTheShareOfLossInSight() throws Exception {
+    size(1280, 640);
+    chooseFault("Lose messages");
+    click("links-of-n1");
+
+    await("the preview", () -> textOf("fault-preview").contains("20 % lost"));
+    awaitFrames();
+    await(
+        "the field above it",
+        () -> at("number-lossPercent", 0, 1).getY() < at("fault-preview", 0, 0).getY());
+  }
+
+  @Test
+  void typedRateIsAppliedByAClickElsewhereAndEscapeCloses() {
+    click("show-degradation");
+    click("open-usual-load");
+    number("workload-rate-field", "200");
+
+    click("tolerance-title");
+
+    await("the command", () -> !cluster.asked().isEmpty());
+    assertThat(cluster.asked())
+        .map(command -> ((SetWorkload) command).settings().operationsPerSecond())
+        .containsOnly(200);
+    click("workload-rate-field");
+    press(KeyCode.ESCAPE);
+    await("the switches", () -> !isThere("workload"));
+  }
+
+  @Test
   void loadTakesOnlyWholeRates() {
     click("show-degradation");
     click("open-usual-load");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class SecurityPanelTest extends GuiTest {
   @Test
-  void oneButtonTurnsEncryptionOn() throws Exception {
+  void buttonsTurnEncryptionOnAndOff() throws Exception {
     open(new EmbeddedCluster(ClusterConfig.defaults(7).withSize(1)), 1_440, 900);
     awaitLeader(NodeId.of(1));
     openByPalette("Security");
@@ -25,6 +25,11 @@ class SecurityPanelTest extends GuiTest {
         "a certificate",
         () -> isThere("connections-of-n1") && textOf("connections-of-n1").equals("accepted"));
     assertThat(isThere("security-turn-on")).isFalse();
+
+    openByPalette("Turn off encryption");
+
+    await("the offer again", () -> isThere("security-turn-on"));
+    assertThat(state().degradation().tolerance()).isEqualTo(ToleranceLevel.MEDIUM);
   }
 
   @Test

@@ -6,8 +6,10 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.Text;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +26,17 @@ final class DegradationPreview {
           withDurationAndScope(describeLevel(c.level()), c.durationMs(), c.local());
       case SwitchCommand.ActivatePolicy c ->
           Text.of(CommandMsg.PREVIEW_ACTIVATE_POLICY, DegradationFormatter.of(c.policy()));
-      case SwitchCommand.SetTolerance c ->
-          Text.of(CommandMsg.PREVIEW_SET_TOLERANCE, DegradationFormatter.explain(c.level()));
+      case SwitchCommand.SetTolerance c -> describeTolerance(c.level(), state);
       case SwitchCommand.SetSwitch _ ->
           throw new IllegalArgumentException(command + " is previewed elsewhere");
     };
+  }
+
+  private static Text describeTolerance(ToleranceLevel level, ConsoleState state) {
+    Text enabled = Text.of(CommandMsg.PREVIEW_SET_TOLERANCE, DegradationFormatter.explain(level));
+    return level != ToleranceLevel.HIGH && state.run().deployment().isSecure()
+        ? Wording.joinSentences(Text.of(CommandMsg.PREVIEW_ENDS_ENCRYPTION), enabled)
+        : enabled;
   }
 
   private static Text describeSwitch(ForceSwitch command, ConsoleState state) {

@@ -34,8 +34,8 @@ import javafx.scene.layout.VBox;
 
 /** The side of the window: tabs for the selected node and for faults, above the logs. */
 public final class SideTabs {
-  /** Below this height, in font sizes, a drill's task and checklist need the room of the logs. */
-  private static final double HEIGHT_FOR_DRILL_AND_LOGS = 44;
+  /** Below this height, in font sizes, a drill or the form of faults needs the room of the logs. */
+  private static final double HEIGHT_FOR_LOGS = 44;
 
   public static final String NODE = "node";
   public static final String FAULTS = "faults";
@@ -79,6 +79,7 @@ public final class SideTabs {
     if (hasFaults) {
       panels.add(tabs, Panel.of(FAULTS, UiMsg.PANEL_FAULTS, faults, FaultsPanel::show));
     }
+    context.display().addPickListener(_ -> showPickedNode());
     tabs.setMinSize(0, 0);
     tabs.setPrefHeight(0);
     VBox.setVgrow(tabs, Priority.ALWAYS);
@@ -87,6 +88,17 @@ public final class SideTabs {
     pane = new VBox(tabs, logs);
     pane.setId("side");
     pane.setMinSize(330, 0);
+  }
+
+  /** A drill's tab stays open, because a click on a node fills in its diagnosis. */
+  private void showPickedNode() {
+    if (isOnScreen(FAULTS)) {
+      panels.select(NODE);
+    }
+  }
+
+  private boolean isOnScreen(String tab) {
+    return panels.has(tab) && panels.isOnScreen(tab);
   }
 
   /** A scroll bar that came with a fault would move the buttons. */
@@ -118,9 +130,8 @@ public final class SideTabs {
 
   public void show(ConsoleState shown) {
     if (pane.getScene() != null) {
-      boolean isLow = pane.getHeight() < HEIGHT_FOR_DRILL_AND_LOGS * openLog.getFont().getSize();
-      boolean showsDrill = panels.has(DRILL) && panels.isOnScreen(DRILL);
-      Labels.setShown(logs, !(isLow && showsDrill));
+      boolean isLow = pane.getHeight() < HEIGHT_FOR_LOGS * openLog.getFont().getSize();
+      Labels.setShown(logs, !(isLow && (isOnScreen(DRILL) || isOnScreen(FAULTS))));
       logEnds.show(shown);
       openLog.setDisable(
           panels.isOnScreen(DataPage.ID)

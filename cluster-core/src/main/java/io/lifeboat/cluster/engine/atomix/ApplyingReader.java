@@ -31,7 +31,7 @@ final class ApplyingReader extends SeekingReader implements LogListener {
     if (super.getNextIndex() < expectedIndex) {
       reset(
           expectedIndex); // a truncation has left it at a damaged record, which may be rewritten by
-                          // now
+      // now
     }
     long index = Math.max(expectedIndex, super.getNextIndex());
     Indexed<RaftLogEntry> entry = super.hasNext() ? super.next() : null;

@@ -148,7 +148,7 @@ public final class HtmlReport {
       table.addRow(
           "",
           timestamp(one.raisedMicros()),
-          one.alarm().kind().priority().label(),
+          one.alarm().kind().priority().nameInReports(),
           one.title(),
           timestamp(one.acknowledgedMicros()),
           formatter.seconds(one.responseMs()),

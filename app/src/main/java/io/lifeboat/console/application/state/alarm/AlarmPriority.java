@@ -13,8 +13,8 @@ public enum AlarmPriority {
   private static final KeysByName<AlarmPriority> LABELS =
       KeysByName.of(AlarmPriority.class, AlarmMsg.class, "priority-*");
 
-  /** The name in reports. The window uses different names. */
-  public Text label() {
+  /** The window uses different names, which no tolerance level shares. */
+  public Text nameInReports() {
     return LABELS.text(this);
   }
 }

@@ -166,8 +166,23 @@ final class DegradationEvents {
             : Text.of(
                 first ? DegradationMsg.TREATED_FIRST : DegradationMsg.TREATED,
                 DegradationFormatter.changes(entry.changes()));
+    if (mayUseSpareCapacity(entry, context)) {
+      title = joinSentences(title, Text.of(DegradationMsg.TREATED_SPARE));
+    }
     return event(
         context, gives ? Severity.NORMAL : Severity.NOTICE, title, DecisionCause.of(entry));
+  }
+
+  /** The gateway still serves a class that the policy degrades for load, as far as it can. */
+  private static boolean mayUseSpareCapacity(TraceEntry entry, NarrationContext context) {
+    return context.record().fact() instanceof Fact.TreatmentsChanged f
+        && f.health().hasQuorum()
+        && f.health().leaderKnown()
+        && f.health().queueDepth() > 0
+        && entry.changes().stream()
+            .filter(change -> change.cause() == TreatmentCause.POLICY)
+            .anyMatch(
+                change -> change.to() == Treatment.SHED || change.to() == Treatment.STALE_READ);
   }
 
   // Breaker

@@ -104,7 +104,7 @@ final class AlarmCell extends ListCell<AlarmRow> {
   private void show(
       AlarmPriority urgency, AlarmState in, long atMicros, Text stateWords, Text what) {
     mark.show(urgency, in, i18n);
-    priority.setText(Capitalised.words(i18n.text(urgency.label())));
+    priority.setText(i18n.text(AlarmFormatter.name(urgency)));
     when.setText(time.apply(atMicros));
     state.setText(Capitalised.words(i18n.text(stateWords)));
     title.setText(i18n.text(what));

@@ -55,11 +55,8 @@ final class EventDetail extends VBox {
     explanation.setId("detail-explanation");
     String time = Clock.formatAbsolute(open.atMicros());
     Label when =
-        Labels.of(
-            FailoverSentences.isFailover(open)
-                ? time
-                : i18n.text(UiMsg.DETAIL_WHEN, time, Long.toString(open.sequence())),
-            "muted");
+        Labels.of(i18n.text(UiMsg.DETAIL_WHEN, time, Long.toString(open.sequence())), "muted");
+    Labels.setShown(when, !FailoverSentences.isFailover(open));
     getChildren().addAll(head, when, explanation);
     Glossary glossary = Glossary.of(i18n.language());
     Set<Term> terms =

@@ -5,12 +5,15 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.failover.FailoverTable;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.glossary.Term;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
+import io.lifeboat.console.ui.kit.control.Foldable;
 import io.lifeboat.console.ui.kit.control.Inputs;
 import io.lifeboat.console.ui.kit.control.Keystrokes;
 import io.lifeboat.console.ui.kit.control.Labels;
@@ -67,7 +70,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
  * The event log, newest last. It follows new events until the user scrolls back. A row opens its
  * explanation.
  */
-public final class EventLogView extends BorderPane {
+public final class EventLogView extends BorderPane implements Foldable {
   private static final KeysByName<Category> CATEGORY_NAMES =
       KeysByName.of(Category.class, UiMsg.class, "category-*");
   private static final PseudoClass NESTED = PseudoClass.getPseudoClass("nested");
@@ -94,7 +97,8 @@ public final class EventLogView extends BorderPane {
   private List<ClusterEvent> matching = List.of();
   private boolean replacingRows;
   private final TopicChoice topics;
-  private final FailoverFooter failoverFooter;
+  private final FailoverTools failoverTools;
+  private final Label failoverSummary = Labels.wrapping("muted", "failover-foot");
   private List<Failover> failovers = List.of();
 
   /**
@@ -104,8 +108,8 @@ public final class EventLogView extends BorderPane {
    */
   public EventLogView(Display display, I18n i18n, BiConsumer<Long, Long> showInterval) {
     topics = new TopicChoice(i18n, this::onTopicChosen);
-    failoverFooter =
-        new FailoverFooter(
+    failoverTools =
+        new FailoverTools(
             i18n,
             () ->
                 Optional.ofNullable(selectedEvent())
@@ -124,6 +128,8 @@ public final class EventLogView extends BorderPane {
     detailPlace.setMinWidth(240);
     pane.getItems().add(list);
     setCenter(pane);
+    failoverSummary.setId("failover-spread");
+    Labels.setShown(failoverTools, false);
     i18n.languageProperty()
         .addListener(
             (o, was, is) -> {
@@ -174,7 +180,7 @@ public final class EventLogView extends BorderPane {
             e.consume();
           } else if (topics.selected() == EventTopic.FAILOVERS
               && Keystrokes.isShortcut(e, KeyCode.C)) {
-            failoverFooter.copyToClipboard();
+            failoverTools.copyToClipboard();
           } else if (e.getCode() == KeyCode.PAGE_UP || e.getCode() == KeyCode.HOME) {
             follow.setSelected(false);
           }
@@ -262,7 +268,8 @@ public final class EventLogView extends BorderPane {
     FlowPane flow = new FlowPane(8, 6);
     flow.getStyleClass().add("occurrence-bar");
     flow.setRowValignment(VPos.CENTER);
-    flow.getChildren().addAll(topics, filterField, toggles, onlySelected, absolute, follow, count);
+    flow.getChildren()
+        .addAll(topics, filterField, toggles, onlySelected, absolute, follow, count, failoverTools);
     return flow;
   }
 
@@ -271,7 +278,7 @@ public final class EventLogView extends BorderPane {
   }
 
   private void onTopicChosen() {
-    setBottom(topics.selected() == EventTopic.FAILOVERS ? failoverFooter : null);
+    Labels.setShown(failoverTools, topics.selected() == EventTopic.FAILOVERS);
     showPlaceholder();
     closeDetail();
     follow.setSelected(true);
@@ -403,7 +410,7 @@ public final class EventLogView extends BorderPane {
       titles.clear();
     }
     showCount(all.size());
-    showFailoverFooter();
+    showFailoverTools();
     if (follow.isSelected()) {
       scrollToEnd();
     }
@@ -489,13 +496,25 @@ public final class EventLogView extends BorderPane {
     }
     display.momentProperty().set(open == null ? null : (Long) open.atMicros());
     detail.show(open, state);
-    showFailoverFooter();
+    showFailoverTools();
   }
 
-  private void showFailoverFooter() {
-    if (getBottom() != null) {
-      failoverFooter.show(state, selectedEvent() != null);
+  private void showFailoverTools() {
+    Optional<Text> summary = Optional.empty();
+    if (topics.selected() == EventTopic.FAILOVERS) {
+      FailoverTable table = FailoverTable.of(state);
+      failoverTools.show(table, selectedEvent() != null);
+      // An open failover needs the room.
+      summary = FailoverSentences.summary(table).filter(_ -> selectedEvent() == null);
     }
+    summary.map(i18n::text).ifPresent(failoverSummary::setText);
+    setBottom(summary.isPresent() ? failoverSummary : null);
+  }
+
+  @Override
+  public List<Part> parts() {
+    failoverTools.show(FailoverTable.of(state), false);
+    return List.of(new Part("", failoverTools, () -> showTopic(EventTopic.FAILOVERS)));
   }
 
   /** One row: time, severity, kind and title. */

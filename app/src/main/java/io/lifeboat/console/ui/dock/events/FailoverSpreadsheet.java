@@ -14,6 +14,7 @@ import io.lifeboat.console.ui.kit.i18n.FailoverMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** Writes the failovers as tab-separated columns, followed by their statistics. */
 final class FailoverSpreadsheet {
@@ -21,7 +22,16 @@ final class FailoverSpreadsheet {
       KeysByName.of(Milestone.class, FailoverMsg.class, "column-*");
   private static final String UNKNOWN = "–";
 
+  private static final List<OutcomeColumn> OUTCOMES =
+      List.of(
+          new OutcomeColumn(FailoverMsg.COLUMN_ACKNOWLEDGED, Failover.Gap::acknowledged),
+          new OutcomeColumn(FailoverMsg.COLUMN_REFUSED, Failover.Gap::refused),
+          new OutcomeColumn(FailoverMsg.COLUMN_FAILED, Failover.Gap::failed),
+          new OutcomeColumn(FailoverMsg.COLUMN_NOT_KNOWN, Failover.Gap::notKnown));
+
   private final I18n i18n;
+
+  private record OutcomeColumn(FailoverMsg heading, ToLongFunction<Failover.Gap> count) {}
 
   FailoverSpreadsheet(I18n i18n) {
     this.i18n = i18n;
@@ -55,7 +65,7 @@ final class FailoverSpreadsheet {
     for (Milestone milestone : Milestone.values()) {
       cells.add(i18n.text(NAMES.key(milestone)) + " (ms)");
     }
-    cells.add(i18n.text(FailoverMsg.COLUMN_GAP));
+    OUTCOMES.forEach(outcome -> cells.add(i18n.text(outcome.heading())));
     return String.join("\t", cells);
   }
 
@@ -82,8 +92,9 @@ final class FailoverSpreadsheet {
             case Unknown _ -> UNKNOWN;
           });
     }
-    cells.add(
-        gap == null ? UNKNOWN : i18n.text(FailoverMsg.GAP, gap.acknowledged(), gap.notKnown()));
+    for (OutcomeColumn outcome : OUTCOMES) {
+      cells.add(gap == null ? UNKNOWN : Long.toString(outcome.count().applyAsLong(gap)));
+    }
     return String.join("\t", cells);
   }
 

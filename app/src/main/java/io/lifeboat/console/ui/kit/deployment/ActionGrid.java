@@ -38,10 +38,19 @@ public final class ActionGrid extends GridPane {
   }
 
   public void show() {
-    for (ActionItem item : items.get()) {
+    List<ActionItem> current = items.get();
+    if (lookedAt.isEmpty()) {
+      // A refusal below all buttons would seem to concern them all.
+      lookedAt =
+          current.stream()
+              .filter(ActionItem::isPossible)
+              .findFirst()
+              .orElse(current.getFirst())
+              .id();
+    }
+    for (ActionItem item : current) {
       buttons.computeIfAbsent(item.id(), id -> button(item)).show(i18n, item);
-      if (lookedAt.isEmpty() || item.id().equals(lookedAt)) {
-        lookedAt = item.id();
+      if (item.id().equals(lookedAt)) {
         preview.setText(i18n.text(item.statusText()));
       }
     }

@@ -51,11 +51,17 @@ public final class DegradationPage {
     Lazy<PolicyTab> policy = new Lazy<>(() -> new PolicyTab(context, policies, files));
     tabs.add(DegradationTab.POLICIES, policy, PolicyTab::show);
     return page.withShortcut(
-        PolicyMsg.CMD_OPEN,
-        () -> {
-          tabs.tabs().select(DegradationTab.POLICIES.id());
-          policy.get().openEditor();
-        });
+            PolicyMsg.CMD_OPEN,
+            () -> {
+              tabs.tabs().select(DegradationTab.POLICIES.id());
+              policy.get().openEditor();
+            })
+        .withShortcut(
+            DegradationPanelMsg.SHOW_QUEUES,
+            () -> {
+              tabs.tabs().select(DegradationTab.POLICIES.id());
+              policy.get().openInForce();
+            });
   }
 
   /** Before the first leader, the policy turns on switches that need no attention. */

@@ -62,8 +62,8 @@ final class PolicyInForceView extends BorderPane {
         Boxes.column(
             "sheet-body",
             new Card(options, levels, level, policy, fault),
-            new Card(matrix),
-            new Card(i18n.bind(DegradationPanelMsg.GATEWAY), gateway));
+            new Card(i18n.bind(DegradationPanelMsg.GATEWAY), gateway),
+            new Card(matrix));
     ScrollPane scroll = LiveScrollPane.fitted(content, "sheet");
     setCenter(scroll);
   }

@@ -26,6 +26,10 @@ final class PolicyTab extends BorderPane {
     editor.openEditor();
   }
 
+  void openInForce() {
+    editor.openPage(PolicyPanel.Page.IN_FORCE);
+  }
+
   void show(ConsoleState state) {
     editor.show();
     inForce.show(state);

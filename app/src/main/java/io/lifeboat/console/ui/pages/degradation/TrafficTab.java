@@ -57,7 +57,9 @@ final class TrafficTab extends HBox implements Foldable {
     scroll.setPrefHeight(0);
     VBox.setVgrow(scroll, Priority.ALWAYS);
     load = new LoadSlider(context, Boxes.uncut(showsUsualLoad));
-    usualLoad = new WorkloadView(context.actions(), i18n);
+    usualLoad = new WorkloadView(context.actions(), i18n, this::closeUsualLoad);
+    // A click next to the controls takes the focus, so that a typed rate is applied.
+    setOnMousePressed(_ -> requestFocus());
     Buttons.withText(showsUsualLoad, "open-usual-load", i18n.bind(DegradationPanelMsg.USUAL_LOAD));
     showsUsualLoad.getStyleClass().add("small");
     showsUsualLoad
@@ -84,6 +86,11 @@ final class TrafficTab extends HBox implements Foldable {
     side.getStyleClass().add("traffic-side");
     getChildren().addAll(picture, side);
     setMinSize(0, 0);
+  }
+
+  private void closeUsualLoad() {
+    showsUsualLoad.requestFocus();
+    showsUsualLoad.setSelected(false);
   }
 
   @Override

@@ -14,14 +14,18 @@ import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Inputs;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Switch;
+import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
@@ -42,14 +46,26 @@ final class WorkloadView extends VBox {
   private boolean updating;
   private boolean hasShown;
 
-  WorkloadView(Actions actions, I18n i18n) {
+  WorkloadView(Actions actions, I18n i18n, Runnable onClose) {
     this.actions = actions;
     this.i18n = i18n;
 
     setId("workload");
     setSpacing(6);
     replaced.setId("workload-replaced");
-    getChildren().addAll(replaced, createLoadSection());
+    Label title = Labels.bound(i18n.bind(DegradationPanelMsg.USUAL_LOAD_TITLE), "kit-title");
+    HBox heading =
+        Boxes.centredRow(
+            6, Boxes.stretched(title), Buttons.close("close-usual-load", i18n, onClose));
+    getChildren().addAll(heading, replaced, createLoadSection());
+    addEventFilter(
+        KeyEvent.KEY_PRESSED,
+        key -> {
+          if (key.getCode() == KeyCode.ESCAPE) {
+            key.consume();
+            onClose.run();
+          }
+        });
   }
 
   private Node createLoadSection() {

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DeploymentRows;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.MessageKey;
@@ -89,6 +90,8 @@ public final class SecurityPage extends DeploymentPanel {
   protected List<ActionItem> actionsFor(NodeId node) {
     Actions actions = context.actions();
     ActionItem expire = actions.fault(CommandKind.EXPIRE_CERTIFICATE, node);
+    ActionItem decrypt =
+        actions.item("turn-off-encryption", new SwitchCommand.SetTolerance(ToleranceLevel.MEDIUM));
     return List.of(
         actions.item("renew-certificates", new OperatorCommand.RenewCertificates()),
         expire,
@@ -100,7 +103,14 @@ public final class SecurityPage extends DeploymentPanel {
             Text.of(DeploymentMsg.PREVIEW_EXPIRE_ALL, Hazard.EXPIRE_CERTIFICATE.usualSeconds())),
         actions.fault(CommandKind.REPLACE_KEY, node),
         actions.fault(CommandKind.SKEW_CLOCK, node),
-        actions.fault(CommandKind.STRANGER, node));
+        actions.fault(CommandKind.STRANGER, node),
+        new ActionItem(
+            decrypt.id(),
+            Text.of(DeploymentMsg.SECURITY_TURN_OFF),
+            decrypt.command(),
+            decrypt.refusal(),
+            Wording.joinSentences(
+                Text.of(DeploymentMsg.SECURITY_TURN_OFF_MEANS), decrypt.preview())));
   }
 
   @Override

@@ -53,6 +53,7 @@ public final class FaultNames {
           Text.of(FactsMsg.EFFECT_ON, LinkNames.of(c.links()), LinkFormatter.of(c.effect()));
       case HoldMessages c ->
           Text.of(FactsMsg.EFFECT_ON, LinkNames.of(c.links()), Text.of(NemesisMsg.LEDGER_HELD));
+      case Overload c when c.factor() <= 1 -> Text.of(NemesisMsg.LEDGER_OVERLOAD, c.factor());
       case null, default -> FaultKindNames.noun(fault.kind(), fault.targets());
     };
   }

@@ -75,7 +75,7 @@ class AlarmCatalogueTest {
           .map(messages::format)
           .forEach(said -> assertThat(said).endsWith(stop).doesNotContain("{", "!", "！"));
       assertThat(messages.format(kind.display().label())).isNotBlank();
-      assertThat(messages.format(kind.priority().label())).isNotBlank();
+      assertThat(messages.format(kind.priority().nameInReports())).isNotBlank();
     }
   }
 

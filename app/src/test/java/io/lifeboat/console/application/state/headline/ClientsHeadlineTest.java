@@ -29,7 +29,7 @@ class ClientsHeadlineTest {
     assertThat(said(facts.load(37, Served.HALF))).startsWith("50 % of recent requests");
     assertThat(said(facts.load(4, Served.NOT_SENT))).startsWith("0 % of recent requests");
     assertThat(said(facts.load(4, Served.ALL)))
-        .startsWith("Clients are served again, after 41 s with failures.");
+        .startsWith("Clients are served again, after 41 s with unserved requests.");
     assertThat(said(facts.load(30, Served.ALL))).startsWith("Clients are served. ");
   }
 

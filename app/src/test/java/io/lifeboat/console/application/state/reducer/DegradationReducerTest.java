@@ -33,6 +33,8 @@ import io.lifeboat.console.application.text.Messages;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DegradationReducerTest {
   private static final long MINUTE_MS = 60_000;
@@ -123,6 +125,22 @@ class DegradationReducerTest {
     LevelState level = Objects.requireNonNull(of(facts).level());
     assertThat(level.untilMillis()).isEqualTo(Degradations.EPOCH + MINUTE_MS);
     assertThat(level.untilMicros()).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"217, true", "0, false"})
+  void sheddingForLoadMentionsSpareCapacity(int queueDepth, boolean isMentioned) {
+    Health health =
+        new Health(true, true, 1, 0, 0, queueDepth, true, 12, 0, 400, 0, 1, ServiceLevel.NORMAL, 0);
+    Facts facts =
+        Facts.healthy(3)
+            .add(table(ServiceLevel.NORMAL))
+            .add(new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.REDUCED), health));
+
+    assertThat(Messages.strict(Language.ENGLISH).format(facts.state().events().getLast().title()))
+        .isEqualTo(
+            "From now on, all batch requests are refused at once."
+                + (isMentioned ? " Spare capacity may still serve some of them." : ""));
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.NemesisCommand.DisturbLinks;
 import io.lifeboat.cluster.command.NemesisCommand.HoldMessages;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.cluster.command.NemesisCommand.WipeDisk;
@@ -35,6 +36,7 @@ import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.command.NumberInput;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -45,6 +47,7 @@ import io.lifeboat.console.ui.side.faults.LedgerViewModel.Entry;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -236,6 +239,15 @@ class NemesisViewModelsTest {
         .isEqualTo("links of n2: 20 % lost");
     assertThat(chip(new HoldMessages(Set.of(new Link(N1, N2)), Set.of(), 0)))
         .isEqualTo("n1 → n2: held");
+  }
+
+  @Test
+  void loadWithinCapacityIsNotCalledOverload() {
+    assertThat(chip(new Overload(1, 0, null))).isEqualTo("Load: 1 × capacity");
+    assertThat(Stream.of(1.0, 1.5))
+        .map(factor -> CommandText.of(new Overload(factor, 0, null)).name())
+        .map(Messages.strict(Language.ENGLISH)::format)
+        .containsExactly("Load (1 × capacity)", "Overload (1.5 × capacity)");
   }
 
   private static String chip(Command command) {
