@@ -39,7 +39,7 @@ final class SessionManager {
   private CompletableFuture<Void> closing = CompletableFuture.completedFuture(null);
 
   /** The settings of the user's own cluster. */
-  private volatile ClusterConfig own;
+  private volatile ClusterConfig ownConfig;
 
   private record BackgroundSession(Session session, BackgroundLoad load) {}
 
@@ -48,7 +48,7 @@ final class SessionManager {
    */
   SessionManager(ConsoleApplication.StartupOptions options, @Nullable Recordings recordings) {
     this.options = options;
-    this.own = options.config();
+    this.ownConfig = options.config();
     this.recordings = recordings;
   }
 
@@ -83,7 +83,7 @@ final class SessionManager {
             : null;
     ClusterConfig config;
     if (from == null) {
-      config = fits == null ? own : config(fits, seed);
+      config = fits == null ? ownConfig : config(fits, seed);
     } else {
       ClusterConfig was = from.config(fits == null ? options.config().seed() : seed);
       config = fits == null ? was : was.withPolicy(config(fits, seed).policy());
@@ -106,7 +106,7 @@ final class SessionManager {
   }
 
   private Session ofUserCluster() {
-    Cluster cluster = options.clusters().apply(own);
+    Cluster cluster = options.clusters().apply(ownConfig);
     SampleKeys.writeOnStart(cluster);
     return Session.of(cluster, recordings);
   }
@@ -128,7 +128,7 @@ final class SessionManager {
   /** Replaces the user's own cluster with a new one. */
   synchronized Session replaceOwn(Session current, NewClusterSettings choice) {
     current.close();
-    own = choice.applyTo(own);
+    ownConfig = choice.applyTo(ownConfig);
     return ofUserCluster();
   }
 
@@ -179,9 +179,9 @@ final class SessionManager {
       // The collector would rather grow the heap than free the clusters of earlier rounds.
       System.gc();
     }
-    ClusterConfig config = demo.cluster().apply(own.seed());
+    ClusterConfig config = demo.cluster().apply(ownConfig.seed());
     return Session.of(
-        options.clusters().apply(config.withAccess(own.access())),
+        options.clusters().apply(config.withAccess(ownConfig.access())),
         demo.isAuto() ? null : recordings,
         demo);
   }
@@ -198,8 +198,10 @@ final class SessionManager {
    */
   private ClusterConfig forTrainee(ClusterConfig config) {
     return config
-        .withAccess(own.access().withRole(AccessRole.OPERATOR))
+        .withAccess(ownConfig.access().withRole(AccessRole.OPERATOR))
         .withHosting(
-            own.hosting().equals(Hosting.THREADS) ? config.hosting() : own.hosting().local());
+            ownConfig.hosting().equals(Hosting.THREADS)
+                ? config.hosting()
+                : ownConfig.hosting().local());
   }
 }

@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {"0:${cli.exit-ended}", "3:${cli.exit-not-started}"})
 final class PresentCommand extends BaseCommand {
   @Parameters(paramLabel = "NAME|FILE", arity = "0..1", description = "${cli.parameter-present}")
-  private String requested = "";
+  private String demoArgument = "";
 
   @Option(names = "--list", arity = "0", description = "${cli.option-present-list}")
   private boolean list;
@@ -67,8 +67,8 @@ final class PresentCommand extends BaseCommand {
       return list();
     }
     Demo demo = null;
-    if (auto || from != null || !requested.isEmpty()) {
-      demo = (requested.isEmpty() ? shipped().getFirst() : load()).withAuto(auto);
+    if (auto || from != null || !demoArgument.isEmpty()) {
+      demo = (demoArgument.isEmpty() ? shipped().getFirst() : load()).withAuto(auto);
       if (from != null) {
         demo = demo.from(OptionValues.inRange("--from", from, 1, demo.parts().size()));
       }
@@ -78,7 +78,7 @@ final class PresentCommand extends BaseCommand {
   }
 
   private int list() throws UserErrorException, BadScenarioException {
-    if (requested.isEmpty()) {
+    if (demoArgument.isEmpty()) {
       print(shipped());
       return ExitCode.HOLDS;
     }
@@ -120,22 +120,22 @@ final class PresentCommand extends BaseCommand {
 
   /** Looks in the file system first, then among the shipped demonstrations and incidents. */
   private WrittenFile find() throws UserErrorException, BadScenarioException {
-    Optional<Path> file = PathArgument.find(requested, List.of(".json"));
+    Optional<Path> file = PathArgument.find(demoArgument, List.of(".json"));
     if (file.isPresent()) {
       try {
         return WrittenFile.read(file.get());
       } catch (IOException e) {
-        throw UserErrorException.cannotRead(requested, e);
+        throw UserErrorException.cannotRead(demoArgument, e);
       }
     }
-    Optional<WrittenFile> shipped = WrittenFile.shipped(FileKind.DEMONSTRATION, requested);
+    Optional<WrittenFile> shipped = WrittenFile.shipped(FileKind.DEMONSTRATION, demoArgument);
     if (shipped.isPresent()) {
       return shipped.get();
     }
     Optional<String> near =
-        PathArgument.suggestSimilar(requested, Examples.names(FileKind.DEMONSTRATION));
+        PathArgument.suggestSimilar(demoArgument, Examples.names(FileKind.DEMONSTRATION));
     throw near.isPresent()
-        ? new UserErrorException(CliMsg.MISTAKE_NEAREST_DEMO, requested, near.get())
-        : new UserErrorException(CliMsg.MISTAKE_NO_SUCH_DEMO, requested);
+        ? new UserErrorException(CliMsg.MISTAKE_NEAREST_DEMO, demoArgument, near.get())
+        : new UserErrorException(CliMsg.MISTAKE_NO_SUCH_DEMO, demoArgument);
   }
 }

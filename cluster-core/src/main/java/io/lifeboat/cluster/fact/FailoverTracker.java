@@ -40,7 +40,7 @@ public final class FailoverTracker {
   /** How many failovers are kept. The numbering continues. */
   public static final int CAPACITY = 100;
 
-  private final LeaderLossContext scene;
+  private final LeaderLossContext lossContext;
   private final FailoverCauseCandidates suspects;
   private final ClientOperationCounts tallies;
   private final Leadership leadership;
@@ -52,7 +52,7 @@ public final class FailoverTracker {
   private final long sleptMicros;
 
   private FailoverTracker(
-      LeaderLossContext scene,
+      LeaderLossContext lossContext,
       FailoverCauseCandidates suspects,
       ClientOperationCounts tallies,
       Leadership leadership,
@@ -60,7 +60,7 @@ public final class FailoverTracker {
       @Nullable Failover latest,
       @Nullable LeaderLoss loss,
       long sleptMicros) {
-    this.scene = scene;
+    this.lossContext = lossContext;
     this.suspects = suspects;
     this.tallies = tallies;
     this.leadership = leadership;
@@ -103,9 +103,9 @@ public final class FailoverTracker {
 
   /** The state after another fact; the same object when the fact does not matter. */
   public FailoverTracker next(FactRecord record) {
-    ClusterState cluster = scene.cluster().next(record.fact(), record.atMicros());
-    return (cluster.equals(scene.cluster()) ? this : with(scene.with(cluster)))
-        .track(record, scene);
+    ClusterState cluster = lossContext.cluster().next(record.fact(), record.atMicros());
+    return (cluster.equals(lossContext.cluster()) ? this : with(lossContext.with(cluster)))
+        .track(record, lossContext);
   }
 
   private FailoverTracker track(FactRecord record, LeaderLossContext previous) {
@@ -115,12 +115,12 @@ public final class FailoverTracker {
         case Fact.ClientTally counts -> onTally(new Tally(at, counts));
         case Fact.Certificates _ -> with(suspects.next(record));
         case Fact.NodeLevels f
-            when f.node().equals(leadership.leader) && !scene.candidatesAt(at).isEmpty() ->
-            with(scene.withLeaderCommitIndex(f.commitIndex()));
+            when f.node().equals(leadership.leader) && !lossContext.candidatesAt(at).isEmpty() ->
+            with(lossContext.withLeaderCommitIndex(f.commitIndex()));
         default -> this;
       };
     }
-    boolean stale = loss != null && loss.isStale(at, scene.settleMicros());
+    boolean stale = loss != null && loss.isStale(at, lossContext.settleMicros());
     FailoverTracker before = stale ? withdraw() : this;
     return leadership.resting
         ? before.trackDuringCheckpoint(record.fact())
@@ -137,7 +137,7 @@ public final class FailoverTracker {
       case Fact.NodeKilled f -> closeFailovers(leadership.without(f.node()));
       case Fact.SteppedDown f -> closeFailovers(leadership.without(f.node()));
       case Fact.LeaderElected f when f.term() > leadership.term ->
-          with(scene.withoutCandidates())
+          with(lossContext.withoutCandidates())
               .closeFailovers(new Leadership(f.node(), f.term(), false, true));
       case Fact.LeaderReady f when f.node().equals(leadership.leader) ->
           closeFailovers(new Leadership(f.node(), f.term(), true, true));
@@ -150,13 +150,13 @@ public final class FailoverTracker {
   /** Closes the failovers so far, because later facts do not belong to them. */
   private FailoverTracker closeFailovers(Leadership next) {
     return new FailoverTracker(
-        scene, suspects, tallies.withoutLoss(), next, failovers(), null, null, sleptMicros);
+        lossContext, suspects, tallies.withoutLoss(), next, failovers(), null, null, sleptMicros);
   }
 
   private FailoverTracker fold(FactRecord record, LeaderLossContext previous, long at) {
     return switch (record.fact()) {
       case Fact.Level _ -> this;
-      case Fact.ClusterStarting f -> with(scene.restart(f.electionTimeoutMs()));
+      case Fact.ClusterStarting f -> with(lossContext.restart(f.electionTimeoutMs()));
       case Fact.HistoryRestarted _ -> closeFailovers(Leadership.NONE);
       case Fact.NodeKilled f ->
           onProcessLost(
@@ -170,8 +170,9 @@ public final class FailoverTracker {
           Fact.RoleChanged _,
           Fact.LinkHealed _ ->
           withdrawIfRecovered(at);
-      case Fact.LinkCut _ -> scene.isInjectedBy(record.cause()) ? checkQuorumAfterCut(at) : this;
-      case Fact.LinkDisturbed f -> with(scene.disturbed(f, at));
+      case Fact.LinkCut _ ->
+          lossContext.isInjectedBy(record.cause()) ? checkQuorumAfterCut(at) : this;
+      case Fact.LinkDisturbed f -> with(lossContext.disturbed(f, at));
       case Fact.FaultChanged f -> onFaultChanged(f, record.cause(), at);
       case Fact.LeaderElected f -> onLeaderElected(f.node(), f.term(), at);
       case Fact.LeaderReady f -> onLeaderReady(f.node(), f.term(), at);
@@ -183,7 +184,7 @@ public final class FailoverTracker {
       case Fact.CommandCompleted f -> onCommandCompleted(f.id(), f.outcome(), at);
       case Fact.MachinePaused(long ms) when ms >= Fact.MachinePaused.SLEEP_MS ->
           new FailoverTracker(
-              scene,
+              lossContext,
               suspects,
               tallies,
               leadership,
@@ -279,7 +280,7 @@ public final class FailoverTracker {
     return leader == null
             || alreadyLost
             || !before.canReachQuorum(leader)
-            || scene.canReachQuorum(leader)
+            || lossContext.canReachQuorum(leader)
         ? this
         : startFailover(cause, at, null, newLoss(null, at));
   }
@@ -287,7 +288,7 @@ public final class FailoverTracker {
   private FailoverTracker onFaultChanged(Fact.FaultChanged f, @Nullable CommandId cause, long at) {
     FailoverCause cuts = linkCutCause(f.fault());
     if (cuts != null && (f.phase() == FaultPhase.INJECTING || f.phase() == FaultPhase.RUNNING)) {
-      FailoverTracker after = with(scene.withFault(new LinkCutFault(cuts, cause)));
+      FailoverTracker after = with(lossContext.withFault(new LinkCutFault(cuts, cause)));
       return f.phase() == FaultPhase.RUNNING ? after.checkQuorumAfterCut(at) : after;
     }
     return withdrawIfRecovered(at);
@@ -306,10 +307,13 @@ public final class FailoverTracker {
   private FailoverTracker checkQuorumAfterCut(long at) {
     NodeId leader = leadership.leader;
     boolean alreadyLost = loss != null && !isWithdrawn() && !loss.isTransfer();
-    if (leader == null || alreadyLost || scene.fault() == null || scene.canReachQuorum(leader)) {
+    if (leader == null
+        || alreadyLost
+        || lossContext.fault() == null
+        || lossContext.canReachQuorum(leader)) {
       return this;
     }
-    return startFailover(scene.fault().kind(), at, null, newLoss(null, at));
+    return startFailover(lossContext.fault().kind(), at, null, newLoss(null, at));
   }
 
   /**
@@ -362,11 +366,11 @@ public final class FailoverTracker {
    * that was requested, or else when the other nodes first noticed.
    */
   private FailoverTracker startUnexpectedFailover(NodeId leader, boolean stepped, long at) {
-    FailoverCause suspect = suspects.findCause(leader, at, scene.settleMicros());
+    FailoverCause suspect = suspects.findCause(leader, at, lossContext.settleMicros());
     FailoverCause cause =
         suspect != null && suspect != FailoverCause.OTHER_FAULT
             ? suspect
-            : scene.isDisturbed(leader, at)
+            : lossContext.isDisturbed(leader, at)
                 ? FailoverCause.LINK_FAULT
                 : Objects.requireNonNullElse(suspect, FailoverCause.UNKNOWN);
     boolean atOnce =
@@ -378,11 +382,11 @@ public final class FailoverTracker {
     FailoverTracker after = with(suspects.consume(cause));
     return atOnce
         ? after.startFailover(cause, at, null, lost)
-        : after.startFailover(cause, scene.detectionTime(at), 0.0, lost);
+        : after.startFailover(cause, lossContext.detectionTime(at), 0.0, lost);
   }
 
   private LeaderLoss newLoss(@Nullable CommandId transfer, long at) {
-    return new LeaderLoss(transfer, false, null, scene.candidatesAt(at));
+    return new LeaderLoss(transfer, false, null, lossContext.candidatesAt(at));
   }
 
   private FailoverTracker startFailover(
@@ -396,7 +400,7 @@ public final class FailoverTracker {
             number, cause, Objects.requireNonNull(leadership.leader), leadership.term, at);
     Failover known = detectedMs == null ? begun : begun.withDetected(detectedMs);
     return new FailoverTracker(
-            scene, suspects, tallies.withoutLoss(), leadership, before, known, lost, 0)
+            lossContext, suspects, tallies.withoutLoss(), leadership, before, known, lost, 0)
         .measureGap();
   }
 
@@ -411,7 +415,7 @@ public final class FailoverTracker {
       return this;
     }
     NodeId leader = Objects.requireNonNull(leadership.leader);
-    return scene.canReachQuorum(leader) ? with(loss.withHealedAt(at)) : this;
+    return lossContext.canReachQuorum(leader) ? with(loss.withHealedAt(at)) : this;
   }
 
   /** Whether the latest failover was withdrawn. */
@@ -421,7 +425,7 @@ public final class FailoverTracker {
 
   private FailoverTracker withdraw() {
     return new FailoverTracker(
-        scene, suspects, tallies, leadership, earlier, null, null, sleptMicros);
+        lossContext, suspects, tallies, leadership, earlier, null, null, sleptMicros);
   }
 
   // The next leader
@@ -435,7 +439,7 @@ public final class FailoverTracker {
       return this;
     }
     boolean tells = loss != null && !loss.askedBefore().contains(from);
-    return with(scene.asking(from, at))
+    return with(lossContext.asking(from, at))
         .with(
             latest(
                 open -> tells && open.detectedMs() == null,
@@ -455,7 +459,7 @@ public final class FailoverTracker {
             open -> open.withElected(node, term, msSince(open, at)));
     Leadership next = new Leadership(node, term, false, false);
     return new FailoverTracker(
-        scene.withoutCandidates(), suspects, tallies, next, earlier, now, null, sleptMicros);
+        lossContext.withoutCandidates(), suspects, tallies, next, earlier, now, null, sleptMicros);
   }
 
   private boolean isAwaitingReady(Failover open) {
@@ -471,7 +475,7 @@ public final class FailoverTracker {
             open -> open.leader() != null && open.term() == term,
             open -> open.withFirstCommit(msUntilCommit(open, at)));
     return new FailoverTracker(
-        scene,
+        lossContext,
         suspects,
         tallies,
         new Leadership(node, term, true, false),
@@ -529,9 +533,10 @@ public final class FailoverTracker {
         UnansweredOperations.assignToFailovers(
             latest == null ? earlier : append(earlier, latest), f, at);
     return latest == null
-        ? new FailoverTracker(scene, suspects, tallies, leadership, all, null, loss, sleptMicros)
+        ? new FailoverTracker(
+            lossContext, suspects, tallies, leadership, all, null, loss, sleptMicros)
         : new FailoverTracker(
-            scene,
+            lossContext,
             suspects,
             tallies,
             leadership,
@@ -551,24 +556,25 @@ public final class FailoverTracker {
   private FailoverTracker with(FailoverCauseCandidates next) {
     return Objects.equals(next, suspects)
         ? this
-        : new FailoverTracker(scene, next, tallies, leadership, earlier, latest, loss, sleptMicros);
+        : new FailoverTracker(
+            lossContext, next, tallies, leadership, earlier, latest, loss, sleptMicros);
   }
 
   private FailoverTracker with(ClientOperationCounts next, @Nullable Failover measured) {
     return new FailoverTracker(
-        scene, suspects, next, leadership, earlier, measured, loss, sleptMicros);
+        lossContext, suspects, next, leadership, earlier, measured, loss, sleptMicros);
   }
 
   private FailoverTracker with(LeaderLoss next) {
     return new FailoverTracker(
-        scene, suspects, tallies, leadership, earlier, latest, next, sleptMicros);
+        lossContext, suspects, tallies, leadership, earlier, latest, next, sleptMicros);
   }
 
   private FailoverTracker with(@Nullable Failover next) {
     return Objects.equals(next, latest)
         ? this
         : new FailoverTracker(
-            scene, suspects, tallies, leadership, earlier, next, loss, sleptMicros);
+            lossContext, suspects, tallies, leadership, earlier, next, loss, sleptMicros);
   }
 
   private static List<Failover> append(List<Failover> list, Failover last) {

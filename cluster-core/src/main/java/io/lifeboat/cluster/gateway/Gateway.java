@@ -54,7 +54,7 @@ public final class Gateway {
   private final CapacityLimit capacity;
   private final ImpatientClients impatient;
   private final Breaker breaker;
-  private final WaitingRequests holding;
+  private final WaitingRequests waitingRequests;
   private final RequestClassCounters counts = new RequestClassCounters();
   private final DueRequestCounter dueRequests;
   private final RecentRequests recent = new RecentRequests();
@@ -120,7 +120,7 @@ public final class Gateway {
       Clocks clocks) {
     this.breaker =
         new Breaker(clocks.wall(), view -> facts.offer(OBSERVER, new Fact.BreakerChanged(view)));
-    this.holding = new WaitingRequests(WaitingRequests.PATIENCE_MS, clocks.nanos());
+    this.waitingRequests = new WaitingRequests(WaitingRequests.PATIENCE_MS, clocks.nanos());
     this.capacity = new CapacityLimit(sessions, timer, clocks.nanos());
     this.impatient = new ImpatientClients(timer);
     this.direct = withLatencyMeasurement(capacity);
@@ -190,7 +190,7 @@ public final class Gateway {
   /** Changes how each class of requests is handled. Requests that were already sent continue. */
   public void setRules(GatewayRules next) {
     rules = next;
-    holding.release(next, this::serve);
+    waitingRequests.release(next, this::serve);
   }
 
   /**
@@ -305,7 +305,7 @@ public final class Gateway {
       return CompletableFuture.completedFuture(refusal);
     }
     return decision.treatment() == Treatment.QUEUED
-        ? holding.hold(request, operation)
+        ? waitingRequests.hold(request, operation)
         : serve(request, operation);
   }
 
@@ -437,13 +437,13 @@ public final class Gateway {
   /** Ends requests that waited too long. Call it every few tens of milliseconds. */
   public void expire() {
     dispatcher.expire();
-    holding.release(rules, this::serve);
+    waitingRequests.release(rules, this::serve);
   }
 
   /** Ends all queued requests. Call it when no more retries can come. */
   public void close() {
     dispatcher.close();
-    holding.close();
+    waitingRequests.close();
     capacity.failWaiting(Reason.CLOSED);
   }
 
@@ -470,7 +470,7 @@ public final class Gateway {
   }
 
   private int waitingCount(RequestPriority priority) {
-    return holding.queueDepth(priority) + dispatcher.queueDepth(priority);
+    return waitingRequests.queueDepth(priority) + dispatcher.queueDepth(priority);
   }
 
   /** How the cluster answered in the last seconds, under the current leader. */

@@ -37,7 +37,7 @@ public final class JournalScanner {
   private long nextIndex;
   private long lastReadableIndex = -1;
   private @Nullable Long lastTerm;
-  private @Nullable AuxiliaryFileChecker side;
+  private @Nullable AuxiliaryFileChecker auxiliaryFiles;
 
   JournalScanner(NodeFiles files, ScanOptions options) throws IOException {
     this.files = files;
@@ -72,9 +72,9 @@ public final class JournalScanner {
       reportMissingSegments(checksums);
     }
     if (hasJournal || findings.total() > 0 || !files.snapshots().isEmpty()) {
-      this.side = new AuxiliaryFileChecker(files, checksums, findings, options.running());
-      side.check(lastTerm, intactRecords > 0);
-      long covered = side.snapshotIndex();
+      this.auxiliaryFiles = new AuxiliaryFileChecker(files, checksums, findings, options.running());
+      auxiliaryFiles.check(lastTerm, intactRecords > 0);
+      long covered = auxiliaryFiles.snapshotIndex();
       if (firstIndex > 1 && covered < firstIndex - 1) {
         findings.addInLog(
             FindingKind.MISSING_PREFIX,
@@ -95,7 +95,7 @@ public final class JournalScanner {
         firstIndex,
         Math.max(0, last),
         Math.max(0, lastReadableIndex < 0 ? last : lastReadableIndex),
-        side == null ? 0 : side.snapshotIndex(),
+        auxiliaryFiles == null ? 0 : auxiliaryFiles.snapshotIndex(),
         (System.nanoTime() - startNanos) / 1e6,
         checksums != null,
         summaries,

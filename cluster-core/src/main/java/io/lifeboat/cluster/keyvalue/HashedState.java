@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Entries with the digests of their parts, and the keys of each part. */
 public final class HashedState {
   private final NavigableMap<String, Versioned> entries;
-  private final LeafDigests sums = new LeafDigests();
+  private final LeafDigests leafDigests = new LeafDigests();
   private final String[] keysByLeaf;
   private long cost;
   private final List<ChangedEntry> changed = new ArrayList<>();
@@ -19,7 +19,7 @@ public final class HashedState {
    * For each leaf, the position of its first key in {@link #keysByLeaf}, followed by the end
    * position.
    */
-  private final int[] begin = new int[LeafDigests.LEAVES + 1];
+  private final int[] startOffsets = new int[LeafDigests.LEAVES + 1];
 
   /**
    * @param entries must not be modified afterwards
@@ -33,16 +33,16 @@ public final class HashedState {
       if (!kept.isIntact(each.getKey())) {
         changed.add(ChangedEntry.of(each.getKey(), kept));
       }
-      leaf[i] = sums.add(each.getKey(), kept.entry());
+      leaf[i] = leafDigests.add(each.getKey(), kept.entry());
       cost += kept.cost(each.getKey());
-      begin[leaf[i] + 1]++;
+      startOffsets[leaf[i] + 1]++;
       i++;
     }
     for (int n = 0; n < LeafDigests.LEAVES; n++) {
-      begin[n + 1] += begin[n];
+      startOffsets[n + 1] += startOffsets[n];
     }
     keysByLeaf = new String[leaf.length];
-    int[] next = begin.clone();
+    int[] next = startOffsets.clone();
     i = 0;
     for (String key : entries.keySet()) {
       keysByLeaf[next[leaf[i]]++] = key;
@@ -51,16 +51,16 @@ public final class HashedState {
   }
 
   public long[] leaves() {
-    return sums.leaves();
+    return leafDigests.leaves();
   }
 
   long total() {
-    return sums.total();
+    return leafDigests.total();
   }
 
   /** The keys of one leaf, in order. */
   public List<String> keysIn(int leaf) {
-    return Arrays.asList(keysByLeaf).subList(begin[leaf], begin[leaf + 1]);
+    return Arrays.asList(keysByLeaf).subList(startOffsets[leaf], startOffsets[leaf + 1]);
   }
 
   public @Nullable Versioned get(String key) {

@@ -30,11 +30,11 @@ public final class ReplicaProbe implements ReplicaView {
   private int nextSlot;
   private int count;
   final UndoLog undo = new UndoLog();
-  private final StateCorruptor tamper = new StateCorruptor();
+  private final StateCorruptor corruptor = new StateCorruptor();
   private final Map<Long, CompletableFuture<MarkedState>> expected = new ConcurrentHashMap<>();
   private final AtomicLong correction = new AtomicLong();
   private volatile @Nullable KeyValueState state;
-  private volatile long lastWrite;
+  private volatile long lastWriteIndex;
   private volatile long stagedRestore;
   private final List<ChangedEntry> changes = new ArrayList<>();
   private @Nullable Consumer<ChangedEntry> whenChanged;
@@ -57,7 +57,7 @@ public final class ReplicaProbe implements ReplicaView {
     count = 0;
     nextSlot = 0;
     lastIndex = 0;
-    lastWrite = index;
+    lastWriteIndex = index;
     correction.set(0);
     undo.restart(index);
     if (index > 0) {
@@ -68,7 +68,7 @@ public final class ReplicaProbe implements ReplicaView {
   /** Called by a replica's new state machine, which this probe shows from now on. */
   void attach(KeyValueState next) {
     state = next;
-    tamper.attach(next);
+    corruptor.attach(next);
   }
 
   /** Reports an entry that was changed in memory, found by the replica or by a check of a copy. */
@@ -112,7 +112,7 @@ public final class ReplicaProbe implements ReplicaView {
 
   /** Called by the replica after a command that may have changed the state. */
   void onWrite(long index) {
-    lastWrite = index;
+    lastWriteIndex = index;
   }
 
   /**
@@ -199,7 +199,7 @@ public final class ReplicaProbe implements ReplicaView {
   /** The index of the last command applied that may have changed the state. */
   @Override
   public long lastWrite() {
-    return lastWrite;
+    return lastWriteIndex;
   }
 
   void setStagedRestore(long restore) {
@@ -214,7 +214,7 @@ public final class ReplicaProbe implements ReplicaView {
 
   /** Injects damage into this replica's memory. */
   public StateCorruptor tamper() {
-    return tamper;
+    return corruptor;
   }
 
   /** The index of the last command applied, 0 before the first. */

@@ -48,7 +48,7 @@ public final class ClusterNetwork {
   private final AtomicLong messageNumber = new AtomicLong();
   private final MessageCounters counters = new MessageCounters();
   private final ScheduledExecutorService timer;
-  private final MessageClassifier sorter;
+  private final MessageClassifier classifier;
   private final LongSupplier clockMicros;
   private final long requestTimeoutMs;
   private final long seed;
@@ -60,7 +60,7 @@ public final class ClusterNetwork {
 
   /**
    * @param timer delivers delayed messages and ends requests without an answer
-   * @param sorter recognises the kinds of messages
+   * @param classifier recognises the kinds of messages
    * @param clockMicros the clock of the facts
    * @param requestTimeoutMs the time limit for an answer
    * @param seed for all random effects on links
@@ -68,12 +68,12 @@ public final class ClusterNetwork {
   public ClusterNetwork(
       Map<NodeId, Address> addresses,
       ScheduledExecutorService timer,
-      MessageClassifier sorter,
+      MessageClassifier classifier,
       LongSupplier clockMicros,
       long requestTimeoutMs,
       long seed) {
     this.timer = timer;
-    this.sorter = sorter;
+    this.classifier = classifier;
     this.clockMicros = clockMicros;
     this.requestTimeoutMs = requestTimeoutMs;
     this.seed = seed;
@@ -307,7 +307,7 @@ public final class ClusterNetwork {
   }
 
   MessageClassifier classifier() {
-    return sorter;
+    return classifier;
   }
 
   // Processes

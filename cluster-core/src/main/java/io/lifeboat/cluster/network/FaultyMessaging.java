@@ -25,26 +25,26 @@ public final class FaultyMessaging implements MessagingService {
 
   private final NodeId self;
   private final ClusterNetwork network;
-  private final TcpEndpoint wire;
+  private final TcpEndpoint endpoint;
   private final Set<String> handlers = ConcurrentHashMap.newKeySet();
   private volatile boolean ended;
 
-  public FaultyMessaging(NodeId self, ClusterNetwork network, TcpEndpoint wire) {
+  public FaultyMessaging(NodeId self, ClusterNetwork network, TcpEndpoint endpoint) {
     this.self = self;
     this.network = network;
-    this.wire = wire;
+    this.endpoint = endpoint;
   }
 
   /** Ends this process: no message goes in or out from now on. */
   public void shutDown() {
     ended = true;
-    handlers.forEach(wire::unregisterHandler);
+    handlers.forEach(endpoint::unregisterHandler);
     handlers.clear();
   }
 
   @Override
   public Address address() {
-    return wire.address();
+    return endpoint.address();
   }
 
   @Override
@@ -62,11 +62,12 @@ public final class FaultyMessaging implements MessagingService {
       return CompletableFuture.completedFuture(null);
     }
     if (network.isFaultFree(self, to)) {
-      return wire.sendAsync(address, type, payload);
+      return endpoint.sendAsync(address, type, payload);
     }
     Runnable deliver =
         () ->
-            wire.sendAsync(address, type, payload)
+            endpoint
+                .sendAsync(address, type, payload)
                 .whenComplete(
                     (sent, error) -> {
                       if (error != null) {
@@ -143,12 +144,13 @@ public final class FaultyMessaging implements MessagingService {
     CompletableFuture<byte[]> exchange;
     boolean plain = network.isFaultFree(self, to);
     if (plain) {
-      exchange = wire.request(address, type, payload, timeoutMs, executor);
+      exchange = endpoint.request(address, type, payload, timeoutMs, executor);
     } else {
       exchange = new CompletableFuture<>();
       Runnable deliver =
           () ->
-              Futures.forward(wire.request(address, type, payload, timeoutMs, executor), exchange);
+              Futures.forward(
+                  endpoint.request(address, type, payload, timeoutMs, executor), exchange);
       if (!network.transmit(
           new MessageEnvelope(self, to, call.what().get(), false, payload.length),
           deliver,
@@ -249,7 +251,7 @@ public final class FaultyMessaging implements MessagingService {
   @Override
   public void registerHandler(String type, BiConsumer<Address, byte[]> handler, Executor executor) {
     if (register(type)) {
-      wire.registerHandler(
+      endpoint.registerHandler(
           type,
           (sender, payload) -> {
             if (canReceiveFrom(sender)) {
@@ -273,7 +275,7 @@ public final class FaultyMessaging implements MessagingService {
   public void registerHandler(
       String type, BiFunction<Address, byte[], CompletableFuture<byte[]>> handler) {
     if (register(type)) {
-      wire.registerHandler(
+      endpoint.registerHandler(
           type,
           (sender, payload) ->
               canReceiveFrom(sender) ? handler.apply(sender, payload) : new CompletableFuture<>());
@@ -284,7 +286,7 @@ public final class FaultyMessaging implements MessagingService {
   public void unregisterHandler(String type) {
     // A stopped process must not remove the handlers of its successor.
     if (handlers.remove(type)) {
-      wire.unregisterHandler(type);
+      endpoint.unregisterHandler(type);
     }
   }
 

@@ -30,14 +30,14 @@ final class PendingRequests {
   static final class Call {
     private final CompletableFuture<byte[]> answer;
     private final Executor executor;
-    private final TcpConnection over;
+    private final TcpConnection connection;
     private long deadline;
     private long timeoutMs;
 
-    Call(CompletableFuture<byte[]> answer, Executor executor, TcpConnection over) {
+    Call(CompletableFuture<byte[]> answer, Executor executor, TcpConnection connection) {
       this.answer = answer;
       this.executor = executor;
-      this.over = over;
+      this.connection = connection;
     }
 
     private void complete(Consumer<CompletableFuture<byte[]>> how) {
@@ -86,7 +86,7 @@ final class PendingRequests {
 
   /** Fails the requests whose connection was closed. */
   void onConnectionLost(TcpConnection connection, IOException why) {
-    failAll(call -> call.over == connection, why);
+    failAll(call -> call.connection == connection, why);
   }
 
   void onAllConnectionsLost() {

@@ -22,7 +22,7 @@ public final class RemoteFaults {
   private final BiConsumer<Long, MessageEnvelope> ask;
   private final LinkedHashMap<Long, PendingMessage> waiting = new LinkedHashMap<>();
   private final LinkedHashMap<Long, PendingMessage> delivered = new LinkedHashMap<>();
-  private long bytes;
+  private long waitingBytes;
   private long lastId;
 
   private record PendingMessage(int bytes, Runnable deliver, Runnable lost) {}
@@ -32,11 +32,11 @@ public final class RemoteFaults {
   }
 
   synchronized void transmit(MessageEnvelope message, Runnable deliver, Runnable lost) {
-    while (!waiting.isEmpty() && (waiting.size() >= MAX_WAITING || bytes > MAX_BYTES)) {
+    while (!waiting.isEmpty() && (waiting.size() >= MAX_WAITING || waitingBytes > MAX_BYTES)) {
       applyDecision(waiting.firstEntry().getKey(), false);
     }
     waiting.put(++lastId, new PendingMessage(message.bytes(), deliver, lost));
-    bytes += message.bytes();
+    waitingBytes += message.bytes();
     ask.accept(lastId, message);
   }
 
@@ -56,7 +56,7 @@ public final class RemoteFaults {
     if (message == null) {
       return delivered.remove(number);
     }
-    bytes -= message.bytes();
+    waitingBytes -= message.bytes();
     delivered.put(number, message);
     if (delivered.size() > KEPT_FOR_DUPLICATES) {
       delivered.pollFirstEntry();

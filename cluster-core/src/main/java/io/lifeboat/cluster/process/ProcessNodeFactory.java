@@ -56,7 +56,7 @@ public final class ProcessNodeFactory implements NodeFactory {
    */
   private final Semaphore starts;
 
-  private @Nullable Machine here;
+  private @Nullable Machine localMachine;
   private List<ToNode> sent = List.of();
   private boolean closed;
 
@@ -168,10 +168,10 @@ public final class ProcessNodeFactory implements NodeFactory {
       throw new ExplainedIOException(Explanation.CLUSTER_CLOSING.of());
     }
     if (host.isEmpty()) {
-      if (here == null) {
-        here = new LocalMachine(context.data);
+      if (localMachine == null) {
+        localMachine = new LocalMachine(context.data);
       }
-      return here;
+      return localMachine;
     }
     RemoteMachine known = hosts.get(host.get());
     if (known == null || known.hasEnded()) {
@@ -232,8 +232,8 @@ public final class ProcessNodeFactory implements NodeFactory {
       closed = true;
     }
     hosts.values().forEach(Machine::close);
-    if (here != null) {
-      here.close();
+    if (localMachine != null) {
+      localMachine.close();
     }
   }
 }

@@ -44,7 +44,7 @@ public final class AutoRepair {
   private final StateCopyGuard guard;
   private final Predicate<SwitchName> isOn;
   private final RepairPreconditions preconditions;
-  private final Map<NodeId, Backoff> pauses = new HashMap<>();
+  private final Map<NodeId, Backoff> backoffs = new HashMap<>();
   private final Set<NodeId> evenWithoutSwitch = new HashSet<>();
   private int repairCount;
   private boolean repairing;
@@ -117,7 +117,7 @@ public final class AutoRepair {
   /** Call this a few times a second. */
   public void tick() {
     repairs.forgetSettledVerdicts();
-    pauses
+    backoffs
         .keySet()
         .removeIf(
             node ->
@@ -166,7 +166,7 @@ public final class AutoRepair {
   }
 
   private boolean mayStart(NodeHandle handle) {
-    Backoff pause = pauses.get(handle.node());
+    Backoff pause = backoffs.get(handle.node());
     return isDue(handle)
         && !handle.isBusy()
         && preconditions.mayStart(handle.node())
@@ -256,9 +256,9 @@ public final class AutoRepair {
   }
 
   private void backOff(NodeId node) {
-    Backoff before = pauses.get(node);
+    Backoff before = backoffs.get(node);
     long length =
         before == null ? FIRST_PAUSE_MICROS : Math.min(LONGEST_PAUSE_MICROS, 2 * before.lastMicros);
-    pauses.put(node, new Backoff(context.facts.nowMicros() + length, length));
+    backoffs.put(node, new Backoff(context.facts.nowMicros() + length, length));
   }
 }

@@ -61,20 +61,20 @@ final class ClusterConductor implements AutoCloseable {
 
   private final ClusterConfig config;
   private final ClusterThreads threads = new ClusterThreads();
-  private final ClusterComponents parts;
+  private final ClusterComponents components;
   private final CommandInbox inbox;
 
   ClusterConductor(ClusterConfig config, FactSink facts, DataDirectory data) throws IOException {
     this.config = config;
-    parts = new ClusterComponents(config, facts, data, threads);
+    components = new ClusterComponents(config, facts, data, threads);
     inbox =
         new CommandInbox(
             threads.conductor,
-            parts.handlers,
-            parts.processes,
-            parts.faults,
-            parts.gateway,
-            parts.idleMode);
+            components.handlers,
+            components.processes,
+            components.faults,
+            components.gateway,
+            components.idleMode);
   }
 
   /** Starts every node and the load; completes when every node has joined. */
@@ -83,69 +83,73 @@ final class ClusterConductor implements AutoCloseable {
     threads.conductor.execute(
         () -> {
           try {
-            parts.security.setEnabled(config.tolerance().isSecure());
-            parts.context.data.storeTolerance(config.tolerance());
-            if (parts.context.data.hasBackupSchedule()) {
-              parts.switchesOn.add(SwitchName.SCHEDULED_BACKUP);
+            components.security.setEnabled(config.tolerance().isSecure());
+            components.context.data.storeTolerance(config.tolerance());
+            if (components.context.data.hasBackupSchedule()) {
+              components.switchesOn.add(SwitchName.SCHEDULED_BACKUP);
             }
           } catch (IOException e) {
             all.completeExceptionally(e);
             return;
           }
           CompletableFuture<?>[] starting =
-              parts.context.nodeHandles().stream()
+              components.context.nodeHandles().stream()
                   .map(
                       handle ->
-                          parts
+                          components
                               .processes
                               .start(handle, null)
                               .exceptionally(NodeProcesses::ignoreIfSuperseded))
                   .toArray(CompletableFuture[]::new);
-          threads.scheduleEvery(LEVELS_MS, parts.idleMode.throttled(parts.sampler::sampleLevels));
           threads.scheduleEvery(
-              LEVELS_MS, parts.idleMode.whileThrottled(parts.sampler::sampleContacts));
-          threads.scheduleEvery(AVAILABILITY_MS, parts.gateway::checkAvailability);
-          threads.scheduleEvery(AVAILABILITY_MS, parts.idleMode.throttled(parts.gateway::expire));
-          threads.scheduleEvery(FIGURES_MS, parts.idleMode::check);
-          threads.scheduleEvery(FIGURES_MS, BATCH_BEFORE_FIGURES_MS, parts.workload::sendBatch);
+              LEVELS_MS, components.idleMode.throttled(components.sampler::sampleLevels));
           threads.scheduleEvery(
-              DegradationController.TICK_MS, parts.idleMode.throttled(parts.degradation::tick));
-          threads.scheduleEvery(FIGURES_MS, parts.sampler::sampleMetrics);
-          threads.scheduleEvery(HISTORY_MS, parts.judge::report);
+              LEVELS_MS, components.idleMode.whileThrottled(components.sampler::sampleContacts));
+          threads.scheduleEvery(AVAILABILITY_MS, components.gateway::checkAvailability);
           threads.scheduleEvery(
-              DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, parts.sampler::sampleDigests);
-          threads.scheduleEvery(DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, parts.values::sample);
-          if (parts.context.engine.has(Engine.Capability.JOURNAL)
+              AVAILABILITY_MS, components.idleMode.throttled(components.gateway::expire));
+          threads.scheduleEvery(FIGURES_MS, components.idleMode::check);
+          threads.scheduleEvery(
+              FIGURES_MS, BATCH_BEFORE_FIGURES_MS, components.workload::sendBatch);
+          threads.scheduleEvery(
+              DegradationController.TICK_MS,
+              components.idleMode.throttled(components.degradation::tick));
+          threads.scheduleEvery(FIGURES_MS, components.sampler::sampleMetrics);
+          threads.scheduleEvery(HISTORY_MS, components.judge::report);
+          threads.scheduleEvery(
+              DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, components.sampler::sampleDigests);
+          threads.scheduleEvery(DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, components.values::sample);
+          if (components.context.engine.has(Engine.Capability.JOURNAL)
               && config.hosting().placement() != Placement.HOSTS) {
             // Without a journal, a node that cannot write stops, and reports why.
             threads.scheduleEvery(
                 LEVELS_MS,
-                parts.idleMode.throttled(
-                    () -> parts.disks.sample(parts.context.facts.nowMicros())));
+                components.idleMode.throttled(
+                    () -> components.disks.sample(components.context.facts.nowMicros())));
           }
-          ExternalParts external = parts.external;
+          ExternalParts external = components.external;
           if (external != null) {
             threads.scheduleEvery(LEVELS_MS, external.members()::reconcile);
           }
-          threads.scheduleEvery(CARE_MS, parts.scans::startIfDue);
-          threads.scheduleEvery(CARE_MS, parts.states::tick);
-          threads.scheduleEvery(CARE_MS, parts.autoRepair::tick);
-          threads.scheduleEvery(CARE_MS, parts.compaction::tick);
-          threads.scheduleEvery(CARE_MS, parts.scripted::tick);
-          threads.scheduleEvery(CARE_MS, parts.memory::tick);
-          threads.scheduleEvery(DIGESTS_MS, parts.sampler::sampleSuspicions);
-          threads.scheduleEvery(COMPARISON_MS, parts.comparison::tick);
-          parts.backups.start();
-          threads.scheduleEvery(BACKUPS_MS, parts.backups::tick);
-          parts.context.publish(new Fact.WorkloadChanged(config.workload()), null);
-          parts.switchesOn.stream()
+          threads.scheduleEvery(CARE_MS, components.scans::startIfDue);
+          threads.scheduleEvery(CARE_MS, components.states::tick);
+          threads.scheduleEvery(CARE_MS, components.autoRepair::tick);
+          threads.scheduleEvery(CARE_MS, components.compaction::tick);
+          threads.scheduleEvery(CARE_MS, components.scripted::tick);
+          threads.scheduleEvery(CARE_MS, components.memory::tick);
+          threads.scheduleEvery(DIGESTS_MS, components.sampler::sampleSuspicions);
+          threads.scheduleEvery(COMPARISON_MS, components.comparison::tick);
+          components.backups.start();
+          threads.scheduleEvery(BACKUPS_MS, components.backups::tick);
+          components.context.publish(new Fact.WorkloadChanged(config.workload()), null);
+          components.switchesOn.stream()
               .sorted()
-              .forEach(on -> parts.context.publish(new Fact.SwitchChanged(on, true), null));
-          parts.context.publish(new Fact.ToleranceChanged(config.tolerance()), null);
-          parts.degradation.setStrategies(config.strategies());
-          threads.scheduleEvery(DIGESTS_MS, parts.security::report);
-          threads.scheduleEvery(DIGESTS_MS, parts.nodes::sample);
-          threads.scheduleEvery(DIGESTS_MS, parts.silent::check);
+              .forEach(on -> components.context.publish(new Fact.SwitchChanged(on, true), null));
+          components.context.publish(new Fact.ToleranceChanged(config.tolerance()), null);
+          components.degradation.setStrategies(config.strategies());
+          threads.scheduleEvery(DIGESTS_MS, components.security::report);
+          threads.scheduleEvery(DIGESTS_MS, components.nodes::sample);
+          threads.scheduleEvery(DIGESTS_MS, components.silent::check);
           CompletableFuture.allOf(starting)
               .whenComplete(
                   (done, error) -> {
@@ -160,81 +164,82 @@ final class ClusterConductor implements AutoCloseable {
   }
 
   CompletionStage<Outcome> submit(CommandId id, Command command, Actor actor) {
-    parts.scripted.onCommand(command, actor);
+    components.scripted.onCommand(command, actor);
     return inbox.submit(id, command);
   }
 
   ClientPort clientPort() {
-    return parts.outside;
+    return components.outside;
   }
 
   Path retainData() {
-    parts.data.keepOnClose();
-    return parts.data.root();
+    components.data.keepOnClose();
+    return components.data.root();
   }
 
   /** Only an external engine has other clients. */
   CompletableFuture<Void> auditKeys() {
-    ExternalParts external = parts.external;
+    ExternalParts external = components.external;
     return external == null
         ? CompletableFuture.completedFuture(null)
         : external.cluster().auditKeys();
   }
 
   Path dataRoot() {
-    return parts.data.root();
+    return components.data.root();
   }
 
   ClusterReport report() {
-    List<NodeReport> nodes = parts.context.nodeHandles().stream().map(NodeHandle::report).toList();
+    List<NodeReport> nodes =
+        components.context.nodeHandles().stream().map(NodeHandle::report).toList();
     return new ClusterReport(
         nodes,
-        parts.network.matrix().cutLinks(),
-        Set.copyOf(parts.switchesOn),
-        parts.faults.isLocked(),
-        parts.workload.settings());
+        components.network.matrix().cutLinks(),
+        Set.copyOf(components.switchesOn),
+        components.faults.isLocked(),
+        components.workload.settings());
   }
 
   // The audit
 
   ClientSummary clientSummary() {
-    return new ClientSummary(parts.writes.readAudit(), parts.gateway.priorityFigures());
+    return new ClientSummary(components.writes.readAudit(), components.gateway.priorityFigures());
   }
 
   CompletableFuture<WriteAudit> auditWrites() {
-    return parts.auditor.audit();
+    return components.auditor.audit();
   }
 
   CompletableFuture<Fact.OperationsJudged> checkLinearizability() {
-    return parts.judge.checkAll();
+    return components.judge.checkAll();
   }
 
   // Closing
 
   @Override
   public void close() {
-    parts.workload.stop();
+    components.workload.stop();
     threads.workload.shutdownNow();
-    parts.gateway.close();
-    parts.scans.close();
-    parts.checksums.close();
-    parts.degradation.close();
+    components.gateway.close();
+    components.scans.close();
+    components.checksums.close();
+    components.degradation.close();
     CompletableFuture<Void> ended = new CompletableFuture<>();
     threads.conductor.execute(
         () -> {
           // A temporary directory is deleted in a moment, so its files need no stored checksums.
-          boolean kept = parts.data.isKept();
-          parts.context.nodeHandles().stream()
+          boolean kept = components.data.isKept();
+          components.context.nodeHandles().stream()
               .filter(handle -> !handle.isRemoved())
-              .forEach(handle -> parts.processes.terminate(handle, NodeStatus.STOPPED, kept));
-          Futures.allOf(parts.context.nodeHandles().stream().map(NodeHandle::filesFree))
+              .forEach(handle -> components.processes.terminate(handle, NodeStatus.STOPPED, kept));
+          Futures.allOf(components.context.nodeHandles().stream().map(NodeHandle::filesFree))
               .whenComplete((done, error) -> ended.complete(null));
         });
-    parts.client.close();
+    components.client.close();
     await(ended, "the nodes' files");
-    parts.nodes.closeAll();
-    parts.judge.close();
-    CompletableFuture<Void> portsFree = parts.tcp.close();
+    components.nodes.closeAll();
+    components.judge.close();
+    CompletableFuture<Void> portsFree = components.tcp.close();
     inbox.close();
     threads.conductor.shutdownNow();
     await(portsFree, "the network threads");

@@ -45,14 +45,14 @@ final class FactPump implements FactSink, AutoCloseable {
   private long sequence;
 
   private long arrivals;
-  private final @Nullable FactReorderBuffer order;
+  private final @Nullable FactReorderBuffer reorderBuffer;
 
   /**
    * Starts the thread. Set {@code ordered} if facts come from several processes and must be sorted
    * by time.
    */
   FactPump(boolean ordered) {
-    this.order = ordered ? new FactReorderBuffer() : null;
+    this.reorderBuffer = ordered ? new FactReorderBuffer() : null;
     this.thread = Thread.ofPlatform().name("fact-pump").daemon(true).start(this::pump);
   }
 
@@ -112,7 +112,8 @@ final class FactPump implements FactSink, AutoCloseable {
       while (!closing || !queue.isEmpty()) {
         QueuedFact offered =
             queue.poll(
-                order == null || order.isEmpty() ? POLL_MS : POLL_MS / 5, TimeUnit.MILLISECONDS);
+                reorderBuffer == null || reorderBuffer.isEmpty() ? POLL_MS : POLL_MS / 5,
+                TimeUnit.MILLISECONDS);
         // A pause before the first fact is only a slow start.
         if (offered != null && (arrivals > 0 || !(offered.fact() instanceof Fact.MachinePaused))) {
           deliver(offered);
@@ -134,16 +135,18 @@ final class FactPump implements FactSink, AutoCloseable {
     FactRecord fact =
         new FactRecord(
             ++arrivals, offered.atMicros(), offered.observer(), offered.cause(), offered.fact());
-    if (order == null) {
+    if (reorderBuffer == null) {
       publish(fact);
     } else {
-      order.add(fact);
+      reorderBuffer.add(fact);
     }
   }
 
   private void publishDue(long nowMicros) {
-    if (order != null) {
-      for (FactRecord due = order.next(nowMicros); due != null; due = order.next(nowMicros)) {
+    if (reorderBuffer != null) {
+      for (FactRecord due = reorderBuffer.next(nowMicros);
+          due != null;
+          due = reorderBuffer.next(nowMicros)) {
         publish(due);
       }
     }

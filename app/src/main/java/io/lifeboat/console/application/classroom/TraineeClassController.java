@@ -85,14 +85,14 @@ public final class TraineeClassController implements AutoCloseable {
     leave();
     Orders orders = new Orders();
     ClassClient joined = new ClassClient(line, cleaned, seatsFile, orders);
-    orders.from = joined;
+    orders.sourceClient = joined;
     client = joined;
     joined.start();
   }
 
   /** Passes orders to the window's thread, and drops those of a class that was left. */
   private final class Orders implements ClassClient.Listener {
-    private @Nullable ClassClient from;
+    private @Nullable ClassClient sourceClient;
 
     @Override
     public void onRound(ClassPlan.Round round) {
@@ -111,7 +111,7 @@ public final class TraineeClassController implements AutoCloseable {
     private void ifCurrent(Runnable order) {
       uiThread.execute(
           () -> {
-            if (Objects.equals(from, client)) {
+            if (Objects.equals(sourceClient, client)) {
               order.run();
             }
           });

@@ -18,7 +18,7 @@ final class DraftAutosaver {
   private final Executor background;
   private final Executor uiThread;
   private final LatestOnlyExecutor<Optional<UnsavedDraft>, Boolean> saves;
-  private final Debouncer quiet;
+  private final Debouncer debouncer;
   private boolean restored;
   private Optional<UnsavedDraft> last = Optional.empty();
 
@@ -28,7 +28,7 @@ final class DraftAutosaver {
     this.background = threads.background();
     this.uiThread = threads.uiThread();
     this.saves = new LatestOnlyExecutor<>(this::write, background, uiThread, (asked, done) -> {});
-    this.quiet = threads.debounce(this::saveNow);
+    this.debouncer = threads.debounce(this::saveNow);
   }
 
   /**
@@ -65,7 +65,7 @@ final class DraftAutosaver {
 
   /** Signals that the text may have changed. */
   void touch() {
-    quiet.touch();
+    debouncer.touch();
   }
 
   /** Stores the text now. */

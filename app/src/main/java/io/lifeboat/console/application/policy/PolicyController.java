@@ -33,7 +33,7 @@ public final class PolicyController {
   private final DryRunController dryRun;
   private final ActivationController activation;
   private final PolicyVersions versions;
-  private final DraftAutosaver keeper;
+  private final DraftAutosaver autosaver;
   private final Runnable whenClosed;
   private boolean following;
   private boolean opened;
@@ -66,7 +66,7 @@ public final class PolicyController {
     dryRun = new DryRunController(editor, evaluator, threads, measurements, activeDraft);
     activation = new ActivationController(evaluator, threads, measurements, activeDraft, target);
     versions = new PolicyVersions(store, threads);
-    keeper = new DraftAutosaver(editor, drafts, threads);
+    autosaver = new DraftAutosaver(editor, drafts, threads);
     editor.setOnChecked(this::onTextChanged);
     this.whenClosed = () -> whenClosed.accept(evaluator);
   }
@@ -200,19 +200,19 @@ public final class PolicyController {
   public void refresh() {
     if (!opened) {
       opened = true;
-      keeper.restore(files::showError, editor::checkNow);
+      autosaver.restore(files::showError, editor::checkNow);
     }
     dryRun.refresh();
   }
 
   private void onTextChanged() {
-    keeper.touch();
+    autosaver.touch();
     dryRun.refresh();
   }
 
   /** Stores unsaved text. This must be the last call on the window's thread. */
   public void saveDraft() {
-    keeper.saveNow();
+    autosaver.saveNow();
   }
 
   /** Stops the engines' thread after the current task. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * only; the engine runs on another thread.
  */
 public final class PolicyEditor {
-  private final Debouncer quiet;
+  private final Debouncer debouncer;
   private final LatestOnlyExecutor<Draft, PolicyReview> checks;
   private final PythonStarter python;
   private Document document;
@@ -56,7 +56,7 @@ public final class PolicyEditor {
       Draft first, PolicyEvaluator evaluator, PolicyThreads threads, PythonStarter python) {
     this.document = Document.opened(first, null);
     this.python = python;
-    this.quiet = threads.debounce(this::check);
+    this.debouncer = threads.debounce(this::check);
     this.checks =
         new LatestOnlyExecutor<>(
             evaluator::review, threads.background(), threads.uiThread(), this::onChecked);
@@ -102,7 +102,7 @@ public final class PolicyEditor {
     }
     document = new Document(draft().withText(text), document.kept(), document.file());
     invalidateCheck();
-    quiet.touch();
+    debouncer.touch();
   }
 
   /** Changes the language. An unchanged example is replaced by the same one in the new language. */

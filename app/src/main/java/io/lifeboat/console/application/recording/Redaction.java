@@ -30,7 +30,7 @@ public final class Redaction implements UnaryOperator<String> {
   private final List<Map.Entry<String, String>> places;
 
   /** Folders that occurred and may occur again. Only the writer's thread uses them. */
-  private final Set<String> named = new LinkedHashSet<>();
+  private final Set<String> folders = new LinkedHashSet<>();
 
   private Redaction(Map<String, String> places) {
     this.places = List.copyOf(places.entrySet());
@@ -75,11 +75,11 @@ public final class Redaction implements UnaryOperator<String> {
   @Override
   public String apply(String line) {
     Matcher matcher = NAMED.matcher(line);
-    if (matcher.find() && named.size() < MAX_NAMED) {
-      named.add(matcher.group(1));
+    if (matcher.find() && folders.size() < MAX_NAMED) {
+      folders.add(matcher.group(1));
     }
     String cleaned = line;
-    for (String folder : named) {
+    for (String folder : folders) {
       cleaned = cleaned.replace(folder, "‹elsewhere›/");
     }
     for (Map.Entry<String, String> place : places) {

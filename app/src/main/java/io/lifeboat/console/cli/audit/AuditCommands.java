@@ -62,7 +62,7 @@ public final class AuditCommands extends BaseCommand {
       })
   private static final class Verify extends BaseCommand {
     @Parameters(paramLabel = "FILE", description = "${deployment.parameter-audit}")
-    private String requested = "";
+    private String fileArgument = "";
 
     Verify(CommandContext context) {
       super(context);
@@ -77,17 +77,17 @@ public final class AuditCommands extends BaseCommand {
     protected int run() throws UserErrorException {
       AuditCheck check;
       try {
-        check = AuditCheck.of(TextFile.read(PathArgument.of(requested), MAX_BYTES));
+        check = AuditCheck.of(TextFile.read(PathArgument.of(fileArgument), MAX_BYTES));
       } catch (IOException e) {
-        throw UserErrorException.unreadable(requested, e);
+        throw UserErrorException.unreadable(fileArgument, e);
       }
       return switch (check.result()) {
-        case INTACT -> print(DeploymentMsg.AUDIT_INTACT, requested, check, ExitCode.HOLDS);
-        case BROKEN -> print(DeploymentMsg.AUDIT_BROKEN, requested, check, ExitCode.BROKEN);
+        case INTACT -> print(DeploymentMsg.AUDIT_INTACT, fileArgument, check, ExitCode.HOLDS);
+        case BROKEN -> print(DeploymentMsg.AUDIT_BROKEN, fileArgument, check, ExitCode.BROKEN);
         case NOT_CLOSED ->
-            print(DeploymentMsg.AUDIT_NOT_CLOSED, requested, check, ExitCode.NOT_KNOWN);
+            print(DeploymentMsg.AUDIT_NOT_CLOSED, fileArgument, check, ExitCode.NOT_KNOWN);
         case NOT_AN_AUDIT_LOG ->
-            throw new UserErrorException(DeploymentMsg.AUDIT_OTHER_FILE, requested);
+            throw new UserErrorException(DeploymentMsg.AUDIT_OTHER_FILE, fileArgument);
       };
     }
 

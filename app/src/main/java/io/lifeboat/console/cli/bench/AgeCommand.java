@@ -41,7 +41,7 @@ final class AgeCommand extends BaseCommand {
 
   @Option(names = "--rate", paramLabel = "COUNT", description = "${bench.option-rate}")
   @Range(min = LEAST_RATE, max = MAX_RATE)
-  private int rate = DEFAULT_RATE;
+  private int writesPerSecond = DEFAULT_RATE;
 
   @Option(names = "--algorithm", paramLabel = "NAME", description = "${cli.option-algorithm}")
   private Algorithm algorithm = Algorithm.RAFT;
@@ -62,7 +62,7 @@ final class AgeCommand extends BaseCommand {
 
   @Override
   protected int run() {
-    AgeingBenchmark.Plan plan = new AgeingBenchmark.Plan(writes, rate);
+    AgeingBenchmark.Plan plan = new AgeingBenchmark.Plan(writes, writesPerSecond);
     ClusterConfig config = ClusterConfig.defaults(anySeed()).withAlgorithm(algorithm);
     long seconds = plan.writes() / plan.rate() + (AgeingBenchmark.STEPS + 1L) * SECONDS_TO_MEASURE;
     terminal

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 /** The option of every command that writes CSV. */
 public final class CsvOptions {
   @Option(names = "--separator", paramLabel = "NAME", description = "${cli.option-separator}")
-  private @Nullable CsvSeparator asked;
+  private @Nullable CsvSeparator separator;
 
   /**
    * The chosen separator. The default ignores the region, so scripts get the same file everywhere.
@@ -15,9 +15,9 @@ public final class CsvOptions {
    * @throws UserErrorException if the option was given although no CSV is written
    */
   public CsvSeparator separator(boolean writesCsv) throws UserErrorException {
-    if (asked != null && !writesCsv) {
+    if (separator != null && !writesCsv) {
       throw new UserErrorException(CliMsg.MISTAKE_SEPARATOR);
     }
-    return asked == null ? CsvSeparator.COMMA : asked;
+    return separator == null ? CsvSeparator.COMMA : separator;
   }
 }

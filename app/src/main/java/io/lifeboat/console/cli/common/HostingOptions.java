@@ -14,17 +14,18 @@ public final class HostingOptions {
   private boolean processes;
 
   @Option(names = "--hosts", paramLabel = "FILE", description = "${deployment.option-hosts}")
-  private @Nullable String requested;
+  private @Nullable String hostsArgument;
 
   public Hosting orElse(Hosting byDefault) throws UserErrorException, BadScenarioException {
-    if (requested == null) {
+    if (hostsArgument == null) {
       return processes ? Hosting.PROCESSES : byDefault;
     }
     try {
       return HostsFile.load(
-          PathArgument.find(requested, List.of(".json")).orElse(PathArgument.of(requested)));
+          PathArgument.find(hostsArgument, List.of(".json"))
+              .orElse(PathArgument.of(hostsArgument)));
     } catch (IOException e) {
-      throw UserErrorException.unreadable(requested, e);
+      throw UserErrorException.unreadable(hostsArgument, e);
     }
   }
 }

@@ -52,7 +52,7 @@ public final class ClassCommand extends BaseCommand {
   private static final Duration POLL = Duration.ofMillis(200);
 
   @Parameters(paramLabel = "DRILL", arity = "0..1", description = "${cli.parameter-drill}")
-  private String requested = "";
+  private String drillArgument = "";
 
   @Option(names = "--address", paramLabel = "IP", description = "${classroom.option-address}")
   private @Nullable String address;
@@ -85,13 +85,13 @@ public final class ClassCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
-    if (requested.isEmpty() && !resume) {
+    if (drillArgument.isEmpty() && !resume) {
       throw new UserErrorException(ClassMsg.NO_DRILL);
     }
     Drill drill =
-        requested.isEmpty()
+        drillArgument.isEmpty()
             ? null
-            : DrillFinder.find(requested, seed, new FileChecker(terminal, messages));
+            : DrillFinder.find(drillArgument, seed, new FileChecker(terminal, messages));
     Text refusal = drill == null ? null : ClassDrills.refusalReason(drill, seed);
     if (refusal != null) {
       throw new UserErrorException(DeploymentMsg.PLAIN, refusal);

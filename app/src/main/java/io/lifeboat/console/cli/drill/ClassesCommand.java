@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {"0:${classroom.exit-done}", "3:${classroom.exit-not-done}"})
 public final class ClassesCommand extends BaseCommand {
   @Parameters(paramLabel = "CLASS", arity = "0..1", description = "${classroom.parameter-class}")
-  private @Nullable String requested;
+  private @Nullable String classArgument;
 
   @Option(names = "--save", paramLabel = "DIR", description = "${classroom.option-save}")
   private @Nullable String save;
@@ -59,9 +59,9 @@ public final class ClassesCommand extends BaseCommand {
     Path parent = parent(folder);
     List<ClassFolder> classes =
         ClassFolder.listIn(parent).stream()
-            .filter(each -> requested == null || name(each).equals(requested))
+            .filter(each -> classArgument == null || name(each).equals(classArgument))
             .toList();
-    if (classes.isEmpty() && (requested != null || end || save != null)) {
+    if (classes.isEmpty() && (classArgument != null || end || save != null)) {
       throw new UserErrorException(ClassMsg.NO_SUCH_CLASS, parent);
     }
     if (save != null) {

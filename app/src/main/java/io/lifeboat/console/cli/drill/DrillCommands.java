@@ -49,7 +49,7 @@ public abstract class DrillCommands extends BaseCommand {
   @Command(description = "${cli.drill-about}")
   public static final class Play extends DrillCommands {
     @Parameters(paramLabel = "DRILL", arity = "0..1", description = "${cli.parameter-drill}")
-    private String requested = "";
+    private String drillArgument = "";
 
     @Option(names = "--name", paramLabel = "NAME", description = "${classroom.option-name}")
     private @Nullable String name;
@@ -65,16 +65,16 @@ public abstract class DrillCommands extends BaseCommand {
 
     @Override
     protected boolean ignores(String option) {
-      return requested.isEmpty();
+      return drillArgument.isEmpty();
     }
 
     @Override
     protected int run() throws UserErrorException, BadScenarioException {
-      if (requested.isEmpty()) {
+      if (drillArgument.isEmpty()) {
         return usage();
       }
       Logging.applyVerbosity(verbose);
-      if (DrillFinder.isOnCall(requested)
+      if (DrillFinder.isOnCall(drillArgument)
           && !spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
         DrillHistory history = DrillHistory.in(UserDirectories.ofCurrentUser().data());
         seed =
@@ -85,7 +85,7 @@ public abstract class DrillCommands extends BaseCommand {
       }
       return open(
           DrillFinder.beginning(
-                  DrillFinder.find(requested, seed, new FileChecker(terminal, messages)),
+                  DrillFinder.find(drillArgument, seed, new FileChecker(terminal, messages)),
                   seed,
                   processes,
                   language,
@@ -101,7 +101,7 @@ public abstract class DrillCommands extends BaseCommand {
         paramLabel = "DRILL",
         arity = "0..1",
         description = "${cli.parameter-instruct-drill}")
-    private String requested = "";
+    private String drillArgument = "";
 
     public Instruct(CommandContext context) {
       super(context);
@@ -110,12 +110,12 @@ public abstract class DrillCommands extends BaseCommand {
     @Override
     protected int run() throws UserErrorException, BadScenarioException {
       Logging.applyVerbosity(verbose);
-      if (requested.isEmpty()) {
+      if (drillArgument.isEmpty()) {
         Hosting hosting = processes ? Hosting.PROCESSES : Hosting.THREADS;
         ClusterConfig config = ClusterConfig.defaults(seed).withHosting(hosting);
         return open(new ConsoleOptions(new ConsoleOptions.Exercise(null), config, language, theme));
       }
-      Drill drill = DrillFinder.find(requested, seed, new FileChecker(terminal, messages));
+      Drill drill = DrillFinder.find(drillArgument, seed, new FileChecker(terminal, messages));
       return open(DrillFinder.beginning(drill, seed, processes, language, theme).asInstructor());
     }
   }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(description = "${incidents.command-about}")
 public final class IncidentsCommand extends BaseCommand {
   @Parameters(paramLabel = "INCIDENT", arity = "0..1", description = "${incidents.parameter}")
-  private String requested = "";
+  private String incidentArgument = "";
 
   public IncidentsCommand(CommandContext context) {
     super(context);
@@ -28,14 +28,18 @@ public final class IncidentsCommand extends BaseCommand {
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
     String example =
-        requested.isEmpty() ? BuiltInIncidents.NAMES.getFirst() : ShellQuoter.quote(requested);
-    if (requested.isEmpty()) {
+        incidentArgument.isEmpty()
+            ? BuiltInIncidents.NAMES.getFirst()
+            : ShellQuoter.quote(incidentArgument);
+    if (incidentArgument.isEmpty()) {
       BuiltInIncidents.all().forEach(this::printHead);
     } else {
       printCard(
           IncidentParser.parse(
-                  requested, DrillFinder.find(requested, new FileChecker(terminal, messages)))
-              .orElseThrow(() -> new UserErrorException(IncidentMsg.NOT_AN_INCIDENT, requested)));
+                  incidentArgument,
+                  DrillFinder.find(incidentArgument, new FileChecker(terminal, messages)))
+              .orElseThrow(
+                  () -> new UserErrorException(IncidentMsg.NOT_AN_INCIDENT, incidentArgument)));
     }
     terminal.out().println();
     print(messages.get(IncidentMsg.COMMAND_HINT, example));

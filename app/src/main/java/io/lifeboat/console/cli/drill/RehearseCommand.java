@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
     })
 final class RehearseCommand extends BaseCommand {
   @Parameters(paramLabel = "DRILL", description = "${cli.parameter-drill}")
-  private String requested = "";
+  private String drillArgument = "";
 
   @Option(names = "--seed", paramLabel = "N", description = "${cli.option-drill-seed}")
   private long seed = anySeed();
@@ -64,8 +64,8 @@ final class RehearseCommand extends BaseCommand {
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
     Logging.applyVerbosity(verbose);
-    Drill drill = DrillFinder.find(requested, seed, new FileChecker(terminal, messages));
-    Optional<List<CureStep>> cure = CureParser.parse(requested, drill);
+    Drill drill = DrillFinder.find(drillArgument, seed, new FileChecker(terminal, messages));
+    Optional<List<CureStep>> cure = CureParser.parse(drillArgument, drill);
     ClusterConfig config = DrillFinder.beginning(drill, seed, processes, language, null).cluster();
     Rehearsal rehearsal =
         new Rehearsal(
@@ -80,7 +80,7 @@ final class RehearseCommand extends BaseCommand {
     Optional<Text> problem =
         DrillCompatibility.findProblem(drill, cure.orElse(List.of()), config.hosting());
     if (problem.isPresent()) {
-      throw new UserErrorException(RehearsalMsg.CANNOT_START, requested, problem.get());
+      throw new UserErrorException(RehearsalMsg.CANNOT_START, drillArgument, problem.get());
     }
     terminal
         .out()

@@ -33,12 +33,12 @@ final class MachineReport {
 
   private final Map<String, String> environment;
   private final Path home;
-  private final UserDirectories places;
+  private final UserDirectories directories;
 
-  MachineReport(Map<String, String> environment, Path home, UserDirectories places) {
+  MachineReport(Map<String, String> environment, Path home, UserDirectories directories) {
     this.environment = environment;
     this.home = home;
-    this.places = places;
+    this.directories = directories;
   }
 
   static MachineReport ofThisMachine() {
@@ -52,12 +52,12 @@ final class MachineReport {
     addInstallation(found);
     addEnvironment(found);
     addHardware(found);
-    found.put(DoctorItem.CONFIG, freeSpaceAt(places.config()));
-    found.put(DoctorItem.DATA, freeSpaceAt(places.data()));
-    found.put(DoctorItem.LOGS, freeSpaceAt(places.logs()));
-    found.put(DoctorItem.CACHE, freeSpaceAt(places.cache()));
+    found.put(DoctorItem.CONFIG, freeSpaceAt(directories.config()));
+    found.put(DoctorItem.DATA, freeSpaceAt(directories.data()));
+    found.put(DoctorItem.LOGS, freeSpaceAt(directories.logs()));
+    found.put(DoctorItem.CACHE, freeSpaceAt(directories.cache()));
     found.put(DoctorItem.TEMPORARY, freeSpaceAt(Path.of(System.getProperty("java.io.tmpdir"))));
-    found.put(DoctorItem.ERROR_CODES, ErrorCodes.findRecent(places.logs()));
+    found.put(DoctorItem.ERROR_CODES, ErrorCodes.findRecent(directories.logs()));
     return found;
   }
 

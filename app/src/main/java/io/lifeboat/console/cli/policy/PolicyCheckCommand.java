@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     footer = "${cli.policy-check-footer}")
 public final class PolicyCheckCommand extends BaseCommand {
   @Parameters(paramLabel = "FILE", description = "${cli.parameter-policy}")
-  private String requested = "";
+  private String fileArgument = "";
 
   @Option(names = "--json", arity = "0", description = "${cli.option-json}")
   private boolean json;
@@ -35,7 +35,7 @@ public final class PolicyCheckCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException {
-    PolicySource source = PolicyCheck.source(requested);
+    PolicySource source = PolicyCheck.source(fileArgument);
     if (source.language() == PolicyLanguage.PYTHON) {
       terminal.err().println(messages.get(CliMsg.POLICY_STARTING_PYTHON));
     }
@@ -43,9 +43,9 @@ public final class PolicyCheckCommand extends BaseCommand {
     if (json) {
       terminal
           .out()
-          .println(JsonMappers.INDENTED.writeValueAsString(check.report(requested, messages)));
+          .println(JsonMappers.INDENTED.writeValueAsString(check.report(fileArgument, messages)));
     } else {
-      check.print(requested, terminal.out(), messages);
+      check.print(fileArgument, terminal.out(), messages);
     }
     if (check.hasErrors()) {
       return ExitCode.BROKEN;

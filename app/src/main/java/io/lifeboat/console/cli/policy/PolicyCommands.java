@@ -56,7 +56,7 @@ public final class PolicyCommands extends CommandGroup {
   @Command(name = "show", description = "${cli.policy-show-about}")
   private static final class Show extends BaseCommand {
     @Parameters(paramLabel = "NAME", description = "${cli.parameter-policy-name}")
-    private String requested = "";
+    private String nameArgument = "";
 
     Show(CommandContext context) {
       super(context);
@@ -65,10 +65,11 @@ public final class PolicyCommands extends CommandGroup {
     @Override
     protected int run() throws UserErrorException {
       PolicySource source =
-          BuiltInPolicies.find(requested)
+          BuiltInPolicies.find(nameArgument)
               .orElseThrow(
                   () ->
-                      new UserErrorException(CliMsg.MISTAKE_NO_SUCH_POLICY, requested, allFiles()));
+                      new UserErrorException(
+                          CliMsg.MISTAKE_NO_SUCH_POLICY, nameArgument, allFiles()));
       terminal.out().print(source.text());
       terminal.out().flush();
       return ExitCode.HOLDS;

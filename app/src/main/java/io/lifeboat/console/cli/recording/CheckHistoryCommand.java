@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
     footer = "${linearizability.footer}")
 public final class CheckHistoryCommand extends BaseCommand {
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "${linearizability.parameter}")
-  private List<String> names = new ArrayList<>();
+  private List<String> fileArguments = new ArrayList<>();
 
   @Option(
       names = "--initial",
@@ -98,14 +98,14 @@ public final class CheckHistoryCommand extends BaseCommand {
       throw new UserErrorException(LinearizabilityMsg.MISTAKE_BOTH);
     }
     List<Path> inputs = new ArrayList<>();
-    for (String name : names) {
+    for (String name : fileArguments) {
       inputs.add(PathArgument.of(name));
     }
     ReportFile page = ReportFile.of(report, ReportFormat.HTML.kind(), inputs, terminal);
     HistoryOptions options = new HistoryOptions(initial, strictCas);
     List<File> files = new ArrayList<>();
     List<CheckedHistory> judged = new ArrayList<>();
-    for (String name : names) {
+    for (String name : fileArguments) {
       try {
         CheckedHistory one =
             CheckedHistory.of(name, HistoryFile.read(PathArgument.of(name), options));

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     footer = "${recordings.export-footer}")
 final class ExportCommand extends BaseCommand {
   @Parameters(paramLabel = "FILE", description = "${recordings.parameter-open}")
-  private String requested = "";
+  private String fileArgument = "";
 
   @Option(names = "--out", paramLabel = "FILE", description = "${recordings.option-export-out}")
   private @Nullable String out;
@@ -34,7 +34,7 @@ final class ExportCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException {
-    Path file = RecordingFile.require(requested);
+    Path file = RecordingFile.require(fileArgument);
     Path place = out == null ? Path.of("") : PathArgument.of(out);
     Path to = Files.isDirectory(place) ? place.resolve(RecordingExport.suggestName(file)) : place;
     try {

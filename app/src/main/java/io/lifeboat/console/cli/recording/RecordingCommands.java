@@ -32,7 +32,7 @@ public final class RecordingCommands extends BaseCommand {
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
 
   @Option(names = "--folder", paramLabel = "DIR", description = "${recordings.option-folder}")
-  private @Nullable String requested;
+  private @Nullable String pathArgument;
 
   public RecordingCommands(CommandContext context) {
     super(context);
@@ -46,11 +46,11 @@ public final class RecordingCommands extends BaseCommand {
   @Override
   protected int run() throws UserErrorException {
     Path folder =
-        requested == null
+        pathArgument == null
             ? UserDirectories.ofCurrentUser().recordings()
-            : PathArgument.of(requested);
+            : PathArgument.of(pathArgument);
     try {
-      if (requested == null) {
+      if (pathArgument == null) {
         print(new Recordings(folder));
       } else {
         printOtherFolder(folder);

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     footer = "${report.examples}")
 public final class ReportCommand extends BaseCommand {
   @Parameters(paramLabel = "FILE", description = "${report.parameter-file}")
-  private String requested = "";
+  private String fileArgument = "";
 
   @Option(names = "--format", paramLabel = "FORMAT", description = "${report.option-format}")
   private @Nullable ReportFormat askedFormat;
@@ -55,7 +55,7 @@ public final class ReportCommand extends BaseCommand {
             ? OutputFormat.ofFile(ReportFormat.class, out).orElse(ReportFormat.HTML)
             : askedFormat;
     CsvSeparator separator = csv.separator(format == ReportFormat.CSV);
-    Path file = RecordingFile.require(requested);
+    Path file = RecordingFile.require(fileArgument);
     ReportFile target = ReportFile.of(out, format.kind(), List.of(file), terminal);
     RunReport report;
     try {

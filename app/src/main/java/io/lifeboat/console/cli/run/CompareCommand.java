@@ -52,7 +52,7 @@ public final class CompareCommand extends BaseCommand {
   private final List<ComparedRun> runs = new ArrayList<>();
 
   @Parameters(paramLabel = "SCENARIO", description = "${cli.parameter-scenario}")
-  private String requested = "";
+  private String scenarioArgument = "";
 
   @Option(names = LEVELS, paramLabel = "LEVELS", description = "${cli.option-levels}")
   private @Nullable String levels;
@@ -89,7 +89,7 @@ public final class CompareCommand extends BaseCommand {
     programs.apply();
     Scenario scenario =
         ScenarioFinder.load(
-            ScenarioFinder.find(requested),
+            ScenarioFinder.find(scenarioArgument),
             written -> ScenarioFinder.apply(written, hosting, null, null, null));
     List<Variant> variants = variants(scenario);
     ClusterConfig config =
@@ -102,7 +102,7 @@ public final class CompareCommand extends BaseCommand {
     }
     ReportFile file =
         ReportFile.of(
-            reportName, OutputKind.JSON_REPORT, ScenarioFinder.files(requested), terminal);
+            reportName, OutputKind.JSON_REPORT, ScenarioFinder.files(scenarioArgument), terminal);
     PrintWriter console = file.console();
     console.println(
         messages.get(

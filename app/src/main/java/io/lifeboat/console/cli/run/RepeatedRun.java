@@ -29,17 +29,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class RepeatedRun {
   private final ScenarioRunner runner;
-  private final @Nullable Path data;
+  private final @Nullable Path dataDirectory;
   private final ReportFile report;
   private final PrintWriter console;
   private final Messages messages;
   private final List<ScenarioReport> runs = new ArrayList<>();
 
   /**
-   * @param data the directory that all runs continue with; null for a temporary one for each
+   * @param dataDirectory the directory that all runs continue with; null for a temporary one for
+   *     each
    */
-  RepeatedRun(ScenarioRunner runner, @Nullable Path data, ReportFile report, Messages messages) {
-    this.data = data;
+  RepeatedRun(
+      ScenarioRunner runner, @Nullable Path dataDirectory, ReportFile report, Messages messages) {
+    this.dataDirectory = dataDirectory;
     this.runner = runner;
     this.report = report;
     this.console = report.console();
@@ -75,7 +77,10 @@ final class RepeatedRun {
     String file = history == null ? null : withSeedSuffix(history, seed);
     RecordedRun run = new RecordedRun(telling, console, messages, file);
     ScenarioReport result =
-        run.run(runner, scenario, ToleranceOptions.config(scenario, seed).withDataDirectory(data));
+        run.run(
+            runner,
+            scenario,
+            ToleranceOptions.config(scenario, seed).withDataDirectory(dataDirectory));
     runs.add(result);
     if (verbosity != Verbosity.NOTHING || result.verdict() != Verdict.HOLDS) {
       console.println(line(result, times));

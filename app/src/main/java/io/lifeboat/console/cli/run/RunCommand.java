@@ -52,7 +52,7 @@ public final class RunCommand extends BaseCommand {
   private final ScenarioRunner runner;
 
   @Parameters(paramLabel = "SCENARIO", description = "${cli.parameter-scenario}")
-  private String requested = "";
+  private String scenarioArgument = "";
 
   @Option(names = "--check", arity = "0", description = "${cli.option-check}")
   private boolean check;
@@ -113,7 +113,7 @@ public final class RunCommand extends BaseCommand {
     EngineKind askedEngine = engine.asked();
     FileChecker.Options options =
         written -> ScenarioFinder.apply(written, hosting, data, askedEngine, tolerance);
-    WrittenFile file = ScenarioFinder.find(requested);
+    WrittenFile file = ScenarioFinder.find(scenarioArgument);
     FileChecker checker = new FileChecker(terminal, messages);
     if (check) {
       return checker.report(file, FileKind.SCENARIO, options);
@@ -121,7 +121,7 @@ public final class RunCommand extends BaseCommand {
     Scenario scenario = ScenarioFinder.load(file, options);
     checker.warn(file, FileKind.SCENARIO, options);
     Path directory = data == null ? null : WriteProbe.requireFolder(data);
-    List<Path> used = new ArrayList<>(ScenarioFinder.files(requested));
+    List<Path> used = new ArrayList<>(ScenarioFinder.files(scenarioArgument));
     String history = resolveHistoryFile(used);
     ReportFile report = ReportFile.of(reportName, OutputKind.JSON_REPORT, used, terminal);
     PrintWriter console = report.console();

@@ -25,7 +25,7 @@ abstract class BackupCommand extends BaseCommand {
   private final boolean verifies;
 
   @Parameters(paramLabel = "DIR", description = "${cli.parameter-backups}")
-  private String requested = "";
+  private String directoryArgument = "";
 
   BackupCommand(CommandContext context, boolean verifies) {
     super(context);
@@ -37,7 +37,7 @@ abstract class BackupCommand extends BaseCommand {
   protected int run() throws UserErrorException {
     int damaged = 0;
     try {
-      List<Path> backups = backups(requested);
+      List<Path> backups = backups(directoryArgument);
       for (Path backup : backups) {
         damaged += printBackup(backup) ? 0 : 1;
       }
@@ -47,7 +47,7 @@ abstract class BackupCommand extends BaseCommand {
             .println(messages.get(CliMsg.BACKUP_TOTAL, backups.size() - damaged, backups.size()));
       }
     } catch (IOException e) {
-      throw UserErrorException.cannotRead(requested, e);
+      throw UserErrorException.cannotRead(directoryArgument, e);
     }
     return damaged == 0 ? ExitCode.HOLDS : ExitCode.BROKEN;
   }

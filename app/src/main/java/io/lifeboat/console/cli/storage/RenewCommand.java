@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(description = "${deployment.renew-about}")
 public final class RenewCommand extends BaseCommand {
   @Parameters(paramLabel = "DIR", description = "${deployment.parameter-data}")
-  private String requested = "";
+  private String directoryArgument = "";
 
   public RenewCommand(CommandContext context) {
     super(context);
@@ -33,19 +33,19 @@ public final class RenewCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException {
-    Path root = PathArgument.of(requested);
+    Path root = PathArgument.of(directoryArgument);
     try {
       if (DataDirectory.isInUse(root)) {
-        throw new UserErrorException(DeploymentMsg.RENEW_IN_USE, requested);
+        throw new UserErrorException(DeploymentMsg.RENEW_IN_USE, directoryArgument);
       }
       List<NodeId> owners = IdentityFiles.in(root).renewAll(Instant.now());
       if (owners.isEmpty()) {
-        throw new UserErrorException(DeploymentMsg.RENEW_NONE, requested);
+        throw new UserErrorException(DeploymentMsg.RENEW_NONE, directoryArgument);
       }
       terminal.out().println(messages.get(DeploymentMsg.RENEWED, owners));
       return ExitCode.HOLDS;
     } catch (IOException e) {
-      throw UserErrorException.ofFile(DeploymentMsg.RENEW_FAILED, requested, e);
+      throw UserErrorException.ofFile(DeploymentMsg.RENEW_FAILED, directoryArgument, e);
     }
   }
 }

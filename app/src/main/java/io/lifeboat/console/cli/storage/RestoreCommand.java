@@ -58,7 +58,7 @@ public final class RestoreCommand extends BaseCommand {
   private static final Logger log = LoggerFactory.getLogger(RestoreCommand.class);
 
   @Parameters(paramLabel = "BACKUP", description = "${cli.parameter-restore}")
-  private String requested = "";
+  private String backupArgument = "";
 
   @Option(names = DATA, paramLabel = "DIR", description = "${cli.option-restore-data}")
   private @Nullable String data;
@@ -99,19 +99,22 @@ public final class RestoreCommand extends BaseCommand {
           .err()
           .println(
               messages.get(
-                  CliMsg.RESTORE_REFUSED, requested, e.file(), BackupCommand.describeDamage(e)));
+                  CliMsg.RESTORE_REFUSED,
+                  backupArgument,
+                  e.file(),
+                  BackupCommand.describeDamage(e)));
       return ExitCode.BROKEN;
     } catch (IOException e) {
-      throw UserErrorException.cannotRead(requested, e);
+      throw UserErrorException.cannotRead(backupArgument, e);
     }
   }
 
   /** For a folder with backups in it, the error names them: the choice is the user's. */
   private Path requireBackup() throws UserErrorException {
     try {
-      List<Path> found = BackupCommand.backups(requested);
+      List<Path> found = BackupCommand.backups(backupArgument);
       Path newest = found.getLast();
-      if (Files.isSameFile(newest, PathArgument.of(requested))) {
+      if (Files.isSameFile(newest, PathArgument.of(backupArgument))) {
         return newest;
       }
       String command =
@@ -122,11 +125,11 @@ public final class RestoreCommand extends BaseCommand {
       // A text is never abbreviated, so the command can be pasted.
       throw new UserErrorException(
           CliMsg.MISTAKE_BACKUPS_INSIDE,
-          requested,
+          backupArgument,
           found.stream().map(each -> String.valueOf(each.getFileName())).toList(),
           Text.of(DeploymentMsg.PLAIN, command));
     } catch (IOException e) {
-      throw UserErrorException.cannotRead(requested, e);
+      throw UserErrorException.cannotRead(backupArgument, e);
     }
   }
 

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     footer = "${cli.scrub-footer}")
 public final class ScrubCommand extends BaseCommand {
   @Parameters(paramLabel = "DIR", description = "${cli.parameter-scrub}")
-  private String requested = "";
+  private String directoryArgument = "";
 
   @Option(names = "--json", arity = "0", description = "${cli.option-json}")
   private boolean json;
@@ -54,9 +54,9 @@ public final class ScrubCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException {
-    Path directory = PathArgument.of(requested);
+    Path directory = PathArgument.of(directoryArgument);
     if (!Files.isDirectory(directory)) {
-      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, requested);
+      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, directoryArgument);
     }
     try {
       Report report = scan(directory.toRealPath());
@@ -65,7 +65,7 @@ public final class ScrubCommand extends BaseCommand {
       }
       return report.sound() ? ExitCode.HOLDS : ExitCode.BROKEN;
     } catch (IOException e) {
-      throw UserErrorException.cannotRead(requested, e);
+      throw UserErrorException.cannotRead(directoryArgument, e);
     }
   }
 
@@ -78,7 +78,7 @@ public final class ScrubCommand extends BaseCommand {
             || (isNode && parent != null && DataDirectory.isInUse(parent));
     PrintWriter writer = json ? terminal.err() : terminal.out();
     if (inUse) {
-      writer.println(messages.get(CliMsg.SCRUB_IN_USE, requested));
+      writer.println(messages.get(CliMsg.SCRUB_IN_USE, directoryArgument));
     }
     List<Node> nodes = new ArrayList<>();
     ScanOptions options =
@@ -91,7 +91,7 @@ public final class ScrubCommand extends BaseCommand {
       nodes.add(new Node(name, files.scanFolder(folder, watched, inUse)));
     }
     if (nodes.stream().allMatch(node -> node.result().verdict() == ScanVerdict.NO_JOURNAL)) {
-      throw new UserErrorException(CliMsg.MISTAKE_NO_JOURNAL, requested);
+      throw new UserErrorException(CliMsg.MISTAKE_NO_JOURNAL, directoryArgument);
     }
     if (!json) {
       ScrubTable table = new ScrubTable(writer, messages.forEngine(engine));
@@ -102,7 +102,7 @@ public final class ScrubCommand extends BaseCommand {
     if (nodes.size() > 1) {
       writer.println(messages.get(CliMsg.SCRUB_TOTAL, intact, nodes.size()));
     }
-    return new Report(requested, inUse, intact == nodes.size(), nodes);
+    return new Report(directoryArgument, inUse, intact == nodes.size(), nodes);
   }
 
   /** The folder itself if it belongs to a node, otherwise the node folders in it. */

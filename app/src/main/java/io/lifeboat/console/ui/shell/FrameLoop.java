@@ -28,7 +28,7 @@ final class FrameLoop {
   private final BooleanSupplier isSeen;
   private final Panel.Painter painter;
   private final FrameClock clock = new FrameClock(this::onFrame);
-  private final FrameRatePolicy pace = new FrameRatePolicy();
+  private final FrameRatePolicy frameRate = new FrameRatePolicy();
   private long lastFrame;
   private @Nullable ConsoleState taken;
 
@@ -57,10 +57,10 @@ final class FrameLoop {
     this.presentation = presentation;
     this.isSeen = isSeen;
     this.painter = painter;
-    scene.addEventFilter(InputEvent.ANY, e -> pace.recordInput(System.nanoTime()));
+    scene.addEventFilter(InputEvent.ANY, e -> frameRate.recordInput(System.nanoTime()));
     panels
         .ring()
-        .addEventFilter(MouseEvent.MOUSE_MOVED, e -> pace.recordRingHover(System.nanoTime()));
+        .addEventFilter(MouseEvent.MOUSE_MOVED, e -> frameRate.recordRingHover(System.nanoTime()));
   }
 
   void start() {
@@ -73,12 +73,12 @@ final class FrameLoop {
 
   /** Whether something happened in the cluster a moment ago. */
   boolean hasRecentEvent(long now) {
-    return pace.hasRecentEvent(now);
+    return frameRate.hasRecentEvent(now);
   }
 
   /** Whether costly panels omit the current drawing. */
   boolean shouldSkipCostlyPanels() {
-    return pace.shouldSkipCostlyPanels();
+    return frameRate.shouldSkipCostlyPanels();
   }
 
   private void onFrame(long now) {
@@ -94,11 +94,11 @@ final class FrameLoop {
     replay.onFrame();
     presentation.onFrame(now);
     ConsoleState shown = display.shown();
-    pace.recordState(shown, now);
+    frameRate.recordState(shown, now);
     boolean ring = panels.registry().isOnScreen(ClusterPage.ID);
     boolean plays = replay.isPlaying() || presentation.isReplaying();
     if (plays) {
-      pace.recordInput(now);
+      frameRate.recordInput(now);
     }
     boolean watched = plays || display.presentingProperty().get();
     double speed = replay.playbackSpeed() * presentation.playbackSpeed();
@@ -106,11 +106,11 @@ final class FrameLoop {
         ring
             && panels
                 .ring()
-                .renderFrame(seconds, speed, watched || pace.shouldAnimateMessages(now));
+                .renderFrame(seconds, speed, watched || frameRate.shouldAnimateMessages(now));
     // The replay position follows the mouse while it is dragged.
-    boolean dragged = replay.canStep() && pace.hasRecentInput(now);
+    boolean dragged = replay.canStep() && frameRate.hasRecentInput(now);
     clock.setAnimating(moves || plays || dragged || presentation.isPointerMoving());
-    if (pace.isDue(now)) {
+    if (frameRate.isDue(now)) {
       painter.show(shown, now);
     } else if (ring) {
       panels.ring().showImmediately(shown);
@@ -119,7 +119,7 @@ final class FrameLoop {
 
   /** Draws the latest state without waiting for the next frame. */
   void drawNow() {
-    pace.recordFullRedraw();
+    frameRate.recordFullRedraw();
     updateState(states.get());
     painter.show(display.shown(), System.nanoTime());
   }

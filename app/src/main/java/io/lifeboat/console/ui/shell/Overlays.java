@@ -32,9 +32,9 @@ final class Overlays {
   private final HelpView help;
   private final GlossaryView glossary;
   private final TourView tour;
-  private final BlockingOverlay held;
+  private final BlockingOverlay holdOverlay;
   private final Lazy<TeamBar> team;
-  private final Label closing;
+  private final Label closingNotice;
   private final StackPane form = new StackPane();
   private boolean tourSeen;
 
@@ -75,8 +75,8 @@ final class Overlays {
     help = new HelpView(i18n);
     glossary = new GlossaryView(i18n, body, about);
     tour = new TourView(i18n, tourHost, () -> tourSeen = true);
-    held = new BlockingOverlay("held", scene, i18n);
-    held.setMessage(InstructorMsg.HELD, false);
+    holdOverlay = new BlockingOverlay("held", scene, i18n);
+    holdOverlay.setMessage(InstructorMsg.HELD, false);
     team =
         new Lazy<>(
             () -> {
@@ -84,14 +84,14 @@ final class Overlays {
               body.showAbovePage(bar);
               return bar;
             });
-    closing = Labels.line(i18n.bind(UiMsg.CLOSING), "overlay-words");
-    closing.setId("closing");
-    closing.setVisible(false);
+    closingNotice = Labels.line(i18n.bind(UiMsg.CLOSING), "overlay-words");
+    closingNotice.setId("closing");
+    closingNotice.setVisible(false);
   }
 
   /** The layers, from bottom to top. */
   List<Node> nodes() {
-    return List.of(message, tour, form, palette, help, glossary, held, closing);
+    return List.of(message, tour, form, palette, help, glossary, holdOverlay, closingNotice);
   }
 
   MessageLine message() {
@@ -157,10 +157,10 @@ final class Overlays {
 
   /** Covers the window with a message and blocks all keys and clicks, or uncovers it. */
   void setBlocked(boolean on) {
-    held.setVisible(on);
+    holdOverlay.setVisible(on);
     if (on) {
       palette.close();
-      held.requestFocus();
+      holdOverlay.requestFocus();
     }
   }
 
@@ -180,20 +180,20 @@ final class Overlays {
           case RUNNING, DISCONNECTED_AFTER_DRILL, ENDED -> null;
         };
     if (cover != null) {
-      held.setMessage(cover, cover != InstructorMsg.HELD);
+      holdOverlay.setMessage(cover, cover != InstructorMsg.HELD);
     }
-    if (held.isVisible() != (cover != null)) {
+    if (holdOverlay.isVisible() != (cover != null)) {
       block.accept(cover != null);
     }
   }
 
   /** Shows a closing message on top of everything else. */
   void showClosing() {
-    closing.setVisible(true);
+    closingNotice.setVisible(true);
   }
 
   /** Repeats a text on the cover, which would hide it. */
   void repeatOnCover(ObservableValue<String> text) {
-    held.noteProperty().bind(text);
+    holdOverlay.noteProperty().bind(text);
   }
 }

@@ -22,7 +22,7 @@ final class KeyMonitor {
   /** The possible values before the first operation in {@link #recent}. */
   private StartingValue recentStart;
 
-  private KeyChecker judge;
+  private KeyChecker checker;
   private final List<ClientOperation> waiting = new ArrayList<>();
   private final List<ClientOperation> recent = new ArrayList<>();
   private @Nullable HistoryConflict conflict;
@@ -32,7 +32,7 @@ final class KeyMonitor {
     this.key = key;
     this.limits = limits;
     this.recentStart = startingValue;
-    this.judge = new KeyChecker(startingValue);
+    this.checker = new KeyChecker(startingValue);
   }
 
   void add(ClientOperation operation) {
@@ -55,7 +55,7 @@ final class KeyMonitor {
       waiting.addAll(history.subList(closed, history.size()));
       check(segment, mostRecent);
     }
-    if (waiting.size() > MAX_WAITING || judge.retainedSize() > MAX_REMEMBERED) {
+    if (waiting.size() > MAX_WAITING || checker.retainedSize() > MAX_REMEMBERED) {
       giveUp(Bound.OPERATIONS);
     }
   }
@@ -87,7 +87,7 @@ final class KeyMonitor {
         new SearchBudget(
             limits.configurations(), System.nanoTime() + limits.time().toNanos(), System::nanoTime);
     try {
-      List<ClientOperation> broken = judge.checkSegment(segment, budget);
+      List<ClientOperation> broken = checker.checkSegment(segment, budget);
       recent.addAll(segment);
       if (broken != null) {
         conflict = explain(broken);
@@ -119,7 +119,7 @@ final class KeyMonitor {
     limit = new ReachedLimit(key, bound);
     waiting.clear();
     recent.clear();
-    judge = new KeyChecker(StartingValue.NOT_KNOWN);
+    checker = new KeyChecker(StartingValue.NOT_KNOWN);
   }
 
   /** How many operations are kept in memory. */

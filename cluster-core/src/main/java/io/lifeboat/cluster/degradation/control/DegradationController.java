@@ -73,11 +73,11 @@ public final class DegradationController implements AutoCloseable {
   private final PolicyHost host;
   private final ReplicatedSettings settings;
   private final InstantSource clock;
-  private final DegradationReporter news;
+  private final DegradationReporter reporter;
 
   private volatile boolean closed;
   private boolean degrades;
-  private Hysteresis steadying = new Hysteresis(CALM_MS);
+  private Hysteresis hysteresis = new Hysteresis(CALM_MS);
   private @Nullable String loading;
   private long reportedMicros = -HEALTH_MICROS;
   private int ticksWithLeader;
@@ -98,7 +98,7 @@ public final class DegradationController implements AutoCloseable {
     this.host = host;
     this.settings = settings;
     this.clock = clock;
-    this.news = new DegradationReporter(context, settings);
+    this.reporter = new DegradationReporter(context, settings);
     this.health = gauge.measure(ServiceLevel.NORMAL, 0);
   }
 
@@ -108,7 +108,7 @@ public final class DegradationController implements AutoCloseable {
       host.forgetAnswers();
     }
     degrades = strategies.contains(Strategy.DEGRADE);
-    steadying = new Hysteresis(CALM_MS);
+    hysteresis = new Hysteresis(CALM_MS);
     gateway.configureLimits(degrades, strategies.contains(Strategy.RETRY));
     PolicySource first = context.config.policy();
     if (degrades && host.source() == null && settings.policy.current() == null && first != null) {
@@ -123,7 +123,7 @@ public final class DegradationController implements AutoCloseable {
   public boolean isHealthy() {
     return health.errorRate() == 0
         && health.queueDepth() == 0
-        && news.level() == ServiceLevel.NORMAL;
+        && reporter.level() == ServiceLevel.NORMAL;
   }
 
   public void tick() {
@@ -131,7 +131,7 @@ public final class DegradationController implements AutoCloseable {
       return;
     }
     settings.refresh();
-    health = gauge.measure(news.level(), news.levelAgeMillis());
+    health = gauge.measure(reporter.level(), reporter.levelAgeMillis());
     forgetCutOff();
     if (context.leader().isPresent()) {
       settings.reconcile();
@@ -150,10 +150,10 @@ public final class DegradationController implements AutoCloseable {
       publishPolicyChange(given.news());
       if (ticksWithLeader < SETTLING) {
         ticksWithLeader += health.leaderKnown() ? 1 : 0;
-        steadying = new Hysteresis(CALM_MS);
+        hysteresis = new Hysteresis(CALM_MS);
       }
       bases = given.inputs()::basisOf;
-      steady = steadying.next(given.answer().table(), context.facts.nowMicros());
+      steady = hysteresis.next(given.answer().table(), context.facts.nowMicros());
       byPolicy = Decisions.decide(steady, null, Map.of(), health);
       DecisionTable table = Decisions.decide(steady, level, positions, health);
       if (level == null && host.assumesQuorum()) {
@@ -176,8 +176,9 @@ public final class DegradationController implements AutoCloseable {
     }
     gateway.setRules(rules);
     if (isStartupComplete()) {
-      DecisionBasis basis = news.findChangedClass(steady, rules.table()).map(bases).orElse(null);
-      news.publish(byPolicy, rules.table(), health, basis, now);
+      DecisionBasis basis =
+          reporter.findChangedClass(steady, rules.table()).map(bases).orElse(null);
+      reporter.publish(byPolicy, rules.table(), health, basis, now);
     }
   }
 
@@ -190,7 +191,7 @@ public final class DegradationController implements AutoCloseable {
     isCutOff = !health.hasQuorum() && context.topology().hasQuorum();
     if (ticksSinceCutOff < SETTLING) {
       ticksSinceCutOff++;
-      steadying = new Hysteresis(CALM_MS);
+      hysteresis = new Hysteresis(CALM_MS);
     }
   }
 
@@ -198,7 +199,7 @@ public final class DegradationController implements AutoCloseable {
   private boolean isStartupComplete() {
     return !degrades
         || ticksWithLeader >= SETTLING
-        || news.hasCause()
+        || reporter.hasCause()
         || context.facts.nowMicros() > UP_AFTER_MICROS;
   }
 
@@ -277,7 +278,7 @@ public final class DegradationController implements AutoCloseable {
   private void installPolicy(
       Policy policy, @Nullable String by, long sinceMillis, @Nullable CommandId cause) {
     host.activate(policy);
-    steadying = new Hysteresis(CALM_MS);
+    hysteresis = new Hysteresis(CALM_MS);
     loading = policy.source().sha256();
     context.publish(new Fact.PolicyActivated(policy.source(), by, sinceMillis), cause);
   }
@@ -343,7 +344,7 @@ public final class DegradationController implements AutoCloseable {
       CommandId id, Setting<T> setting, T value, boolean local) {
     if (local) {
       setting.setLocally(value);
-      news.setCause(id);
+      reporter.setCause(id);
       tick();
       return Outcomes.ok();
     }
@@ -359,7 +360,7 @@ public final class DegradationController implements AutoCloseable {
                   context.run(
                       () -> {
                         try {
-                          news.setCause(id);
+                          reporter.setCause(id);
                           tick();
                         } finally {
                           outcome.complete(toOutcome(result));

@@ -31,20 +31,20 @@ final class AppendGuard {
 
   private final GuardedContext context;
   private final IndexedLog log;
-  private final LogMonitor terms;
+  private final LogMonitor logMonitor;
   private final CleanTruncation truncation;
   private final AcknowledgedState acknowledged;
   private final Runnable beforeRemoval;
 
   AppendGuard(
       GuardedContext context,
-      LogMonitor terms,
+      LogMonitor logMonitor,
       CleanTruncation truncation,
       AcknowledgedState acknowledged,
       Runnable beforeRemoval) {
     this.context = context;
     this.log = context.getLog();
-    this.terms = terms;
+    this.logMonitor = logMonitor;
     this.truncation = truncation;
     this.acknowledged = acknowledged;
     this.beforeRemoval = beforeRemoval;
@@ -194,13 +194,13 @@ final class AppendGuard {
    * not known.
    */
   private long lastRetainedIndex(AppendRequest request, long last) {
-    if (terms.termAt(request.prevLogIndex()) != request.prevLogTerm()) {
+    if (logMonitor.termAt(request.prevLogIndex()) != request.prevLogTerm()) {
       return last; // the engine will refuse the request
     }
     long index = request.prevLogIndex();
     for (RaftLogEntry entry : request.entries()) {
       index++;
-      long term = terms.termAt(index);
+      long term = logMonitor.termAt(index);
       if (term == 0) {
         return last;
       }

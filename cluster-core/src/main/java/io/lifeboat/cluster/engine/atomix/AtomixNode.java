@@ -51,7 +51,7 @@ public final class AtomixNode
   private static final Duration COMPACTION_LIMIT = Duration.ofMinutes(1);
   private static final int MAX_ENTRIES = 200;
 
-  private final AtomixComponents parts;
+  private final AtomixComponents components;
   private final NodeId self;
   private final GuardedContext context;
   private final RaftThread thread;
@@ -68,10 +68,10 @@ public final class AtomixNode
    * @throws IOException when the node's last vote is no longer known
    */
   AtomixNode(NodeSetup setup, UnaryOperator<ClusterCommunicationService> seam) throws IOException {
-    this.parts = new AtomixComponents(setup, seam);
-    this.self = parts.self;
-    this.context = parts.context;
-    this.thread = parts.thread;
+    this.components = new AtomixComponents(setup, seam);
+    this.self = components.self;
+    this.context = components.context;
+    this.thread = components.thread;
   }
 
   /**
@@ -82,7 +82,7 @@ public final class AtomixNode
    */
   @Override
   public void join(Collection<NodeId> voters, @Nullable CommandId cause) {
-    joinCluster(parts.server::bootstrap, voters, cause);
+    joinCluster(components.server::bootstrap, voters, cause);
   }
 
   /**
@@ -97,8 +97,8 @@ public final class AtomixNode
   @Override
   public CompletableFuture<Void> joinAsLearner(
       Collection<NodeId> contacts, @Nullable CommandId cause) {
-    joinCluster(parts.server::join, contacts, cause);
-    return parts.monitor.whenVoter().copy();
+    joinCluster(components.server::join, contacts, cause);
+    return components.monitor.whenVoter().copy();
   }
 
   /**
@@ -112,7 +112,7 @@ public final class AtomixNode
     List<MemberId> members = voters.stream().map(ClusterNetwork::memberId).toList();
     thread.run(
         () -> {
-          parts.appends.startIfAlone();
+          components.appends.startIfAlone();
           context.configurations().start();
           entry
               .apply(members)
@@ -127,13 +127,13 @@ public final class AtomixNode
   }
 
   private void onStarted(@Nullable CommandId cause) {
-    parts.facts.offer(
+    components.facts.offer(
         self.value(),
         cause,
         new Fact.NodeStarted(self, context.getTerm(), context.getLogWriter().getLastIndex()));
     context.replayCommitted();
-    parts.monitor.sample();
-    parts.pauses.start();
+    components.monitor.sample();
+    components.pauses.start();
   }
 
   /**
@@ -142,7 +142,7 @@ public final class AtomixNode
    */
   @Override
   public void sample() {
-    parts.disk.sample();
+    components.disk.sample();
     if (!sampling.compareAndSet(false, true)) {
       return; // the node is frozen or busy, and one check is enough when it continues
     }
@@ -151,10 +151,10 @@ public final class AtomixNode
         .execute(
             () -> {
               sampling.set(false);
-              if (!parts.hasEnded()) {
-                parts.acknowledged.recordAppended(context.getCommitIndex());
-                parts.roles.reportNewTerm();
-                parts.monitor.sample();
+              if (!components.hasEnded()) {
+                components.acknowledged.recordAppended(context.getCommitIndex());
+                components.roles.reportNewTerm();
+                components.monitor.sample();
               }
             });
   }
@@ -162,17 +162,17 @@ public final class AtomixNode
   /** Reports without waking the node's thread. */
   @Override
   public void sampleContact() {
-    parts.leader.publish();
+    components.leader.publish();
   }
 
   @Override
   public NodeReport lastReport() {
-    return parts.monitor.lastReport();
+    return components.monitor.lastReport();
   }
 
   @Override
   public ReplicaProbe probe() {
-    return parts.probe;
+    return components.probe;
   }
 
   /**
@@ -181,7 +181,7 @@ public final class AtomixNode
    */
   @Override
   public List<LinkSuspicion> suspicions(Collection<NodeId> members) {
-    return parts.heartbeats.suspicions(members, context.getRole() == RaftServer.Role.LEADER);
+    return components.heartbeats.suspicions(members, context.getRole() == RaftServer.Role.LEADER);
   }
 
   /**
@@ -197,13 +197,13 @@ public final class AtomixNode
         .executor()
         .execute(
             () -> {
-              if (parts.hasEnded()) {
+              if (components.hasEnded()) {
                 answer.completeExceptionally(
                     new RefusedByNodeException(Explanation.PROCESS_ENDED.of()));
                 return;
               }
               try {
-                answer.complete(task.apply(parts.probe));
+                answer.complete(task.apply(components.probe));
               } catch (RuntimeException e) {
                 answer.completeExceptionally(e);
               }
@@ -224,7 +224,7 @@ public final class AtomixNode
    */
   @Override
   public CompletableFuture<?> acquireLeadership() {
-    return thread.call(parts.leadership::acquire);
+    return thread.call(components.leadership::acquire);
   }
 
   /**
@@ -250,7 +250,7 @@ public final class AtomixNode
    */
   @Override
   public CompletableFuture<Void> stepDown() {
-    return thread.runWithTimeout(ACT_LIMIT, parts.leadership::stepDown);
+    return thread.runWithTimeout(ACT_LIMIT, components.leadership::stepDown);
   }
 
   /**
@@ -260,7 +260,7 @@ public final class AtomixNode
    */
   @Override
   public CompletableFuture<Void> startElection() {
-    return thread.runWithTimeout(ACT_LIMIT, parts.leadership::startElection);
+    return thread.runWithTimeout(ACT_LIMIT, components.leadership::startElection);
   }
 
   /**
@@ -275,16 +275,16 @@ public final class AtomixNode
     return thread.callWithTimeout(
         MembershipController.CHANGE_LIMIT,
         () ->
-            parts
+            components
                 .membership
                 .remove(member)
-                .whenComplete((done, error) -> parts.monitor.sampleConfiguration()));
+                .whenComplete((done, error) -> components.monitor.sampleConfiguration()));
   }
 
   /** Whether a node is in the configuration. Fails unless this node leads and no change is open. */
   @Override
   public CompletableFuture<Boolean> hasMember(NodeId node) {
-    return thread.getWithTimeout(ACT_LIMIT, () -> parts.membership.has(node));
+    return thread.getWithTimeout(ACT_LIMIT, () -> components.membership.has(node));
   }
 
   /**
@@ -304,24 +304,24 @@ public final class AtomixNode
 
   @Override
   public CompletableFuture<Compaction.Need> compactionNeed() {
-    return thread.getWithTimeout(READ_LIMIT, () -> parts.compactor.compactionNeed());
+    return thread.getWithTimeout(READ_LIMIT, () -> components.compactor.compactionNeed());
   }
 
   @Override
   public CompletableFuture<Long> prepareCompaction(Compaction.Extent extent) {
     return thread
-        .callWithTimeout(COMPACTION_LIMIT, () -> parts.compactor.prepare(extent))
-        .thenApply(captured -> captured ? parts.probe.lastIndex() : 0);
+        .callWithTimeout(COMPACTION_LIMIT, () -> components.compactor.prepare(extent))
+        .thenApply(captured -> captured ? components.probe.lastIndex() : 0);
   }
 
   @Override
   public CompletableFuture<Compaction> compact() {
-    return thread.callWithTimeout(COMPACTION_LIMIT, parts.compactor::compact);
+    return thread.callWithTimeout(COMPACTION_LIMIT, components.compactor::compact);
   }
 
   @Override
   public CompletableFuture<Long> delayDiskWrites(int delayMs) {
-    return parts.disk.setDelay(delayMs);
+    return components.disk.setDelay(delayMs);
   }
 
   /** Blocks the Raft thread: the node keeps its memory but does not respond. */
@@ -341,10 +341,10 @@ public final class AtomixNode
    */
   @Override
   public CompletableFuture<Void> discard() {
-    parts.disconnect();
+    components.disconnect();
     unfreeze();
-    var _ = parts.disk.setDelay(0);
-    parts
+    var _ = components.disk.setDelay(0);
+    components
         .monitor
         .whenVoter()
         .completeExceptionally(new RefusedByNodeException(Explanation.PROCESS_ENDED.of()));
@@ -357,8 +357,8 @@ public final class AtomixNode
             LOG.debug("{} did not leave its role cleanly", self, error);
           }
           thread.abandonRequests();
-          parts.votes.close();
-          parts.acknowledged.close();
+          components.votes.close();
+          components.acknowledged.close();
           return null;
         });
   }
@@ -375,12 +375,12 @@ public final class AtomixNode
   /** The node's own report, read on its own thread. */
   @Override
   public CompletableFuture<AcknowledgedState.State> acknowledgedVote() {
-    return thread.getWithTimeout(READ_LIMIT, () -> parts.acknowledged.state());
+    return thread.getWithTimeout(READ_LIMIT, () -> components.acknowledged.state());
   }
 
   @Override
   public AcknowledgedState.PendingRange newRecords() {
-    return parts.acknowledged.takePendingRange();
+    return components.acknowledged.takePendingRange();
   }
 
   @Override
@@ -390,12 +390,12 @@ public final class AtomixNode
 
   @Override
   public void confirmNewRecords() {
-    parts.acknowledged.confirmPendingRange();
+    components.acknowledged.confirmPendingRange();
   }
 
   @Override
   public void onNewRecords(Runnable listener) {
-    parts.acknowledged.onChecksumsPending(listener);
+    components.acknowledged.onChecksumsPending(listener);
   }
 
   /**
@@ -403,8 +403,10 @@ public final class AtomixNode
    * #discard} has completed, and slightly old before.
    */
   public ChecksumWriter.EngineState lastKnownState() {
-    AcknowledgedState.State state = parts.acknowledged.state();
+    AcknowledgedState.State state = components.acknowledged.state();
     return new ChecksumWriter.EngineState(
-        Math.max(committed, parts.monitor.lastReport().commitIndex()), state.term(), state.vote());
+        Math.max(committed, components.monitor.lastReport().commitIndex()),
+        state.term(),
+        state.vote());
   }
 }

@@ -42,7 +42,7 @@ final class GuardedContext extends RaftContext {
   private final ConfigurationGuard configurations;
   private final Predicate<SwitchName> isOn;
   private final DiskMonitor monitor;
-  private final LogMonitor terms;
+  private final LogMonitor logMonitor;
   private final AcknowledgedState acknowledged;
   private final @Nullable GuardedThread thread;
   private boolean replaying;
@@ -96,7 +96,7 @@ final class GuardedContext extends RaftContext {
     super.getLogReader().close();
     this.reader = getLog().openReader(1);
     this.isOn = isOn;
-    this.terms = watch;
+    this.logMonitor = watch;
     this.acknowledged = acknowledged;
     MetaStore metaStore = new AtomicMetaStore(storage, acknowledged);
     EngineFields.replaceMetaStore(this, metaStore);
@@ -189,7 +189,7 @@ final class GuardedContext extends RaftContext {
   public long setCommitIndex(long index) {
     configurations.beforeCommit(index);
     if (index > getCommitIndex()) {
-      acknowledged.recordCommit(new AcknowledgedState.Commit(index, terms.termAt(index)));
+      acknowledged.recordCommit(new AcknowledgedState.Commit(index, logMonitor.termAt(index)));
     }
     return super.setCommitIndex(index);
   }
@@ -205,7 +205,7 @@ final class GuardedContext extends RaftContext {
     if (index > getCommitIndex()
         && known.term() > 0
         && getCluster().getConfiguration() != null
-        && known.equals(new AcknowledgedState.Commit(index, terms.termAt(index)))) {
+        && known.equals(new AcknowledgedState.Commit(index, logMonitor.termAt(index)))) {
       replaying = true;
       setCommitIndex(index);
       replaying = false;

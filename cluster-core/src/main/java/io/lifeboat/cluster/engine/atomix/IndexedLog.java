@@ -27,8 +27,8 @@ final class IndexedLog extends RaftLog {
   private final DiskMonitor disk;
   private final RaftLogWriter writer;
   private final List<SeekingReader> readers = new ArrayList<>();
-  private final RecordFingerprints marks = new RecordFingerprints();
-  private final List<LogListener> listeners = new ArrayList<>(List.of(marks));
+  private final RecordFingerprints fingerprints = new RecordFingerprints();
+  private final List<LogListener> listeners = new ArrayList<>(List.of(fingerprints));
   private Verifier verifier = new Verifier() {};
 
   /** The index up to which the last truncation should have kept the entries. */
@@ -88,7 +88,7 @@ final class IndexedLog extends RaftLog {
   }
 
   boolean isMisplaced(Indexed<RaftLogEntry> read) {
-    return marks.isMismatch(read);
+    return fingerprints.isMismatch(read);
   }
 
   void verify(Indexed<RaftLogEntry> read) {

@@ -49,23 +49,24 @@ import java.util.function.Predicate;
  * lower level, on bytes.
  */
 final class ObservedRaftProtocol extends CountingRaftProtocol {
-  private final AtomixComponents node;
+  private final AtomixComponents components;
   private final RequestHandlers handlers;
-  private final HeartbeatDeduplicator repeated;
+  private final HeartbeatDeduplicator heartbeatDeduplicator;
   private final long caughtUpWithinMs;
 
   /**
-   * @param node still incomplete, because the engine's constructor needs this protocol
+   * @param components still incomplete, because the engine's constructor needs this protocol
    */
   ObservedRaftProtocol(
-      AtomixComponents node,
+      AtomixComponents components,
       ClusterConfig config,
       ClusterCommunicationService network,
       MessageCounters counters) {
-    super(node.self, network, counters);
-    this.node = node;
-    this.handlers = new RequestHandlers(node);
-    this.repeated = new HeartbeatDeduplicator(config.heartbeatMs(), System::currentTimeMillis);
+    super(components.self, network, counters);
+    this.components = components;
+    this.handlers = new RequestHandlers(components);
+    this.heartbeatDeduplicator =
+        new HeartbeatDeduplicator(config.heartbeatMs(), System::currentTimeMillis);
     this.caughtUpWithinMs = 2L * config.electionTimeoutMs();
   }
 
@@ -77,10 +78,10 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
       Predicate<T> granted) {
     NodeId to = new NodeId(member.id());
     count(member, kind);
-    node.facts.offer(self.value(), new Fact.MessageSent(self, to, kind, requestTerm));
+    components.facts.offer(self.value(), new Fact.MessageSent(self, to, kind, requestTerm));
     return answer.whenComplete(
         (response, error) ->
-            node.facts.offer(
+            components.facts.offer(
                 self.value(),
                 error == null
                     ? new Fact.MessageAnswered(self, to, kind, requestTerm, granted.test(response))
@@ -102,7 +103,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   @Override
   public CompletableFuture<ReconfigureResponse> reconfigure(
       MemberId to, ReconfigureRequest request) {
-    if (isOwnPromotion(request) && !node.leader.wasCaughtUp(caughtUpWithinMs)) {
+    if (isOwnPromotion(request) && !components.leader.wasCaughtUp(caughtUpWithinMs)) {
       // The engine would ask to become a voter before it has the log. It retries a little later.
       return retryResponse();
     }
@@ -132,10 +133,11 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     }
     Configuration committed =
         new Configuration(answer.index(), answer.term(), answer.timestamp(), answer.members());
-    return node.thread
+    return components
+        .thread
         .runWithTimeout(
             MembershipController.CHANGE_LIMIT,
-            () -> node.context.configurations().onConfigurationReceived(committed))
+            () -> components.context.configurations().onConfigurationReceived(committed))
         .thenApply(stored -> answer);
   }
 
@@ -144,7 +146,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
    * change of leader they may differ for ever.
    */
   private ReconfigureRequest withOwnConfiguration(ReconfigureRequest request) {
-    Configuration used = node.context.getCluster().getConfiguration();
+    Configuration used = components.context.getCluster().getConfiguration();
     return new ReconfigureRequest(request.member(), 0, used == null ? 0 : used.term());
   }
 
@@ -155,19 +157,19 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
 
   @Override
   public CompletableFuture<PollResponse> poll(MemberId to, PollRequest request) {
-    if (!node.isOn.test(SwitchName.PRE_VOTE)) {
+    if (!components.isOn.test(SwitchName.PRE_VOTE)) {
       // The engine always polls. It becomes a candidate at once if no poll leaves the node.
       return CompletableFuture.completedFuture(
-          RequestHandlers.pollResponse(request.term(), node.records.mayLead()));
+          RequestHandlers.pollResponse(request.term(), components.records.mayLead()));
     }
-    if (!node.records.mayLead() || node.preVotes.shouldYield(request)) {
+    if (!components.records.mayLead() || components.preVotes.shouldYield(request)) {
       return CompletableFuture.completedFuture(RequestHandlers.pollResponse(request.term(), false));
     }
     return observeRequest(
             to, MessageKind.POLL, request.term(), super.poll(to, request), PollResponse::accepted)
         .thenApply(
             answer ->
-                answer.accepted() && node.preVotes.shouldYield(request)
+                answer.accepted() && components.preVotes.shouldYield(request)
                     ? RequestHandlers.pollResponse(request.term(), false)
                     : answer);
   }
@@ -175,11 +177,11 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   @Override
   public CompletableFuture<VoteResponse> vote(MemberId to, VoteRequest request) {
     // The engine reports the candidate only after it has sent its requests.
-    node.onRoleChanged(RaftServer.Role.CANDIDATE);
-    if (!node.records.mayLead()) {
+    components.onRoleChanged(RaftServer.Role.CANDIDATE);
+    if (!components.records.mayLead()) {
       return handlers.rejectVote();
     }
-    return node.votes.requestVote(
+    return components.votes.requestVote(
         request,
         () ->
             observeRequest(
@@ -196,20 +198,20 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
         to,
         MessageKind.CONFIGURE,
         request.term(),
-        super.configure(to, node.context.configurations().prepareRequest(request)),
+        super.configure(to, components.context.configurations().prepareRequest(request)),
         ObservedRaftProtocol::isOk);
   }
 
   @Override
   public CompletableFuture<InstallResponse> install(MemberId to, InstallRequest part) {
-    InstallRequest request = node.context.getSnapshotStore().prepareInstallRequest(part);
+    InstallRequest request = components.context.getSnapshotStore().prepareInstallRequest(part);
     if (request == null) {
       return CompletableFuture.failedFuture(new IOException("the snapshot is damaged"));
     }
     // A snapshot has no configuration, and replaces the entries that have one.
     ConfigureRequest first =
         part.chunkOffset() == 0
-            ? node.context.configurations().committedRequest(part.term())
+            ? components.context.configurations().committedRequest(part.term())
             : null;
     CompletableFuture<?> configured =
         first == null ? CompletableFuture.completedFuture(null) : configure(to, first);
@@ -233,7 +235,9 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     if (!isOk(answer)) {
       var _ =
           append(to, AppendGuard.heartbeat(request.term(), request.leader(), 0))
-              .thenAccept(heard -> node.thread.run(() -> node.leadership.yieldTo(heard.term())));
+              .thenAccept(
+                  heard ->
+                      components.thread.run(() -> components.leadership.yieldTo(heard.term())));
     }
     return answer;
   }
@@ -243,34 +247,34 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     return observeRequest(
         to,
         MessageKind.TRANSFER,
-        node.context.getTerm(),
+        components.context.getTerm(),
         super.transfer(to, request),
         ObservedRaftProtocol::isOk);
   }
 
   @Override
   public CompletableFuture<AppendResponse> append(MemberId to, AppendRequest request) {
-    if (!node.records.mayLead()) {
+    if (!components.records.mayLead()) {
       return CompletableFuture.failedFuture(new IOException("the log is damaged"));
     }
-    AppendResponse known = repeated.cachedResponse(to, request);
+    AppendResponse known = heartbeatDeduplicator.cachedResponse(to, request);
     if (known != null) {
       return CompletableFuture.completedFuture(known);
     }
-    long sentMs = repeated.nowMs();
+    long sentMs = heartbeatDeduplicator.nowMs();
     count(to, request.entries().isEmpty() ? MessageKind.HEARTBEAT : MessageKind.APPEND);
     if (!request.entries().isEmpty()) {
-      node.acknowledged.recordAppended(request.prevLogIndex() + request.entries().size());
+      components.acknowledged.recordAppended(request.prevLogIndex() + request.entries().size());
     }
     CompletableFuture<AppendResponse> answer = dropIfStaleTerm(request, super.append(to, request));
     return answer.whenComplete(
         (response, error) -> {
           if (error == null) {
-            repeated.onResponse(to, request, sentMs, response);
-            node.heartbeats.onFollowerResponse(new NodeId(to.id()));
-            node.roles.onAppendResponse();
+            heartbeatDeduplicator.onResponse(to, request, sentMs, response);
+            components.heartbeats.onFollowerResponse(new NodeId(to.id()));
+            components.roles.onAppendResponse();
           } else {
-            repeated.onNoResponse(to);
+            heartbeatDeduplicator.onNoResponse(to);
           }
         });
   }
@@ -282,7 +286,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   private CompletableFuture<AppendResponse> dropIfStaleTerm(
       AppendRequest request, CompletableFuture<AppendResponse> answer) {
     return answer
-        .handle((response, error) -> request.term() == node.context.getTerm())
+        .handle((response, error) -> request.term() == components.context.getTerm())
         .thenCompose(current -> current ? answer : new CompletableFuture<>());
   }
 
@@ -291,7 +295,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   @Override
   public void registerQueryHandler(
       Function<QueryRequest, CompletableFuture<QueryResponse>> handler) {
-    super.registerQueryHandler(request -> node.reads.submit(() -> handler.apply(request)));
+    super.registerQueryHandler(request -> components.reads.submit(() -> handler.apply(request)));
   }
 
   @Override
@@ -354,7 +358,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
 
   @Override
   public void registerVoteHandler(Function<VoteRequest, CompletableFuture<VoteResponse>> handler) {
-    super.registerVoteHandler(node.votes.wrapHandler(handlers::onVote));
+    super.registerVoteHandler(components.votes.wrapHandler(handlers::onVote));
   }
 
   @Override

@@ -64,7 +64,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   private final PaxosDisk disk;
   private final DiskMonitor diskMonitor;
   private final PaxosNode node;
-  private final PaxosNodeMonitor watch;
+  private final PaxosNodeMonitor monitor;
   private final HeartbeatMonitor hearing;
   private final ReplicaProbe probe = new ReplicaProbe();
   private final SessionStore store = new SessionStore(probe);
@@ -111,7 +111,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
                 TICKS_PER_HEARTBEAT, (int) (1_000L * config.electionTimeoutMs() / tickMicros)),
             disk.memory(),
             new Random(config.seed() * 31 + self.number()));
-    this.watch = new PaxosNodeMonitor(self, node, facts, setup.leaders());
+    this.monitor = new PaxosNodeMonitor(self, node, facts, setup.leaders());
     this.hearing = new HeartbeatMonitor(self, config.heartbeatMs(), setup.facts()::nowMicros);
     this.thread =
         new ScheduledThreadPoolExecutor(
@@ -159,7 +159,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
               cause,
               new Fact.NodeStarted(self, node.ballot().number(), node.lastSlot()));
           executeStep();
-          watch.sample();
+          monitor.sample();
         });
     // A fixed delay, so that a pause of the machine does not count as silence of the leader.
     thread.scheduleWithFixedDelay(
@@ -250,7 +250,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
       onDiskFailure(e);
       return;
     }
-    watch.afterStep(step);
+    monitor.afterStep(step);
     step.messages().forEach(each -> send(each.to(), each.message()));
     heartbeats.clear();
     if (step.state() != null) {
@@ -320,7 +320,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
       default -> {
         peers.count(to, PaxosMessageClassifier.kindOf(message));
         peers.send(to, PaxosMessageClassifier.MESSAGE, bytes);
-        watch.onSent(to, message);
+        monitor.onSent(to, message);
       }
     }
   }
@@ -340,7 +340,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   }
 
   private void receive(NodeId from, PaxosMessage message) {
-    watch.beforeReceive(from, message);
+    monitor.beforeReceive(from, message);
     switch (message) {
       case PaxosMessage.Heartbeat _, PaxosMessage.Accept _ -> hearing.onLeaderMessage(from);
       case PaxosMessage.Following _, PaxosMessage.Accepted _ -> hearing.onFollowerResponse(from);
@@ -432,12 +432,12 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   @Override
   public void sample() {
     diskMonitor.sample();
-    run(watch::sample);
+    run(monitor::sample);
   }
 
   @Override
   public NodeReport lastReport() {
-    return watch.report();
+    return monitor.report();
   }
 
   @Override

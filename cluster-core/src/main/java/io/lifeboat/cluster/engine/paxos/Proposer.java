@@ -32,7 +32,7 @@ final class Proposer {
   private Ballot ballot = Ballot.NONE;
   private @Nullable Takeover takeover;
   private @Nullable Term term;
-  private @Nullable PhaseOneResult victory;
+  private @Nullable PhaseOneResult phaseOneResult;
 
   Proposer(
       NodeId self,
@@ -99,7 +99,7 @@ final class Proposer {
 
   /** Its last successful phase 1, or null. */
   @Nullable PhaseOneResult phaseOneResult() {
-    return victory;
+    return phaseOneResult;
   }
 
   private boolean isMajority(int nodes) {
@@ -153,7 +153,8 @@ final class Proposer {
     NavigableMap<Long, Decree> proposals = won.proposals(decided);
     Term started = new Term(proposals.isEmpty() ? decided : proposals.lastKey());
     term = started;
-    victory = new PhaseOneResult(ballot, learner.decidedSlot(), decided, won.promises(), proposals);
+    phaseOneResult =
+        new PhaseOneResult(ballot, learner.decidedSlot(), decided, won.promises(), proposals);
     NodeId informed = won.mostUpToDateAcceptor();
     if (informed != null && !informed.equals(self)) {
       learner.catchUp(informed, decided);

@@ -15,7 +15,7 @@ final class Checkpoints {
   private static final int FIRST_DISTANCE = 256;
   private static final int LONGEST_FIRST_DISTANCE = 2_048;
 
-  private final List<ConsoleReducer> folds = new ArrayList<>();
+  private final List<ConsoleReducer> reducers = new ArrayList<>();
   private int distance;
 
   /** A state and the number of lines before it. */
@@ -29,35 +29,35 @@ final class Checkpoints {
     while ((long) distance * MAX_CHECKPOINTS < lines && distance < LONGEST_FIRST_DISTANCE) {
       distance *= 2;
     }
-    folds.add(ConsoleReducer.initial());
+    reducers.add(ConsoleReducer.initial());
   }
 
   /** Whether the state after this many lines is the next one to keep. */
   synchronized boolean isDue(int lines) {
-    return lines == folds.size() * distance;
+    return lines == reducers.size() * distance;
   }
 
   /** Keeps the state that is due. */
   synchronized void add(ConsoleReducer reducer) {
-    folds.add(reducer);
-    if (folds.size() > MAX_CHECKPOINTS) {
+    reducers.add(reducer);
+    if (reducers.size() > MAX_CHECKPOINTS) {
       List<ConsoleReducer> kept = new ArrayList<>();
-      for (int i = 0; i < folds.size(); i += 2) {
-        kept.add(folds.get(i));
+      for (int i = 0; i < reducers.size(); i += 2) {
+        kept.add(reducers.get(i));
       }
-      folds.clear();
-      folds.addAll(kept);
+      reducers.clear();
+      reducers.addAll(kept);
       distance *= 2;
     }
   }
 
   /** The last state with at most this many lines. */
   synchronized Checkpoint before(int lines) {
-    int at = Math.min(folds.size() - 1, lines / distance);
-    return new Checkpoint(at * distance, folds.get(at));
+    int at = Math.min(reducers.size() - 1, lines / distance);
+    return new Checkpoint(at * distance, reducers.get(at));
   }
 
   synchronized int size() {
-    return folds.size();
+    return reducers.size();
   }
 }

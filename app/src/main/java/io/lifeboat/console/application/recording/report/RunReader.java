@@ -60,7 +60,7 @@ public final class RunReader {
   private boolean hasDrill;
   private final ReportEvents occurrences = new ReportEvents(MAX_EVENTS);
   private final List<Failover> failovers = new ArrayList<>();
-  private @Nullable Chronicle<ClusterEvent> seen;
+  private @Nullable Chronicle<ClusterEvent> recentEvents;
   private @Nullable AlarmTransition lastTransition;
   private final List<RaisedAlarm> alarms = new ArrayList<>();
   private final Map<AlarmKey, Integer> raised = new HashMap<>();
@@ -166,8 +166,8 @@ public final class RunReader {
 
   @SuppressWarnings("ReferenceEquality") // Returns the same object when there are no events.
   private void collectEvents(Chronicle<ClusterEvent> all) {
-    if (all != seen) {
-      seen = all;
+    if (all != recentEvents) {
+      recentEvents = all;
       occurrences.update(all);
     }
   }

@@ -18,13 +18,14 @@ public final class AlarmEngine {
   public static final AlarmEngine BLANK =
       new AlarmEngine(AlarmConditionMonitor.START, AlarmRegistry.EMPTY, false);
 
-  private final AlarmConditionMonitor watch;
-  private final AlarmRegistry book;
+  private final AlarmConditionMonitor conditions;
+  private final AlarmRegistry registry;
   private final boolean hasRunEnded;
 
-  private AlarmEngine(AlarmConditionMonitor watch, AlarmRegistry book, boolean hasRunEnded) {
-    this.watch = watch;
-    this.book = book;
+  private AlarmEngine(
+      AlarmConditionMonitor conditions, AlarmRegistry registry, boolean hasRunEnded) {
+    this.conditions = conditions;
+    this.registry = registry;
     this.hasRunEnded = hasRunEnded;
   }
 
@@ -32,7 +33,7 @@ public final class AlarmEngine {
   public record Step(AlarmEngine engine, List<AlarmTransition> transitions) {}
 
   public AlarmSummary view() {
-    return book.view();
+    return registry.view();
   }
 
   /**
@@ -55,11 +56,11 @@ public final class AlarmEngine {
       return advanceThenApply(controller -> controller.next(record, after));
     }
     if (after.phase() == Phase.OVER) {
-      AlarmRegistry.Step last = book.next(record.atMicros());
-      return new Step(new AlarmEngine(watch, last.book(), true), last.transitions());
+      AlarmRegistry.Step last = registry.next(record.atMicros());
+      return new Step(new AlarmEngine(conditions, last.book(), true), last.transitions());
     }
-    AlarmConditionMonitor nextWatch = watch.next(record, after);
-    return step(nextWatch, book.next(nextWatch.announced(), record.atMicros()));
+    AlarmConditionMonitor nextWatch = conditions.next(record, after);
+    return step(nextWatch, registry.next(nextWatch.announced(), record.atMicros()));
   }
 
   /** The state after some time without a fact. */
@@ -69,14 +70,14 @@ public final class AlarmEngine {
     }
     return isDue(nowMicros)
         ? advanceThenApply(controller -> controller.next(nowMicros))
-        : step(watch, book.next(nowMicros));
+        : step(conditions, registry.next(nowMicros));
   }
 
   /** The state after an operator's response, which is also possible after the run has ended. */
   public Step next(AlarmAction action, long nowMicros) {
     return isDue(nowMicros)
         ? advanceThenApply(controller -> controller.next(action, nowMicros))
-        : step(watch, book.next(action, hasRunEnded ? Long.MIN_VALUE : nowMicros));
+        : step(conditions, registry.next(action, hasRunEnded ? Long.MIN_VALUE : nowMicros));
   }
 
   /**
@@ -86,18 +87,18 @@ public final class AlarmEngine {
   public long nextDueMicros() {
     return hasRunEnded
         ? Long.MAX_VALUE
-        : Math.min(book.nextDueMicros(), watch.progress().dueMicros());
+        : Math.min(registry.nextDueMicros(), conditions.progress().dueMicros());
   }
 
   private boolean isDue(long nowMicros) {
-    long due = watch.progress().dueMicros();
+    long due = conditions.progress().dueMicros();
     return !hasRunEnded && due != Long.MAX_VALUE && due <= nowMicros;
   }
 
   /** Starts the next condition on a replica's progress at its own time, then takes a step. */
   private Step advanceThenApply(Function<AlarmEngine, Step> then) {
-    AlarmConditionMonitor due = watch.advanceToDueTime();
-    Step first = step(due, book.next(due.announced(), due.progress().atMicros()));
+    AlarmConditionMonitor due = conditions.advanceToDueTime();
+    Step first = step(due, registry.next(due.announced(), due.progress().atMicros()));
     Step second = then.apply(first.engine());
     return new Step(
         second.engine(),
@@ -106,7 +107,7 @@ public final class AlarmEngine {
 
   @SuppressWarnings("ReferenceEquality") // Returns the same object if nothing changed.
   private Step step(AlarmConditionMonitor nextWatch, AlarmRegistry.Step step) {
-    boolean same = nextWatch == watch && step.book() == book;
+    boolean same = nextWatch == conditions && step.book() == registry;
     return new Step(
         same ? this : new AlarmEngine(nextWatch, step.book(), hasRunEnded), step.transitions());
   }

@@ -42,20 +42,20 @@ final class AlarmRegistry {
   private final Flood flood;
   private final long nowMicros;
   private final long nextDueMicros;
-  private final AlarmSummary view;
+  private final AlarmSummary summary;
 
   private AlarmRegistry(
       Map<AlarmKey, AlarmInstance> alarms,
       Map<AlarmKey, Signal> signals,
       Flood flood,
       long nowMicros,
-      AlarmSummary view) {
+      AlarmSummary summary) {
     this.alarms = alarms;
     this.signals = signals;
     this.flood = flood;
     this.nowMicros = nowMicros;
     this.nextDueMicros = dueMicros();
-    this.view = view;
+    this.summary = summary;
   }
 
   /** The book after a step, and the transitions, oldest first. */
@@ -63,7 +63,7 @@ final class AlarmRegistry {
 
   /** Returns the same object as before the step when nothing has changed. */
   AlarmSummary view() {
-    return view;
+    return summary;
   }
 
   /** The time of the next change without further facts; {@link Long#MAX_VALUE} for never. */
@@ -155,16 +155,18 @@ final class AlarmRegistry {
     transitions.addAll(caused);
     Flood after = flood.next(transitions, now);
     AlarmSummary shown =
-        mayShow || !transitions.isEmpty() ? viewOf(next.values(), after, transitions, now) : view;
+        mayShow || !transitions.isEmpty()
+            ? viewOf(next.values(), after, transitions, now)
+            : summary;
     return new Step(
         new AlarmRegistry(next, nextSignals, after, now, shown), List.copyOf(transitions));
   }
 
   private List<AlarmTransition> updatedHistory(List<AlarmTransition> transitions) {
     if (transitions.isEmpty()) {
-      return view.history();
+      return summary.history();
     }
-    List<AlarmTransition> all = new ArrayList<>(view.history());
+    List<AlarmTransition> all = new ArrayList<>(summary.history());
     all.addAll(transitions);
     return all.subList(Math.max(0, all.size() - HISTORY), all.size());
   }
@@ -232,7 +234,7 @@ final class AlarmRegistry {
     AlarmSummary next =
         new AlarmSummary(
             active, shelved, after.on(), after.raises().size(), updatedHistory(transitions));
-    return transitions.isEmpty() && next.equals(view) ? view : next;
+    return transitions.isEmpty() && next.equals(summary) ? summary : next;
   }
 
   /** By priority, then the latest first. */

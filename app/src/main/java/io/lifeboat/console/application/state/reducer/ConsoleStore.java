@@ -44,7 +44,7 @@ public final class ConsoleStore implements AutoCloseable {
   private final BlockingQueue<AlarmAction> actions = new ArrayBlockingQueue<>(MAX_ACTIONS);
   private final Queue<HistoryNote> notes = new ArrayBlockingQueue<>(MAX_NOTES);
   private final FactClock clock;
-  private final WakeDetector waking = new WakeDetector(System.nanoTime());
+  private final WakeDetector wakeDetector = new WakeDetector(System.nanoTime());
   private final AutoCloseable subscription;
   private final Consumer<ConsoleState> listener;
   private final Thread thread;
@@ -173,7 +173,7 @@ public final class ConsoleStore implements AutoCloseable {
         due == Long.MAX_VALUE
             ? Long.MAX_VALUE
             : Math.max(0, due + LATENESS_MICROS - clock.nowMicros()) * NANOS_PER_MICRO;
-    return inbox.take(waking.planWait(untilDue));
+    return inbox.take(wakeDetector.planWait(untilDue));
   }
 
   /** Processes the operator's responses and the passing of time. */
@@ -183,7 +183,9 @@ public final class ConsoleStore implements AutoCloseable {
       attended = attended.next(action, clock.nowMicros());
     }
     long now = clock.nowMicros();
-    return waking.isWaking(System.nanoTime()) ? attended : attended.next(now - LATENESS_MICROS);
+    return wakeDetector.isWaking(System.nanoTime())
+        ? attended
+        : attended.next(now - LATENESS_MICROS);
   }
 
   /**

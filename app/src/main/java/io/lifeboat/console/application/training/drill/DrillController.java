@@ -431,23 +431,23 @@ public final class DrillController {
 
   /** Called on the drill's thread after every change. Handles the end of the drill only once. */
   private final class CompletionListener implements Runnable {
-    private final DrillSession mine;
+    private final DrillSession ownSession;
     private boolean over;
 
-    CompletionListener(DrillSession mine) {
-      this.mine = mine;
+    CompletionListener(DrillSession ownSession) {
+      this.ownSession = ownSession;
     }
 
     @Override
     public void run() {
-      DrillStatus status = mine.status();
-      DrillProgress progress = mine.reducer().progress();
+      DrillStatus status = ownSession.status();
+      DrillProgress progress = ownSession.reducer().progress();
       if (over || status.phase() != DrillStatus.Phase.OVER || progress == null) {
         return;
       }
       over = true;
-      Debrief looked = Debrief.of(mine.reducer(), progress);
-      uiThread.execute(() -> onEnded(mine, looked));
+      Debrief looked = Debrief.of(ownSession.reducer(), progress);
+      uiThread.execute(() -> onEnded(ownSession, looked));
     }
   }
 

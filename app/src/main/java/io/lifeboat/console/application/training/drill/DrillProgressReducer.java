@@ -59,7 +59,7 @@ final class DrillProgressReducer {
   private List<StartedMalfunction> malfunctions;
   private List<Diagnosis> diagnoses;
   private List<Acknowledgement> acknowledged;
-  private IntactReplicaTracker copies;
+  private IntactReplicaTracker intactReplicas;
   private StoredValues values;
   private final ObservedStore store;
   private final ClusterLeft left;
@@ -79,7 +79,7 @@ final class DrillProgressReducer {
     malfunctions = was.malfunctions();
     diagnoses = was.response().diagnoses();
     acknowledged = was.response().acknowledged();
-    copies = was.data().copies();
+    intactReplicas = was.data().copies();
     values = was.data().values();
     store = was.data().store().next(transition);
     left = was.left().next(was, transition);
@@ -137,7 +137,7 @@ final class DrillProgressReducer {
 
   private DrillProgress next() {
     Fact fact = transition.record().fact();
-    copies = copies.next(fact, transition.at());
+    intactReplicas = intactReplicas.next(fact, transition.at());
     if (was.time().holds().isHeld()) {
       postpone(was.time().nowMicros(), nowMicros());
     }
@@ -148,12 +148,13 @@ final class DrillProgressReducer {
           outages = outages.startedAt(Math.max(was.time().begunMicros(), f.sinceMicros()));
       case Fact.ServiceAvailable _ -> endOutage();
       case Fact.ReplicasAgree _ ->
-          copies =
-              copies.withoutCleared(
+          intactReplicas =
+              intactReplicas.withoutCleared(
                   transition.before().detection(), transition.after().detection(), transition.at());
       case Fact.ReplicaDigest f ->
-          copies =
-              copies.withoutEqualStores(store.runningWith(f, transition.after()), transition.at());
+          intactReplicas =
+              intactReplicas.withoutEqualStores(
+                  store.runningWith(f, transition.after()), transition.at());
       case Fact.BackupWritten f -> values = values.withBackup(f.backup().name());
       case Fact.BackupRestored f ->
           values =
@@ -240,7 +241,7 @@ final class DrillProgressReducer {
         tasks,
         malfunctions,
         new TraineeResponse(actions, diagnoses, acknowledged),
-        new DataSafety(copies, values, store, riskMicros),
+        new DataSafety(intactReplicas, values, store, riskMicros),
         left,
         causedOutage,
         outages,
@@ -434,7 +435,7 @@ final class DrillProgressReducer {
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
   private void updateDataRisk() {
     boolean isAsBefore =
-        copies == was.data().copies()
+        intactReplicas == was.data().copies()
             && values.loss() == null
             && transition.after().safety() == transition.before().safety()
             && transition.after().members() == transition.before().members();
@@ -449,7 +450,8 @@ final class DrillProgressReducer {
                         && CHARGED_TO_TRAINEE.contains(each.property()));
     if (broken
         || values.loss() != null
-        || copies.isAtRisk(transition.after().members().voters(), was.drill().acceptsRecovery())) {
+        || intactReplicas.isAtRisk(
+            transition.after().members().voters(), was.drill().acceptsRecovery())) {
       riskMicros = transition.at();
     }
   }

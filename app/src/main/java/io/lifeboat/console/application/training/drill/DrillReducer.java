@@ -25,23 +25,23 @@ public final class DrillReducer {
           Attendance.NONE,
           null);
 
-  private final ConsoleReducer truth;
+  private final ConsoleReducer actualReducer;
   private final TraineeFilter filter;
-  private final ConsoleReducer seen;
+  private final ConsoleReducer visibleReducer;
   private final Holds holds;
   private final Attendance attendance;
   private final @Nullable DrillProgress progress;
 
   private DrillReducer(
-      ConsoleReducer truth,
+      ConsoleReducer actualReducer,
       TraineeFilter filter,
-      ConsoleReducer seen,
+      ConsoleReducer visibleReducer,
       Holds holds,
       Attendance attendance,
       @Nullable DrillProgress progress) {
-    this.truth = truth;
+    this.actualReducer = actualReducer;
     this.filter = filter;
-    this.seen = seen;
+    this.visibleReducer = visibleReducer;
     this.holds = holds;
     this.attendance = attendance;
     this.progress = progress;
@@ -149,12 +149,12 @@ public final class DrillReducer {
 
   /** The state from all facts. */
   public ConsoleState actualState() {
-    return truth.state();
+    return actualReducer.state();
   }
 
   /** The state that the trainee sees. */
   public ConsoleState traineeState() {
-    return seen.state();
+    return visibleReducer.state();
   }
 
   boolean isTraineeFault(String id) {
@@ -173,16 +173,21 @@ public final class DrillReducer {
 
   /** The state after another fact. Facts after the end of a drill do not change it. */
   public DrillReducer next(FactRecord record) {
-    ConsoleReducer nextTruth = truth.next(record);
+    ConsoleReducer nextTruth = actualReducer.next(record);
     TraineeFilter.Step step = filter.next(record);
-    ConsoleReducer due = seen.next(record.atMicros());
+    ConsoleReducer due = visibleReducer.next(record.atMicros());
     FactRecord visible = step.seen();
     ConsoleReducer nextSeen = visible == null ? due : due.next(visible);
     Holds nextHolds = holds.next(record);
     Attendance nextAttendance = attendance.next(record, progress != null);
     Transition transition =
         new Transition(
-            record, truth.state(), nextTruth.state(), due.state(), nextHolds, nextAttendance);
+            record,
+            actualReducer.state(),
+            nextTruth.state(),
+            due.state(),
+            nextHolds,
+            nextAttendance);
     return new DrillReducer(
         nextTruth,
         step.filter(),
@@ -199,9 +204,9 @@ public final class DrillReducer {
   public DrillReducer afterGap(long count) {
     DrillProgress so = progress;
     return new DrillReducer(
-        truth.afterGap(count),
+        actualReducer.afterGap(count),
         filter,
-        seen.afterGap(count),
+        visibleReducer.afterGap(count),
         holds,
         attendance,
         so == null || so.end() != null ? so : so.withMissing(so.missing() + count));
@@ -214,7 +219,12 @@ public final class DrillReducer {
    */
   public DrillReducer advanceTo(long nowMicros) {
     return new DrillReducer(
-        truth.next(nowMicros), filter, seen.next(nowMicros), holds, attendance, progress);
+        actualReducer.next(nowMicros),
+        filter,
+        visibleReducer.next(nowMicros),
+        holds,
+        attendance,
+        progress);
   }
 
   /**

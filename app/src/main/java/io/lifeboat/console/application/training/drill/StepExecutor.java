@@ -61,7 +61,7 @@ public final class StepExecutor {
 
   /** The nodes that roles resolved to earlier in the same malfunction. */
   public static final class ResolvedRoles {
-    private final Map<Target, List<NodeId>> meant = new LinkedHashMap<>();
+    private final Map<Target, List<NodeId>> resolvedTargets = new LinkedHashMap<>();
     private final Set<NodeId> taken;
 
     /**
@@ -140,7 +140,7 @@ public final class StepExecutor {
 
   /** Prefers the node that last had this role, then an unaffected node, then any node. */
   private List<NodeId> resolve(Target target, Set<NodeId> gone, ResolvedRoles roles) {
-    List<NodeId> before = roles.meant.get(target);
+    List<NodeId> before = roles.resolvedTargets.get(target);
     if (before != null) {
       return before;
     }
@@ -156,7 +156,7 @@ public final class StepExecutor {
       return nodesDownedBy(found, roles);
     }
     if (!found.isEmpty()) {
-      roles.meant.put(target, found);
+      roles.resolvedTargets.put(target, found);
     }
     return new ArrayList<>(found);
   }
@@ -164,7 +164,7 @@ public final class StepExecutor {
   /** The nodes that this malfunction, rather than another one, killed, stopped or froze. */
   private static List<NodeId> nodesDownedBy(List<NodeId> found, ResolvedRoles roles) {
     Set<NodeId> own = new HashSet<>();
-    roles.meant.values().forEach(own::addAll);
+    roles.resolvedTargets.values().forEach(own::addAll);
     return own.isEmpty() ? found : found.stream().filter(own::contains).toList();
   }
 

@@ -41,7 +41,7 @@ public final class InstructorController {
   private final InstructorLedExercise exercise;
   private final WindowControl door;
   private final CheckpointStore checkpoints;
-  private final CheckpointSaver taker;
+  private final CheckpointSaver checkpointSaver;
   private final @Nullable Path recording;
   private final IntSupplier faults;
   private final BooleanSupplier drilling;
@@ -101,7 +101,7 @@ public final class InstructorController {
     this.background = background;
     this.uiThread = uiThread;
     cluster = exercise.instructorCluster();
-    taker =
+    checkpointSaver =
         new CheckpointSaver(
             exercise.underlyingCluster(), data, checkpoints, InstantSource.system());
   }
@@ -219,7 +219,7 @@ public final class InstructorController {
 
   private Text save(String name) {
     try {
-      CheckpointSaver.SaveResult taken = taker.save(name);
+      CheckpointSaver.SaveResult taken = checkpointSaver.save(name);
       String left = taken.notRestarted();
       return left == null
           ? Text.of(

@@ -66,7 +66,7 @@ public final class AlarmBanner extends HBox {
   private final Tooltip when = new Tooltip();
   private final Tooltip whole = Tooltips.wrapping(520);
   private final AlarmAdvice advice;
-  private final AlarmBlink beat = new AlarmBlink(this);
+  private final AlarmBlink blink = new AlarmBlink(this);
   private @Nullable AlarmBannerModel last;
   private long replacedAtNanos;
 
@@ -194,7 +194,7 @@ public final class AlarmBanner extends HBox {
       }
       render();
     }
-    beat.show(nowNanos, isVisible() && !display.reduceMotionProperty().get());
+    blink.show(nowNanos, isVisible() && !display.reduceMotionProperty().get());
   }
 
   private void render() {

@@ -60,7 +60,7 @@ public final class AlarmListView extends BorderPane {
   private final ActionButton acknowledgeAll;
   private final Label summary = Labels.plain("muted");
   private final Label empty = Labels.plain("empty-words");
-  private final AlarmBlink beat = new AlarmBlink(this);
+  private final AlarmBlink blink = new AlarmBlink(this);
   private AlarmSummary alarms = AlarmSummary.NONE;
   private @Nullable Long originMicros;
   private boolean floodOpened;
@@ -190,7 +190,7 @@ public final class AlarmListView extends BorderPane {
         list.refresh();
       }
     }
-    beat.show(nowNanos, alarms.unacknowledgedCount() > 0 && !display.reduceMotionProperty().get());
+    blink.show(nowNanos, alarms.unacknowledgedCount() > 0 && !display.reduceMotionProperty().get());
   }
 
   private void update() {

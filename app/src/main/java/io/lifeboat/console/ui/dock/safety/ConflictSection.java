@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 /** The picture of operations without a legal order, with its legend; hidden when there is none. */
 final class ConflictSection extends VBox {
   private final I18n i18n;
-  private final ConflictDiagram picture = new ConflictDiagram();
+  private final ConflictDiagram diagram = new ConflictDiagram();
   private final Label legend;
 
   ConflictSection(I18n i18n) {
     this.i18n = i18n;
     getStyleClass().add("conflict-section");
     legend = Labels.bound(i18n.bind(LinearizabilityMsg.LEGEND), "safety-meaning");
-    ScrollPane scroll = new ScrollPane(picture);
+    ScrollPane scroll = new ScrollPane(diagram);
     scroll.getStyleClass().add("conflict-scroll");
     scroll.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     scroll.setMinHeight(USE_PREF_SIZE);
@@ -31,7 +31,7 @@ final class ConflictSection extends VBox {
   void show(@Nullable ConflictDiagramModel conflict) {
     Labels.setShown(this, conflict != null);
     if (conflict != null) {
-      picture.show(conflict.layout(Messages.of(i18n.language())));
+      diagram.show(conflict.layout(Messages.of(i18n.language())));
     }
   }
 }

@@ -19,7 +19,7 @@ public final class FxWatchdog implements AutoCloseable {
   /** After this delay the thread may be stuck, so it is logged without waiting for the answer. */
   private static final long HANGS_NANOS = 10_000_000_000L;
 
-  private final StallAggregator series = new StallAggregator();
+  private final StallAggregator stalls = new StallAggregator();
   private volatile boolean closed;
   private volatile long answeredAt;
   private volatile @Nullable Thread fxThread;
@@ -43,10 +43,10 @@ public final class FxWatchdog implements AutoCloseable {
       if (answeredAt - asked < 0 && fxThread != null && !paused) {
         report(asked);
       }
-      series.flushIfFinished(System.nanoTime()).ifPresent(log::info);
+      stalls.flushIfFinished(System.nanoTime()).ifPresent(log::info);
       LockSupport.parkNanos(PERIOD_NANOS);
     }
-    series.flush().ifPresent(log::info);
+    stalls.flush().ifPresent(log::info);
   }
 
   private void report(long asked) {
@@ -58,15 +58,15 @@ public final class FxWatchdog implements AutoCloseable {
       long waited = System.nanoTime() - asked;
       if (!logged && waited > HANGS_NANOS) {
         logged = true;
-        series.add(asked + waited, waited, stack);
-        series.flush().ifPresent(log::info);
+        stalls.add(asked + waited, waited, stack);
+        stalls.flush().ifPresent(log::info);
       }
     }
     long now = System.nanoTime();
     if (now - asked < LIMIT_NANOS || closed) {
       return;
     }
-    series.add(now, now - asked, stack);
+    stalls.add(now, now - asked, stack);
   }
 
   @Override

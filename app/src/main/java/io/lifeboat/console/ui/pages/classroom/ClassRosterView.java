@@ -54,7 +54,7 @@ final class ClassRosterView extends BorderPane {
   private final VBox bottom;
 
   private int rounds;
-  private @Nullable ClassToolbar leading;
+  private @Nullable ClassToolbar toolbar;
 
   ClassRosterView(
       InstructorClassController instructor, DrillController drills, FilePicker files, I18n i18n) {
@@ -125,8 +125,8 @@ final class ClassRosterView extends BorderPane {
 
   /** The button that opened, resumed or ended the class is gone, and its focus would stray. */
   private void moveFocusTo(ClassToolbar next) {
-    if (!next.equals(leading) && next.getScene() != null) {
-      leading = next;
+    if (!next.equals(toolbar) && next.getScene() != null) {
+      toolbar = next;
       next.requestFocus();
     }
   }

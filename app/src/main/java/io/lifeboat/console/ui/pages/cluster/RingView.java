@@ -62,7 +62,7 @@ public final class RingView extends Region {
   private final CutLayer cutLayer = new CutLayer();
   private final SideLayer sideLayer;
   private final PreviewLayer previewLayer;
-  private final PartitionGesture drawing;
+  private final PartitionGesture partitionGesture;
   private final LinkHover hover;
   private final RingMenus menus;
   private final ContextMenu menu = new ContextMenu();
@@ -84,7 +84,7 @@ public final class RingView extends Region {
     this.display = context.display();
     this.i18n = context.i18n();
     this.palette = palette;
-    this.drawing = new PartitionGesture(context, cutLayer, () -> layout);
+    this.partitionGesture = new PartitionGesture(context, cutLayer, () -> layout);
     this.hover = new LinkHover(i18n, display::shown);
     this.menus = new RingMenus(context);
     this.gauge = new ClientGauge(i18n);
@@ -140,20 +140,20 @@ public final class RingView extends Region {
         e -> {
           if (e.getButton() == MouseButton.PRIMARY) {
             menu.hide();
-            drawing.onMousePressed(e.getX(), e.getY());
+            partitionGesture.onMousePressed(e.getX(), e.getY());
           } else {
-            drawing.cancel();
+            partitionGesture.cancel();
           }
         });
     setOnMouseDragged(
         e -> {
           hover.hide();
-          drawing.onMouseDragged(e.getX(), e.getY());
+          partitionGesture.onMouseDragged(e.getX(), e.getY());
         });
     setOnMouseReleased(
         e -> {
           if (e.getButton() == MouseButton.PRIMARY) {
-            drawing.onMouseReleased();
+            partitionGesture.onMouseReleased();
           }
         });
   }
@@ -214,7 +214,7 @@ public final class RingView extends Region {
 
   /** Forgets a partition that is being drawn; returns whether there was one. */
   public boolean cancelDrawing() {
-    return drawing.cancel();
+    return partitionGesture.cancel();
   }
 
   public void setPalette(Palette palette) {
@@ -440,7 +440,7 @@ public final class RingView extends Region {
         taken.addAll(card.parts());
       }
     }
-    drawing.refresh();
+    partitionGesture.refresh();
     double w = client.prefWidth(-1);
     double h = client.prefHeight(-1);
     client.resizeRelocate(layout.centreX() - w / 2, layout.centreY() - h / 2, w, h);

@@ -21,17 +21,17 @@ final class SmallRing extends VBox {
   private static final double MARK = 36;
   private static final double WIDER = 1.5;
 
-  private final RingTimeline course;
+  private final RingTimeline timeline;
   private final I18n i18n;
   private final StackPane ring = new StackPane();
   private final Label sentence = Labels.plain("panel-heading");
 
-  SmallRing(RingTimeline course, I18n i18n) {
-    this.course = course;
+  SmallRing(RingTimeline timeline, I18n i18n) {
+    this.timeline = timeline;
     this.i18n = i18n;
-    Label rule = Labels.of(i18n.text(course.eligibilityRule()));
+    Label rule = Labels.of(i18n.text(timeline.eligibilityRule()));
     ring.setMinHeight(2 * (RADIUS + MARK));
-    sentence.setId("compare-ring-" + course.algorithm().word());
+    sentence.setId("compare-ring-" + timeline.algorithm().word());
     setAlignment(Pos.BOTTOM_CENTER);
     setPrefWidth(4 * RADIUS);
     HBox.setHgrow(this, Priority.ALWAYS);
@@ -39,8 +39,8 @@ final class SmallRing extends VBox {
   }
 
   void show(long ms) {
-    List<RingTimeline.NodeSample> nodes = course.nodesAt(ms);
-    long leading = course.leaderAt(ms).map(RingTimeline.NodeSample::term).orElse(0L);
+    List<RingTimeline.NodeSample> nodes = timeline.nodesAt(ms);
+    long leading = timeline.leaderAt(ms).map(RingTimeline.NodeSample::term).orElse(0L);
     ring.getChildren().clear();
     for (int i = 0; i < nodes.size(); i++) {
       RingTimeline.NodeSample node = nodes.get(i);
@@ -59,6 +59,6 @@ final class SmallRing extends VBox {
       card.setTranslateY(-RADIUS * Math.cos(angle));
       ring.getChildren().add(card);
     }
-    sentence.setText(i18n.text(course.describeAt(ms)));
+    sentence.setText(i18n.text(timeline.describeAt(ms)));
   }
 }

@@ -62,7 +62,7 @@ public final class RecordingsView extends BorderPane {
   private final Label room = Labels.plain("muted");
   private final TextField title = new TextField();
   private final PauseTransition nextRefresh = new PauseTransition(Duration.seconds(1));
-  private final Confirmation asking;
+  private final Confirmation confirmation;
 
   /**
    * @param open opens a recording in a separate window
@@ -70,7 +70,7 @@ public final class RecordingsView extends BorderPane {
   public RecordingsView(
       I18n i18n, RecordingsController recordings, FilePicker files, Consumer<Path> open) {
     this.i18n = i18n;
-    asking = new Confirmation("recording", i18n);
+    confirmation = new Confirmation("recording", i18n);
     this.recordings = recordings;
     this.files = files;
     this.open = open;
@@ -83,7 +83,7 @@ public final class RecordingsView extends BorderPane {
     room.textProperty()
         .bind(
             i18n.bind(RecordingMsg.KEPT_WITHIN, RecordingSummary.formatSize(Recordings.MAX_BYTES)));
-    VBox below = Boxes.column("recordings-below", buttons(), asking, note, room);
+    VBox below = Boxes.column("recordings-below", buttons(), confirmation, note, room);
     setCenter(table);
     setBottom(below);
     recordings.setOnChange(this::show);
@@ -136,7 +136,7 @@ public final class RecordingsView extends BorderPane {
         .selectedItemProperty()
         .addListener(
             (o, was, is) -> {
-              asking.close();
+              confirmation.close();
               title.setText(is == null ? "" : is.title());
             });
   }
@@ -217,9 +217,9 @@ public final class RecordingsView extends BorderPane {
 
   private void confirmDeletion(RecordingSummary summary) {
     if (summary.mayBeInProgress()) {
-      asking.ask(Text.of(RecordingMsg.GOES_ON_STILL), RecordingMsg.DELETE_YES, null);
+      confirmation.ask(Text.of(RecordingMsg.GOES_ON_STILL), RecordingMsg.DELETE_YES, null);
     } else {
-      asking.ask(
+      confirmation.ask(
           Text.of(RecordingMsg.DELETE_ASKED, summary.name()),
           RecordingMsg.DELETE_YES,
           () -> recordings.delete(summary.file()));

@@ -60,7 +60,7 @@ public final class StatusBand extends VBox {
   private final Label state = label("status-state");
   private final Tooltip level = new Tooltip();
   private final Label leader = label("status-leader");
-  private final QuorumIndicator pips = new QuorumIndicator();
+  private final QuorumIndicator quorumIndicator = new QuorumIndicator();
   private final Label quorum = label("status-quorum");
   private final Label tolerance = label("status-tolerance");
   private final Label writes = label("status-writes");
@@ -104,7 +104,8 @@ public final class StatusBand extends VBox {
     heal.setMinWidth(USE_PREF_SIZE);
     freeze.selectedProperty().bindBidirectional(display.frozenProperty());
     freeze.setMinWidth(USE_PREF_SIZE);
-    return Boxes.row("status-answers", state, leader, pips, margins, writes, freeze, heal);
+    return Boxes.row(
+        "status-answers", state, leader, quorumIndicator, margins, writes, freeze, heal);
   }
 
   private HBox createHeadlineRow() {
@@ -188,7 +189,7 @@ public final class StatusBand extends VBox {
     state.setTooltip(model.level() == null ? null : level);
     leader.setText(i18n.text(model.leader()));
     leader.pseudoClassStateChanged(LED, model.led());
-    pips.show(model.pips(), i18n);
+    quorumIndicator.show(model.pips(), i18n);
     quorum.setText(i18n.text(model.quorum()));
     Labels.showOrHide(tolerance, i18n, model.tolerance());
     show(writes, model.writes(), model.writesTone());

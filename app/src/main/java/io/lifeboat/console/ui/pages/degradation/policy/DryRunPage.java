@@ -51,8 +51,8 @@ final class DryRunPage extends VBox {
   private final Label summary = Labels.wrapping("dry-run-summary");
   private final Label health = Labels.wrapping("health-words");
   private final Label floor;
-  private final VerdictGrid mine;
-  private final VerdictGrid other;
+  private final VerdictGrid editedGrid;
+  private final VerdictGrid comparedGrid;
   private final FlowPane tables;
   private boolean isUpdating;
 
@@ -61,9 +61,9 @@ final class DryRunPage extends VBox {
     this.dryRun = policies.dryRun();
     this.i18n = i18n;
     getStyleClass().add("policy-page");
-    mine = new VerdictGrid("mine", i18n);
-    other = new VerdictGrid("other", i18n);
-    tables = Boxes.flow("verdict-tables", mine, other);
+    editedGrid = new VerdictGrid("mine", i18n);
+    comparedGrid = new VerdictGrid("other", i18n);
+    tables = Boxes.flow("verdict-tables", editedGrid, comparedGrid);
     recorded = new RecordedDifferencesBar(dryRun, i18n);
     summary.setId("dry-run-summary");
     health.setId("dry-run-health");
@@ -188,14 +188,14 @@ final class DryRunPage extends VBox {
   private void show(PolicyComparison comparison) {
     Optional<Draft> against = dryRun.baseline();
     PolicyResults otherVerdicts = comparison.other();
-    mine.show(
+    editedGrid.show(
         i18n.text(PolicyMsg.THIS_TEXT) + ": " + editor.draft().fileName(),
         comparison.mine(),
         otherVerdicts);
     String name = name(against);
-    Labels.setShown(other, otherVerdicts != null);
+    Labels.setShown(comparedGrid, otherVerdicts != null);
     if (otherVerdicts != null) {
-      other.show(name, otherVerdicts, comparison.mine());
+      comparedGrid.show(name, otherVerdicts, comparison.mine());
     }
     health.setText(HealthFormatter.of(comparison.health()));
     summary.setText(summary(comparison, name));

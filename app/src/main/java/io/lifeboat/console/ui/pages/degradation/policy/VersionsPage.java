@@ -43,7 +43,7 @@ final class VersionsPage extends VBox {
   private final ActionButton edit = new ActionButton("version-edit", this::edit);
   private final ActionButton rollBack = new ActionButton("version-roll-back", this::rollBack);
   private final Label summary = Labels.wrapping();
-  private final DiffView lines;
+  private final DiffView diffView;
   private final FlowPane tools;
   private boolean isUpdating;
 
@@ -54,7 +54,7 @@ final class VersionsPage extends VBox {
     this.i18n = i18n;
     this.onEdit = onEdit;
     getStyleClass().add("policy-page");
-    lines = new DiffView(i18n);
+    diffView = new DiffView(i18n);
     problem.setId("versions-problem");
     empty.setId("versions-empty");
     summary.setId("version-summary");
@@ -81,8 +81,8 @@ final class VersionsPage extends VBox {
     if (activation.isPossible()) {
       tools.getChildren().add(rollBack);
     }
-    VBox.setVgrow(lines, Priority.ALWAYS);
-    getChildren().addAll(problem, empty, list, tools, summary, lines);
+    VBox.setVgrow(diffView, Priority.ALWAYS);
+    getChildren().addAll(problem, empty, list, tools, summary, diffView);
   }
 
   /** One of the two buttons is always selected. */
@@ -125,7 +125,7 @@ final class VersionsPage extends VBox {
     Labels.setShown(tools, !none);
     Labels.setShown(summary, !none);
     PolicyVersion chosen = versions.selected();
-    Labels.setShown(lines, chosen != null);
+    Labels.setShown(diffView, chosen != null);
     edit.show(
         i18n,
         PolicyMsg.VERSION_TO_EDITOR,
@@ -153,7 +153,7 @@ final class VersionsPage extends VBox {
                 count(compared, Change.REMOVED),
                 count(compared, Change.ADDED))
             : i18n.text(PolicyMsg.VERSION_SAME));
-    lines.show(differences.isSelected() ? compared : LineDiff.of(kept, kept));
+    diffView.show(differences.isSelected() ? compared : LineDiff.of(kept, kept));
   }
 
   private static long count(List<LineDiff.Line> compared, Change change) {

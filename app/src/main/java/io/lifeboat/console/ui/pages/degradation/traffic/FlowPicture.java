@@ -56,7 +56,7 @@ final class FlowPicture extends Region {
   private final Pane chips = new Pane();
   private final RetryLane retries;
   private @Nullable TrafficModel model;
-  private @Nullable FlowLayout places;
+  private @Nullable FlowLayout flowLayout;
 
   FlowPicture(I18n i18n, Appearance appearance) {
     this.i18n = i18n;
@@ -179,8 +179,9 @@ final class FlowPicture extends Region {
             height - top,
             sinks.getFirst().prefHeight(-1),
             retries.maxScale(laneHeight, shown.total().offered()));
-    FlowLayout layout = places != null && places.isCloseTo(wanted, em) ? places : wanted;
-    places = layout;
+    FlowLayout layout =
+        flowLayout != null && flowLayout.isCloseTo(wanted, em) ? flowLayout : wanted;
+    flowLayout = layout;
     placeFigures(sources, layout.left(), 0, sourceWidth, top);
     placeFigures(
         sinks.stream().filter(Node::isVisible).toList(), layout.right(), sinkX, sinkWidth, top);

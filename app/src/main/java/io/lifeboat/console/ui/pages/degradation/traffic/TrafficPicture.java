@@ -21,7 +21,7 @@ public final class TrafficPicture extends VBox {
   private final FlowPicture flow;
   private final Label note = Labels.wrapping("muted");
   private final CriticalFigures critical;
-  private final ClientsChart minute;
+  private final ClientsChart chart;
   private List<Object> drawn = List.of();
 
   public TrafficPicture(I18n i18n, Appearance appearance) {
@@ -29,13 +29,13 @@ public final class TrafficPicture extends VBox {
     getStyleClass().add("traffic-view");
     flow = new FlowPicture(i18n, appearance);
     critical = new CriticalFigures(i18n);
-    minute = new ClientsChart("last-minute", MINUTE_MICROS, i18n, appearance);
+    chart = new ClientsChart("last-minute", MINUTE_MICROS, i18n, appearance);
     note.setId("flow-note");
     Card above = new Card(flow, note);
     setVgrow(flow, Priority.ALWAYS);
     setVgrow(above, Priority.ALWAYS);
-    HBox.setHgrow(minute, Priority.ALWAYS);
-    HBox history = new HBox(critical, minute);
+    HBox.setHgrow(chart, Priority.ALWAYS);
+    HBox history = new HBox(critical, chart);
     Card below = new Card(history);
     setVgrow(history, Priority.ALWAYS);
     below.prefHeightProperty().bind(heightProperty().multiply(0.27));
@@ -62,7 +62,7 @@ public final class TrafficPicture extends VBox {
       flow.show(model);
       note.setText(i18n.text(model.note()));
       critical.show(model);
-      minute.show(state);
+      chart.show(state);
     }
   }
 }
