@@ -31,10 +31,13 @@ public record RequestRates(
         0);
   }
 
-  /** The rates of these requests in a time of this length. */
+  /**
+   * The rates of these requests in a time of this length. Requests that are withdrawn after a sleep
+   * of the machine were offered earlier, so they do not lower the load.
+   */
   public static RequestRates of(RequestCounts counts, double seconds) {
     return new RequestRates(
-        counts.due() / seconds,
+        Math.max(0, counts.due()) / seconds,
         counts.served() / seconds,
         counts.fromReplica() / seconds,
         counts.refused() / seconds,

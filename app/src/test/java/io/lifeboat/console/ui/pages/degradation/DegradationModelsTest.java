@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.HealthInput;
 import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -16,6 +17,7 @@ import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.clients.ClientSamples;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
@@ -60,6 +62,14 @@ class DegradationModelsTest {
         .last()
         .asString()
         .startsWith("Circuit breaker: closed.");
+  }
+
+  @Test
+  void requestsWithdrawnAfterSleepGiveNoNegativeLoad() {
+    RequestCounts withdrawn = new RequestCounts(-150, 0, 0, 0, 0, 0, 0);
+    Facts facts = Facts.healthy(3).add(ClientSamples.second(0, withdrawn));
+
+    assertThat(TrafficSummary.of(facts.state()).orElseThrow().total().offered()).isZero();
   }
 
   @Test

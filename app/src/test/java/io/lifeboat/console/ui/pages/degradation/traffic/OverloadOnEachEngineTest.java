@@ -78,9 +78,7 @@ class OverloadOnEachEngineTest {
       cluster.submit(new SwitchCommand.SetTolerance(ToleranceLevel.MEDIUM));
       await(state -> state.degradation().isOn(DegradeSwitch.SHED_BATCH));
       long from = store.latest().nowMicros() + 2_000_000;
-      await(state -> state.nowMicros() > from + MEASURED_MICROS);
-
-      List<GatewaySample> samples = store.latest().degradation().gateway().since(from);
+      List<GatewaySample> samples = awaitSamplesWithoutPause(from);
       TrafficSummary medium = TrafficSummary.of(samples);
       RequestRates critical = medium.of(RequestPriority.CRITICAL);
       LOG.info("{}, seed 49: all {}, critical {}", engine, medium.total(), critical);
@@ -92,6 +90,21 @@ class OverloadOnEachEngineTest {
       assertThat(critical.served() / critical.ended()).isGreaterThanOrEqualTo(0.99);
       assertAgreesWithHistory(samples);
     }
+  }
+
+  /** A pause of the process passes on the clock, but is in no sample. */
+  private List<GatewaySample> awaitSamplesWithoutPause(long earliestMicros) {
+    await(state -> state.nowMicros() > earliestMicros + MEASURED_MICROS);
+    return Awaitility.await()
+        .atMost(Duration.ofSeconds(90))
+        .until(
+            () -> {
+              ConsoleState state = store.latest();
+              return state.degradation().gateway().since(state.nowMicros() - MEASURED_MICROS);
+            },
+            samples ->
+                samples.stream().mapToLong(each -> each.figures().periodMs() * 1_000).sum()
+                    >= 0.95 * MEASURED_MICROS);
   }
 
   /** The clients record their acknowledged writes and reads of one key for the checks. */
