@@ -130,6 +130,18 @@ class FaultsPanelTest extends GuiTest {
   }
 
   @Test
+  void longNameOfFaultIsNotCut() throws Exception {
+    size(1280, 640);
+    chooseFault("Intercept the next message");
+    press(KeyCode.SHORTCUT, KeyCode.EQUALS);
+
+    awaitFrames();
+
+    assertThat(onFx(() -> Clipping.in(stage().getScene())))
+        .noneMatch(finding -> finding.contains("fault-type"));
+  }
+
+  @Test
   void lowWindowKeepsTheShareOfLossInSight() throws Exception {
     size(1280, 640);
     chooseFault("Lose messages");

@@ -119,6 +119,7 @@ final class FaultFormView extends BorderPane {
   private Node createTypeRow() {
     type.setId("fault-type");
     type.setMnemonicParsing(false);
+    type.setWrapText(true);
     type.setGraphic(new FontIcon(MaterialDesignM.MENU_DOWN));
     type.setOnAction(_ -> setChoosing(type.isSelected()));
     return Boxes.row("fault-type-row", Boxes.stretched(type), Boxes.uncut(aboutButton));
