@@ -18,6 +18,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,22 @@ class AlarmsTest extends GuiTest {
     await("no banner", () -> !isThere("alarm-banner"));
     assertThat(line(AlarmKind.QUORUM_MARGIN_ZERO).orElseThrow().state())
         .isEqualTo(AlarmState.ACKNOWLEDGED);
+  }
+
+  @Test
+  void bannerShortensItsTitleInTheLayoutThatNarrowsIt() throws Exception {
+    loseTwo();
+    await("both sentences", () -> textOf("banner-title").startsWith("Clients are served. No"));
+
+    String title =
+        onFx(
+            () -> {
+              ((Region) find("alarm-banner")).setMaxWidth(420);
+              stage().getScene().getRoot().layout();
+              return textOf("banner-title");
+            });
+
+    assertThat(title).isEqualTo("No further failure tolerated");
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Fonts;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.SimpleStringProperty;
@@ -68,6 +69,7 @@ public final class AlarmBanner extends HBox {
   private final AlarmAdvice advice;
   private final AlarmBlink blink = new AlarmBlink(this);
   private @Nullable AlarmBannerModel last;
+  private @Nullable Headline lastHeadline;
   private long replacedAtNanos;
 
   public AlarmBanner(Display display, AlarmOperator operator, I18n i18n) {
@@ -103,6 +105,10 @@ public final class AlarmBanner extends HBox {
     words.getChildren().addAll(title, new HBox(8, priority, since, flood, news));
     words.setMinWidth(0);
     HBox.setHgrow(words, Priority.ALWAYS);
+    // The button for more alarms takes its room only in the next layout.
+    words
+        .widthProperty()
+        .subscribe((_, _) -> Optional.ofNullable(lastHeadline).ifPresent(this::showWith));
     whatToDo.setMinWidth(USE_PREF_SIZE);
     getChildren().addAll(mark, words, more, whatToDo);
     advice.getStyleClass().add("floating");
@@ -139,6 +145,7 @@ public final class AlarmBanner extends HBox {
    * @return whether the band's large sentence is that of the headline
    */
   public boolean showWith(Headline headline) {
+    lastHeadline = headline;
     AlarmBannerModel model = last;
     if (model == null || !model.isShown()) {
       return true;

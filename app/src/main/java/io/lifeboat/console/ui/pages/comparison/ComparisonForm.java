@@ -79,9 +79,15 @@ final class ComparisonForm extends VBox {
             withLabel(ComparisonMsg.SCENARIO, scenario),
             offer,
             Labels.bound(i18n.bind(ComparisonMsg.CLUSTERS), "kit-title"),
-            clusters(ComparisonMsg.LEVELS, ComparedCluster::isLevel),
-            clusters(ComparisonMsg.STRATEGIES, ComparedCluster::isStrategy),
-            clusters(ComparisonMsg.ALGORITHMS, ComparedCluster::isAlgorithm),
+            clusters(ComparisonMsg.LEVELS, ComparisonMsg.LEVELS_MEAN, ComparedCluster::isLevel),
+            clusters(
+                ComparisonMsg.STRATEGIES,
+                ComparisonMsg.STRATEGIES_MEAN,
+                ComparedCluster::isStrategy),
+            clusters(
+                ComparisonMsg.ALGORITHMS,
+                ComparisonMsg.ALGORITHMS_MEAN,
+                ComparedCluster::isAlgorithm),
             start,
             rough,
             command);
@@ -93,8 +99,9 @@ final class ComparisonForm extends VBox {
     return Boxes.centredRow(5, label, control);
   }
 
-  private FlowPane clusters(ComparisonMsg heading, Predicate<ComparedCluster> those) {
-    Label label = Labels.line(i18n.bind(heading), "muted");
+  private FlowPane clusters(
+      ComparisonMsg heading, ComparisonMsg meaning, Predicate<ComparedCluster> those) {
+    Label label = Labels.line(i18n.bind(heading));
     FlowPane pane = new FlowPane(12, 3, label);
     for (ComparedCluster cluster : ComparedCluster.values()) {
       if (those.test(cluster)) {
@@ -115,6 +122,7 @@ final class ComparisonForm extends VBox {
         pane.getChildren().add(box);
       }
     }
+    pane.getChildren().add(Labels.line(i18n.bind(meaning), "muted"));
     return pane;
   }
 
