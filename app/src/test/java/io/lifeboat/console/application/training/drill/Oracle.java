@@ -148,7 +148,10 @@ final class Oracle {
         : Verdict.of(true, writes.size() + " keys");
   }
 
-  /** The clients write rising numbers. A write that has not ended yet is not in the list. */
+  /**
+   * The clients write rising numbers, and a retry writes its number again. A write that has not
+   * ended yet is not in the list.
+   */
   private static boolean isExplained(
       ClientOperation read, List<ClientOperation> writes, Span loss) {
     long found = number(read.result());
@@ -156,7 +159,7 @@ final class Oracle {
         writes.stream()
             .filter(write -> number(write.argument()) == found)
             .mapToLong(Oracle::acknowledgedAt)
-            .findAny()
+            .max()
             .orElse(found > 0 ? Long.MAX_VALUE : -1);
     return writes.stream()
         .filter(write -> !loss.contains(write.calledMicros()))

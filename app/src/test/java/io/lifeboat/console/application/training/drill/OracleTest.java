@@ -89,12 +89,32 @@ class OracleTest {
         .isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"10, YES", "20, NO"})
+  void retryDoesNotReplaceItsOwnValue(long lastNumber, Oracle.Answer expected) {
+    List<ClientOperation> operations =
+        List.of(
+            write(10),
+            write(10, 15),
+            write(lastNumber, 20),
+            OracleInspection.asRead("key", "10..", 30));
+
+    assertThat(
+            Oracle.judgeData(STORED, Map.of(NodeId.of(1), STORED), operations, Oracle.Span.NEVER)
+                .answer())
+        .isEqualTo(expected);
+  }
+
   private static ClientOperation write(long at) {
+    return write(at, at);
+  }
+
+  private static ClientOperation write(long number, long at) {
     return new ClientOperation(
         "client-1",
         "key",
         ClientAction.WRITE,
-        at + "..",
+        number + "..",
         null,
         null,
         OperationEnding.OK,
