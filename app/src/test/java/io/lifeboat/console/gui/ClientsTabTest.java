@@ -12,8 +12,10 @@ import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.SampleDemo;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +70,26 @@ class ClientsTabTest extends GuiTest {
     await("the stream", () -> textOf("outcome-not-sent").equals("40 / s"));
     assertThat(textOf("critical-served")).isEqualTo("20 %");
     assertNothingIsCut("clients-streams");
+  }
+
+  @Test
+  void figuresScrollOnlyInAVeryLowDock() throws Exception {
+    click("show-clients");
+    awaitFrames();
+    assertThat(onFx(this::hasScrollBar)).isFalse();
+
+    onFx(
+        () -> {
+          ((Region) find("clients")).setMaxHeight(70);
+          return null;
+        });
+
+    await("a scroll bar", this::hasScrollBar);
+    assertNothingIsCut("clients-low");
+  }
+
+  private boolean hasScrollBar() {
+    return find("clients").lookupAll(".scroll-bar").stream().anyMatch(Node::isVisible);
   }
 
   @ParameterizedTest

@@ -21,7 +21,7 @@ public final class HistoryReader implements AutoCloseable {
   private final HistoryOrder order;
   private final List<HistoryNote> notes = new ArrayList<>();
 
-  /** Complete lines. Those before {@link #at} have been read. */
+  /** Complete lines. Those before {@link #position} have been read. */
   private byte[] chunk = new byte[0];
 
   private int position;

@@ -8,12 +8,14 @@ import io.lifeboat.console.application.state.narration.AccountFormatter;
 import io.lifeboat.console.application.text.ClientsMsg;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Figure;
+import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.kit.theme.Themes;
 import java.util.stream.Collectors;
 import javafx.css.PseudoClass;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -49,7 +51,10 @@ public final class ClientsPanel extends HBox {
     Tooltip.install(missed, totals);
     missed.accessibleHelpProperty().bind(totals.textProperty());
     setHgrow(chart, Priority.ALWAYS);
-    getChildren().addAll(figures, chart);
+    ScrollPane scroll = LiveScrollPane.vertical(figures);
+    scroll.setFitToHeight(true);
+    scroll.setMinSize(USE_PREF_SIZE, 0);
+    getChildren().addAll(scroll, chart);
     setMinSize(0, 0);
     Runnable fit =
         () ->
