@@ -1,8 +1,11 @@
 package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.account.AccountSummary;
+import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.AccountMsg;
+import io.lifeboat.console.application.text.ClientsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +30,16 @@ public final class AccountFormatter {
     return said;
   }
 
+  /** The outcomes of a run that may still go on. */
+  public static List<Text> outcomesSoFar(ConsoleState state) {
+    Requests total = state.client().account().total();
+    return total.counts().ended() == 0
+        ? List.of(Text.of(ClientsMsg.EMPTY))
+        : outcomes(AccountSummary.of(total));
+  }
+
   /** What became of the requests that have ended. The share that was served comes first. */
-  public static List<Text> outcomes(AccountSummary account) {
+  private static List<Text> outcomes(AccountSummary account) {
     RequestCounts all = account.all().counts();
     RequestCounts critical = account.critical().counts();
     List<Text> said = new ArrayList<>(List.of(share(AccountMsg.SERVED, all)));

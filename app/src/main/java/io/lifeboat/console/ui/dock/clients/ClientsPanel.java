@@ -1,7 +1,5 @@
 package io.lifeboat.console.ui.dock.clients;
 
-import io.lifeboat.cluster.account.AccountSummary;
-import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.clients.ServiceFigures;
 import io.lifeboat.console.application.state.narration.AccountFormatter;
@@ -93,15 +91,9 @@ public final class ClientsPanel extends HBox {
     latency.setTroubled(now.p99Ms() >= ServiceFormatter.SLOW_MS);
     missed.show(i18n.number((double) now.notServed(), 0), i18n.text(ClientsMsg.MISSED));
     missed.setTroubled(now.notServed() > 0);
-    totals.setText(describeTotals(state.client().account().total()));
-  }
-
-  private String describeTotals(Requests total) {
-    if (total.counts().ended() == 0) {
-      return i18n.text(ClientsMsg.EMPTY);
-    }
-    return AccountFormatter.outcomes(AccountSummary.of(total)).stream()
-        .map(i18n::text)
-        .collect(Collectors.joining("\n"));
+    totals.setText(
+        AccountFormatter.outcomesSoFar(state).stream()
+            .map(i18n::text)
+            .collect(Collectors.joining("\n")));
   }
 }
