@@ -9,8 +9,6 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
-import io.lifeboat.console.application.state.timeline.ClientAvailability;
-import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.SampleDemo;
@@ -131,7 +129,9 @@ class TalkTest extends GuiTest {
       awaitPart(" · " + number + " of " + parts, name);
       assertThat(onFx(() -> find("caption").isDisabled())).as("a dialog is open").isFalse();
       if (number == 1) {
-        assertTimeWithoutServiceIsAnOutage();
+        assertThat(onFx(() -> !isThere("stage-unserved") || textOf("stage-unserved").equals("–")))
+            .as("a handover is no failover")
+            .isTrue();
       }
       Awaitility.await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
       shot("talk-%s-%02d".formatted(name, number));
@@ -141,18 +141,6 @@ class TalkTest extends GuiTest {
     shot("talk-" + name + "-card");
     await("clients are served", () -> stores.getLast().latest().service().leaderReady());
     leave();
-  }
-
-  /**
-   * The handover in a preparation is no outage. On a busy machine, the clients may really wait for
-   * a quarter of a second, and the stage must then say so.
-   */
-  private void assertTimeWithoutServiceIsAnOutage() throws Exception {
-    if (onFx(() -> isThere("stage-unserved") && !textOf("stage-unserved").equals("–"))) {
-      assertThat(stores.getLast().latest().timeline().clients().within(0, Long.MAX_VALUE))
-          .map(Interval::value)
-          .containsSubsequence(ClientAvailability.SERVED, ClientAvailability.UNAVAILABLE);
-    }
   }
 
   @Test
