@@ -81,6 +81,15 @@ class FailoverTest extends GuiTest {
   }
 
   @Test
+  void paletteLeadsFromOpenFailoverToTimeline() throws Exception {
+    openLast();
+
+    openByPalette("Show in timeline");
+
+    await("the timeline", () -> isThere("timeline"));
+  }
+
+  @Test
   void failoverLeadsToTimeline() throws Exception {
     assertThat(find("failover-timeline").isDisabled()).isTrue();
     openLast();

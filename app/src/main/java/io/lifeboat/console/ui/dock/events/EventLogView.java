@@ -513,7 +513,8 @@ public final class EventLogView extends BorderPane implements Foldable {
 
   @Override
   public List<Part> parts() {
-    failoverTools.show(FailoverTable.of(state), false);
+    ClusterEvent open = selectedEvent();
+    failoverTools.show(FailoverTable.of(state), open != null && FailoverSentences.isFailover(open));
     return List.of(new Part("", failoverTools, () -> showTopic(EventTopic.FAILOVERS)));
   }
 
