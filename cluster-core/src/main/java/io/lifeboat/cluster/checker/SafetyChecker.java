@@ -103,6 +103,7 @@ public final class SafetyChecker {
         || fact instanceof Fact.Replication
         || fact instanceof Fact.ClientTally
         || fact instanceof Fact.WritesCounted
+        || fact instanceof Fact.QuotaUsed
         || fact instanceof Fact.MessageSent
         || fact instanceof Fact.MessageAnswered
         || fact instanceof Fact.Traffic

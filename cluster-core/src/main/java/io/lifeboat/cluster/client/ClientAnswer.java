@@ -27,6 +27,8 @@ public sealed interface ClientAnswer {
     /** The same request may be served later. */
     UNAVAILABLE,
     TOO_LARGE,
+    /** The store has reached its quota. Reads and deletes are still served. */
+    STORE_FULL,
     /** The key is reserved, or the user may not write. */
     FORBIDDEN
   }

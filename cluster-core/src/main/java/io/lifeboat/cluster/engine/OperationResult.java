@@ -79,6 +79,8 @@ public sealed interface OperationResult {
     REFUSED_BY_STORE,
     /** The write does not fit into a log entry. */
     TOO_LARGE,
+    /** The write would exceed the quota, so nothing was sent. */
+    OVER_QUOTA,
     CLOSED
   }
 }

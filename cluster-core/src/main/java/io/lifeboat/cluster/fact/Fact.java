@@ -534,6 +534,15 @@ public sealed interface Fact {
   record StoreMeasured(NodeId node, long bytes, long quotaBytes, long compacted) implements Level {}
 
   /**
+   * How much of its quota the store of an embedded engine uses. A write that would exceed it is
+   * refused.
+   *
+   * @param bytes keys and values in UTF-8, and a fixed overhead for each entry
+   */
+  @JsonTypeName("quota-used")
+  record QuotaUsed(long bytes, long quotaBytes) implements Level {}
+
+  /**
    * The alarm NOSPACE was raised or disarmed. While it is raised, all members refuse writes.
    *
    * @param storeBytes the size of the leader's database

@@ -392,6 +392,7 @@ public final class Gateway {
           BREAKER_OPEN,
           OVERLOADED,
           REFUSED_BY_STORE,
+          OVER_QUOTA,
           TOO_LARGE ->
           true;
       case NO_SOUND_REPLICA, NO_LEADER, EXPIRED, UNREACHABLE, DAMAGED, CLOSED -> false;

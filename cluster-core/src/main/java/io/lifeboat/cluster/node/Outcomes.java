@@ -63,7 +63,7 @@ public final class Outcomes {
       case NO_LEADER -> FailReason.NO_LEADER;
       case READ_ONLY -> FailReason.READ_ONLY;
       case SHED, QUEUED_TOO_LONG, BREAKER_OPEN -> FailReason.SHED;
-      case OVERLOADED, EXPIRED, REFUSED_BY_STORE -> FailReason.ENGINE;
+      case OVERLOADED, EXPIRED, REFUSED_BY_STORE, OVER_QUOTA -> FailReason.ENGINE;
       case UNREACHABLE, NO_SOUND_REPLICA -> FailReason.WRONG_STATE;
       case DAMAGED -> FailReason.UNSAFE;
       case TOO_LARGE -> FailReason.BAD_ARGUMENT;
@@ -89,7 +89,7 @@ public final class Outcomes {
       case OVERLOADED -> Explanation.TOO_MANY_OPERATIONS.of();
       case UNREACHABLE -> Explanation.CONNECTION_REFUSED.of();
       case DAMAGED -> Explanation.MEMORY_DAMAGED.of();
-      case REFUSED_BY_STORE -> Explanation.REFUSED_BY_STORE.of();
+      case REFUSED_BY_STORE, OVER_QUOTA -> Explanation.REFUSED_BY_STORE.of();
       case TOO_LARGE -> Explanation.WRITE_TOO_LARGE.of();
       case CLOSED -> Explanation.CLUSTER_CLOSING.of();
     };

@@ -209,6 +209,7 @@ public final class SampleFacts {
             Map.of("b", 4L)));
     facts.add(new Fact.KeysOverwritten(List.of("drill/price")));
     facts.add(new Fact.KeyChanged("price", null, true));
+    facts.add(new Fact.QuotaUsed(1_048_576, 71_303_168));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

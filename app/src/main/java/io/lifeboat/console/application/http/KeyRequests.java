@@ -105,6 +105,7 @@ record KeyRequests(ClientPort clients, Supplier<ConsoleState> state, Messages me
     return switch (cause) {
       case UNAVAILABLE -> 503;
       case TOO_LARGE -> 413;
+      case STORE_FULL -> 507;
       case FORBIDDEN -> 403;
     };
   }

@@ -130,6 +130,7 @@ final class FactInbox {
           Fact.Traffic _,
           Fact.ClientTally _,
           Fact.WritesCounted _,
+          Fact.QuotaUsed _,
           Fact.BackupsCounted _,
           Fact.BackupsListed _,
           Fact.HealthMeasured _,

@@ -43,6 +43,7 @@ record FactRouter(StateBuilder builder) {
           Fact.KeysDeleted _,
           Fact.KeysOverwritten _,
           Fact.KeyChanged _,
+          Fact.QuotaUsed _,
           Fact.StoreMeasured _ -> {}
       case Fact.WritesCounted f -> builder.client = builder.client.with(f);
       case Fact.Traffic f -> builder.links = LinksReducer.onTraffic(builder.links, f);

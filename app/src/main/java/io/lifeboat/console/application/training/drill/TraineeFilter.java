@@ -229,6 +229,7 @@ public record TraineeFilter(
           Fact.ClientOperations _,
           Fact.ClientTally _,
           Fact.WritesCounted _,
+          Fact.QuotaUsed _,
           Fact.OperationsNotKnown _,
           Fact.OperationHistory _,
           Fact.OperationsJudged _,
