@@ -43,10 +43,10 @@
     <jvm.flags.pages></jvm.flags.pages>
     <jvm.flags.headless></jvm.flags.headless>
     <!--
-      What the console needs on top when it is started: a bounded heap for up to nine nodes, smaller objects, and less inlining. With the default
+      What the console needs on top when it is started: a heap of at most 4 GiB, from which the store's quota follows, smaller objects, and less inlining. With the default
       limits, the second compiler tier takes one of two cores for the first seconds of a command.
     -->
-    <jvm.flags.console>-Xmx1g -XX:+UseCompactObjectHeaders -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5</jvm.flags.console>
+    <jvm.flags.console>-XX:MaxRAMPercentage=60 -XX:ErgoHeapSizeLimit=4g -XX:+UseCompactObjectHeaders -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5</jvm.flags.console>
     <!--
       What a window needs on top of that: one compiler tier. The second one would take a core from the cluster for the first
       minute, and what it makes faster is not what the console waits for. And little room for new objects: the collector would

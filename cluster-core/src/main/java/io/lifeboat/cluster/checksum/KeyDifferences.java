@@ -1,6 +1,5 @@
 package io.lifeboat.cluster.checksum;
 
-import io.lifeboat.cluster.keyvalue.HashedState;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.KeyDifference;
 import java.util.ArrayList;
@@ -27,17 +26,17 @@ public record KeyDifferences(List<KeyDifference> differences, long compared) {
     List<KeyDifference> found = new ArrayList<>();
     long compared = 0;
     for (int leaf : here.tree().differenceTo(there.tree()).leaves()) {
-      TreeSet<String> keys = new TreeSet<>(here.state().keysIn(leaf));
-      keys.addAll(there.state().keysIn(leaf));
+      TreeSet<String> keys = new TreeSet<>(here.keysIn(leaf));
+      keys.addAll(there.keysIn(leaf));
       compared += keys.size();
-      keys.forEach(key -> compare(key, here.state(), there.state(), found));
+      keys.forEach(key -> compare(key, here, there, found));
     }
     found.sort(Comparator.comparing(KeyDifference::key));
     return new KeyDifferences(found, compared);
   }
 
   private static void compare(
-      String key, HashedState here, HashedState there, List<KeyDifference> found) {
+      String key, ReplicaTree here, ReplicaTree there, List<KeyDifference> found) {
     Versioned one = here.get(key);
     Versioned other = there.get(key);
     if (!Objects.equals(one, other)) {

@@ -2,18 +2,22 @@ package io.lifeboat.cluster.checksum;
 
 import com.google.common.collect.Maps;
 import io.lifeboat.cluster.keyvalue.KeyValueEntry;
+import io.lifeboat.cluster.keyvalue.LeafDigests;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.KeyDifference;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +93,16 @@ public final class ReplicaArbiter {
   private void endDispute() {
     disputed = NodeSet.NONE;
     disputedSince = Long.MAX_VALUE;
+  }
+
+  /** The leaves whose entries a verdict on these replicas depends on. */
+  public synchronized Set<Integer> leavesToRead(Collection<ReplicaTree> replicas) {
+    Set<Integer> leaves = new HashSet<>();
+    refuted.forEach(each -> leaves.add(LeafDigests.leafOf(each.key())));
+    for (ReplicaTree replica : replicas) {
+      leaves.addAll(replica.tree().differenceTo(replicas.iterator().next().tree()).leaves());
+    }
+    return leaves;
   }
 
   /**
@@ -184,15 +198,14 @@ public final class ReplicaArbiter {
         Maps.filterValues(
                 replicas,
                 replica ->
-                    refuted.stream()
-                        .anyMatch(each -> each.entry().equals(replica.state().get(each.key()))))
+                    refuted.stream().anyMatch(each -> each.entry().equals(replica.get(each.key()))))
             .keySet());
   }
 
   private static List<KeyValueEntry> differingEntries(ReplicaTree replica, ReplicaTree reference) {
     List<KeyValueEntry> entries = new ArrayList<>();
     for (KeyDifference difference : KeyDifferences.between(replica, reference).differences()) {
-      Versioned entry = replica.state().get(difference.key());
+      Versioned entry = replica.get(difference.key());
       if (entry != null) {
         entries.add(new KeyValueEntry(difference.key(), entry));
       }
@@ -202,7 +215,7 @@ public final class ReplicaArbiter {
 
   /** An entry that was changed in memory fails its own checksum, so it needs no witnesses. */
   private static Map<NodeId, ReplicaTree> withIntactMemory(Map<NodeId, ReplicaTree> replicas) {
-    return Maps.filterValues(replicas, replica -> replica.state().corruptedEntries().isEmpty());
+    return Maps.filterValues(replicas, ReplicaTree::hasIntactMemory);
   }
 
   private static ReplicaTree stateOf(DigestGroup group, Map<NodeId, ReplicaTree> replicas) {

@@ -1,23 +1,54 @@
 package io.lifeboat.cluster.checksum;
 
-import io.lifeboat.cluster.keyvalue.HashedState;
-import io.lifeboat.cluster.keyvalue.MarkedState;
+import com.google.common.primitives.Longs;
+import io.lifeboat.cluster.keyvalue.LeafDigests;
+import io.lifeboat.cluster.keyvalue.StateSummary;
+import io.lifeboat.cluster.keyvalue.Versioned;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one replica at a mark in the log, recomputed from its memory.
+ * The state of one replica at a mark in the log: the digests of all its leaves, and the entries of
+ * some.
  *
- * @param digestError the difference between this digest and the replica's incremental digest; 0
- *     when they agree. A difference means that memory was changed without applying entries
+ * @param entries by leaf. A comparison reads the leaves in which the replicas differ, and those
+ *     with a value that is known to be wrong
  */
-public record ReplicaTree(long index, HashedState state, MerkleTree tree, long digestError) {
+public record ReplicaTree(
+    StateSummary summary, MerkleTree tree, Map<Integer, Map<String, Versioned>> entries) {
+  /** A tree without entries. */
+  public static ReplicaTree of(StateSummary summary) {
+    return new ReplicaTree(summary, MerkleTree.of(Longs.toArray(summary.leaves())), Map.of());
+  }
 
-  public static ReplicaTree of(MarkedState marked) {
-    HashedState state = marked.toHashedState();
-    return new ReplicaTree(
-        marked.index(), state, MerkleTree.of(state.leaves()), marked.digestError(state));
+  public ReplicaTree withEntries(Map<String, Versioned> read) {
+    Map<Integer, Map<String, Versioned>> byLeaf = new HashMap<>();
+    read.forEach(
+        (key, entry) ->
+            byLeaf.computeIfAbsent(LeafDigests.leafOf(key), _ -> new HashMap<>()).put(key, entry));
+    return new ReplicaTree(summary, tree, byLeaf);
+  }
+
+  public long index() {
+    return summary.index();
   }
 
   public String root() {
     return tree.root();
+  }
+
+  /** Whether every entry still has the checksum with which it was applied. */
+  public boolean hasIntactMemory() {
+    return summary.corruptedEntries().isEmpty();
+  }
+
+  Set<String> keysIn(int leaf) {
+    return entries.getOrDefault(leaf, Map.of()).keySet();
+  }
+
+  @Nullable Versioned get(String key) {
+    return entries.getOrDefault(LeafDigests.leafOf(key), Map.of()).get(key);
   }
 }

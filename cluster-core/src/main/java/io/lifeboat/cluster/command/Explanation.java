@@ -518,6 +518,13 @@ public enum Explanation implements Template {
   RATE_LIMITED("too many requests in this second; nothing was sent"),
   NO_SOUND_REPLICA("no running replica that is known to be sound answers"),
   REFUSED_BY_STORE("the store refused the request"),
+  OVER_QUOTA(
+      "the store is full: the write would exceed its quota of {0#} MiB; delete keys to make room"),
+  BACKUP_TOO_LARGE(
+      "the backup has {0#} MiB, but only {1#} MiB fit into memory next to the present data; delete"
+          + " keys, or give Lifeboat a larger heap"),
+  COPY_STALLED("no part of the state has come from {0} for {1#} s"),
+  COPY_OUTDATED("too much was written while the state of {0} was copied"),
   CONNECTION_REFUSED("the node refused the connection"),
   MEMORY_DAMAGED(
       "a value in the memory of this node is not as it was applied, so it answers nothing until it"

@@ -15,12 +15,25 @@ public final class DurableFile {
   private static final boolean DIRECTORIES_CAN_BE_FLUSHED =
       !System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("windows");
 
+  /** The JDK copies what it reads or writes into a native buffer, which each thread keeps. */
+  static final int SLICE_BYTES = 256 * 1024;
+
   private DurableFile() {}
 
   /** Returns once the content would survive a power failure. */
-  public static void replace(Path file, byte[] content) throws IOException {
-    Path next = file.resolveSibling(file.getFileName() + ".next");
-    write(next, content);
+  public static void replace(Path file, byte[]... content) throws IOException {
+    write(nextOf(file), content);
+    replaceByNext(file);
+  }
+
+  /** Where the new content of a file is written first. */
+  public static Path nextOf(Path file) {
+    return file.resolveSibling(file.getFileName() + ".next");
+  }
+
+  /** Completes a replacement whose content was written to {@link #nextOf}. */
+  public static void replaceByNext(Path file) throws IOException {
+    Path next = nextOf(file);
     try (var _ = FileLease.acquireForRemoval(file.resolveSibling("."))) {
       Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
@@ -28,18 +41,24 @@ public final class DurableFile {
   }
 
   /** Writes and flushes the content. A new file's name lasts only after {@link #syncDirectory}. */
-  public static void write(Path file, byte[] content) throws IOException {
+  public static void write(Path file, byte[]... content) throws IOException {
     try (FileChannel channel =
         FileChannel.open(
             file,
             StandardOpenOption.CREATE,
             StandardOpenOption.WRITE,
             StandardOpenOption.TRUNCATE_EXISTING)) {
-      ByteBuffer bytes = ByteBuffer.wrap(content);
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
+      append(channel, content);
       channel.force(true);
+    }
+  }
+
+  /** Writes at the channel's position, without flushing. */
+  public static void append(FileChannel channel, byte[]... content) throws IOException {
+    for (byte[] part : content) {
+      for (int at = 0; at < part.length; ) {
+        at += channel.write(ByteBuffer.wrap(part, at, Math.min(SLICE_BYTES, part.length - at)));
+      }
     }
   }
 

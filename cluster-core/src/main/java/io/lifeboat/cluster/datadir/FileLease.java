@@ -1,8 +1,10 @@
 package io.lifeboat.cluster.datadir;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.Lock;
@@ -15,6 +17,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  * is used, and is closed by the thread that took it. A thread that reads must not remove.
  */
 public final class FileLease implements AutoCloseable {
+  private static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
   private static final ConcurrentMap<Path, Shared> DIRECTORIES = new ConcurrentHashMap<>();
 
   private final Path directory;
@@ -42,8 +45,21 @@ public final class FileLease implements AutoCloseable {
 
   /** Reads a whole file under a lease. */
   public static byte[] readAllBytes(Path file) throws IOException {
-    try (var _ = acquireForOpen(file)) {
-      return Files.readAllBytes(file);
+    try (var _ = acquireForOpen(file);
+        FileChannel channel = FileChannel.open(file)) {
+      if (channel.size() > MAX_ARRAY_BYTES) {
+        throw new IOException(file.getFileName() + " is larger than 2 GB");
+      }
+      byte[] bytes = new byte[(int) channel.size()];
+      for (int at = 0; at < bytes.length; ) {
+        int length = Math.min(DurableFile.SLICE_BYTES, bytes.length - at);
+        int count = channel.read(ByteBuffer.wrap(bytes, at, length));
+        if (count < 0) {
+          return Arrays.copyOf(bytes, at); // it has shrunk meanwhile
+        }
+        at += count;
+      }
+      return bytes;
     }
   }
 

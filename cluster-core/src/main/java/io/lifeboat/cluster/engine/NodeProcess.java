@@ -44,6 +44,11 @@ public interface NodeProcess {
   /** Access to the state of its replica. */
   ReplicaView probe();
 
+  /**
+   * A number that changes whenever the node receives a part of a state or entries that it missed.
+   */
+  long catchUpProgress();
+
   /** How long this node has not heard from the members that it should hear from. */
   List<LinkSuspicion> suspicions(Collection<NodeId> members);
 

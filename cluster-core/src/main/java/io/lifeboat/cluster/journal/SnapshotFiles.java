@@ -47,7 +47,7 @@ public final class SnapshotFiles implements AutoCloseable {
     }
     if (image.index() > index) {
       try {
-        DurableFile.replace(file(image.index()), image.fileBytes());
+        DurableFile.replace(file(image.index()), image.fileParts());
         index = image.index();
       } finally {
         deleteOthers();

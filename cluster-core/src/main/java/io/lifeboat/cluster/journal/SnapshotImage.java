@@ -103,17 +103,15 @@ public final class SnapshotImage {
         .array();
   }
 
-  byte[] fileBytes() {
-    ByteBuffer out = ByteBuffer.allocate(CONTENT_AT + content.length + TRAILER_BYTES);
+  /** The parts of the file, in their order. */
+  byte[][] fileParts() {
+    ByteBuffer out = ByteBuffer.allocate(CONTENT_AT);
     out.putLong(index)
         .putLong(timeMs)
         .putInt(AuxiliaryFileChecker.SnapshotHeader.VERSION)
         .put((byte) 1);
-    out.position(AuxiliaryFileChecker.SnapshotHeader.BYTES)
-        .putInt(content.length)
-        .put(content)
-        .put(trailer());
-    return out.array();
+    out.position(AuxiliaryFileChecker.SnapshotHeader.BYTES).putInt(content.length);
+    return new byte[][] {out.array(), content, trailer().array()};
   }
 
   private ByteBuffer trailer() {

@@ -8,6 +8,6 @@ package io.lifeboat.cluster.keyvalue;
  */
 public record ChangedEntry(String key, int stored, int computed) {
   static ChangedEntry of(String key, ChecksummedEntry kept) {
-    return new ChangedEntry(key, kept.checksum(), ChecksummedEntry.checksum(key, kept.entry()));
+    return new ChangedEntry(key, kept.checksum(), kept.computeChecksum(key));
   }
 }

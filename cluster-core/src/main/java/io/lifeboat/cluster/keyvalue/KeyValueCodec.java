@@ -5,12 +5,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.util.ByteBufferBackedOutputStream;
 
 /** Encodes operations and results: strings in UTF-8 with their length, -1 for null, and longs. */
 public final class KeyValueCodec {
@@ -54,6 +57,13 @@ public final class KeyValueCodec {
               out.writeLong(stage.id());
               entries(out, stage.entries());
             }
+            case RestoreStep.Extend extend -> {
+              string(out, "extend");
+              out.writeLong(extend.id());
+              string(out, extend.key());
+              out.writeInt(extend.offset());
+              string(out, extend.text());
+            }
             case RestoreStep.Commit commit -> {
               string(out, "commit");
               out.writeLong(commit.id());
@@ -74,6 +84,9 @@ public final class KeyValueCodec {
     return switch (name) {
       case "begin" -> new RestoreStep.Begin();
       case "stage" -> new RestoreStep.Stage(in.readLong(), entries(in));
+      case "extend" ->
+          new RestoreStep.Extend(
+              in.readLong(), readRequiredString(in), in.readInt(), readRequiredString(in));
       case "commit" ->
           new RestoreStep.Commit(
               in.readLong(), in.readLong(), in.readLong(), in.available() > 0 && in.readBoolean());
@@ -206,14 +219,22 @@ public final class KeyValueCodec {
 
   static @Nullable String string(DataInputStream in) throws IOException {
     int length = in.readInt();
-    if (length < 0) {
-      return null;
+    return length < 0 ? null : new String(readBytes(in, length), StandardCharsets.UTF_8);
+  }
+
+  /** Reads a length and that many bytes. */
+  public static byte[] readBytes(DataInputStream in) throws IOException {
+    return readBytes(in, in.readInt());
+  }
+
+  /** The stream is in memory, so it knows how many bytes it has left. */
+  private static byte[] readBytes(DataInputStream in, int length) throws IOException {
+    if (length < 0 || length > in.available()) {
+      throw new IOException("it ends too early");
     }
-    byte[] bytes = in.readNBytes(length);
-    if (bytes.length != length) {
-      throw new IOException("a string ends too early");
-    }
-    return new String(bytes, StandardCharsets.UTF_8);
+    byte[] bytes = new byte[length];
+    in.readFully(bytes);
+    return bytes;
   }
 
   static String readRequiredString(DataInputStream in) throws IOException {
@@ -243,6 +264,29 @@ public final class KeyValueCodec {
       throw new UncheckedIOException("writing to memory cannot fail", e);
     }
     return bytes.toByteArray();
+  }
+
+  /** How many bytes a body writes. */
+  public static int sizeOf(Body body) {
+    try (DataOutputStream out = new DataOutputStream(OutputStream.nullOutputStream())) {
+      body.write(out);
+      return out.size();
+    } catch (IOException e) {
+      throw new UncheckedIOException("counting cannot fail", e);
+    }
+  }
+
+  /**
+   * Like {@link #write}, but it counts first. A growing array would need three times the memory.
+   */
+  public static byte[] writeLarge(Body body) {
+    ByteBuffer bytes = ByteBuffer.allocate(sizeOf(body));
+    try (DataOutputStream out = new DataOutputStream(new ByteBufferBackedOutputStream(bytes))) {
+      body.write(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to memory cannot fail", e);
+    }
+    return bytes.array();
   }
 
   @FunctionalInterface

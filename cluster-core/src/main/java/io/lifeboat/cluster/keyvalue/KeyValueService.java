@@ -11,9 +11,13 @@ import io.atomix.protocols.raft.RaftException;
 import io.atomix.utils.serializer.Namespaces;
 import io.atomix.utils.serializer.Serializer;
 import io.atomix.utils.time.WallClockTimestamp;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 
 /**
  * The key-value store as Atomix runs it on one replica. All methods are called on the replica's
@@ -51,19 +55,15 @@ final class KeyValueService implements PrimitiveService {
    */
   @Override
   public void backup(BackupOutput output) {
-    List<KeyValueEntry> entries = machine.entries();
-    byte[] restores = machine.encodeRestoreState();
-    output.writeInt(SNAPSHOT_VERSION);
-    output.writeLong(machine.lastIndex());
-    output.writeInt(entries.size());
-    for (KeyValueEntry each : entries) {
-      writeBytes(output, each.key());
-      writeBytes(output, each.entry().value());
-      output.writeLong(each.entry().version());
-      output.writeLong(each.entry().revision());
+    KeyValueStateMachine.Snapshot snapshot = machine.captureParts().get();
+    try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(streamTo(output)))) {
+      out.writeInt(SNAPSHOT_VERSION);
+      snapshot.state().write(out);
+      out.writeInt(KeyValueCodec.sizeOf(snapshot.restores()));
+      snapshot.restores().write(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to memory cannot fail", e);
     }
-    output.writeInt(restores.length);
-    output.writeBytes(restores);
   }
 
   @Override
@@ -72,27 +72,45 @@ final class KeyValueService implements PrimitiveService {
     if (version != SNAPSHOT_VERSION && version != WITHOUT_RESTORES) {
       throw new IllegalStateException("a snapshot of version " + version + " cannot be read");
     }
-    long lastIndex = input.readLong();
-    int size = input.readInt();
-    List<KeyValueEntry> entries = new ArrayList<>();
-    for (int i = 0; i < size; i++) {
-      String key = readBytes(input);
-      entries.add(
-          new KeyValueEntry(
-              key, new Versioned(readBytes(input), input.readLong(), input.readLong())));
-    }
-    byte[] restores = version == WITHOUT_RESTORES ? new byte[0] : input.readBytes(input.readInt());
-    machine.install(lastIndex, entries, restores);
+    machine.restore(
+        new DataInputStream(streamFrom(input)),
+        rest ->
+            KeyValueCodec.reader(
+                version == WITHOUT_RESTORES ? new byte[0] : KeyValueCodec.readBytes(rest)));
   }
 
-  private static void writeBytes(BackupOutput output, String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    output.writeInt(bytes.length);
-    output.writeBytes(bytes);
+  private static OutputStream streamTo(BackupOutput output) {
+    return new OutputStream() {
+      @Override
+      public void write(int value) {
+        output.writeByte(value);
+      }
+
+      @Override
+      public void write(byte[] bytes, int offset, int length) {
+        output.write(bytes, offset, length);
+      }
+    };
   }
 
-  private static String readBytes(BackupInput input) {
-    return new String(input.readBytes(input.readInt()), StandardCharsets.UTF_8);
+  private static InputStream streamFrom(BackupInput input) {
+    return new InputStream() {
+      @Override
+      public int read() {
+        return input.readUnsignedByte();
+      }
+
+      @Override
+      public int read(byte[] bytes, int offset, int length) {
+        input.read(bytes, offset, length);
+        return length;
+      }
+
+      @Override
+      public int available() {
+        return input.remaining();
+      }
+    };
   }
 
   @Override

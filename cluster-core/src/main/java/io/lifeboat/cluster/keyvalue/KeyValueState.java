@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.keyvalue;
 
-import java.util.ArrayList;
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -9,8 +10,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.BiConsumer;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +25,12 @@ import org.jspecify.annotations.Nullable;
  * it.
  */
 final class KeyValueState {
-  /** What one step of a scrub verifies at most, in characters: 1,000 usual entries. */
+  /** What one step of a scrub verifies at most, in bytes: 1,000 usual entries. */
   static final int SCRUB_BUDGET = 128_000;
 
   private final NavigableMap<String, ChecksummedEntry> entries = new ConcurrentSkipListMap<>();
   private final StateDigest digest = new StateDigest();
+  private final AtomicLong bytes = new AtomicLong();
   private final Set<String> changed = ConcurrentHashMap.newKeySet();
   private final Consumer<ChangedEntry> whenChanged;
   private final Map<Character, String> scrubCursors = new ConcurrentHashMap<>();
@@ -91,13 +94,17 @@ final class KeyValueState {
     boolean intact = isIntact(key, before);
     if (before != null) {
       entries.remove(key);
-      digest.remove(key, before.entry());
+      subtract(key, before);
     }
     requireIntact(key, intact);
     return before == null ? null : before.entry();
   }
 
   void restore(String key, Versioned entry) {
+    restore(key, ChecksummedEntry.of(key, entry));
+  }
+
+  void restore(String key, ChecksummedEntry entry) {
     set(key, entries.get(key), entry);
   }
 
@@ -138,7 +145,7 @@ final class KeyValueState {
       }
       requireIntact(each.getKey(), isIntact(each.getKey(), each.getValue()));
       count++;
-      newest = Math.max(newest, each.getValue().entry().version());
+      newest = Math.max(newest, each.getValue().version());
     }
     return new Versioned(Long.toString(count), newest, count);
   }
@@ -202,7 +209,7 @@ final class KeyValueState {
   }
 
   MarkedState captureAtMark(long index) {
-    return new MarkedState(index, digest.value(), entries);
+    return new MarkedState(index, digest.value(), bytes(), entries);
   }
 
   void correctDigest(long error) {
@@ -211,6 +218,11 @@ final class KeyValueState {
 
   int size() {
     return entries.size();
+  }
+
+  /** What the entries count against the quota. */
+  long bytes() {
+    return bytes.get();
   }
 
   /** The number of keys that are not settings. */
@@ -224,8 +236,7 @@ final class KeyValueState {
         .settings()
         .forEach(
             (key, kept) -> {
-              restore(key, kept.entry());
-              entries.put(key, kept);
+              restore(key, kept);
               if (other.changed.contains(key)) {
                 changed.add(key);
               }
@@ -238,27 +249,40 @@ final class KeyValueState {
   }
 
   /**
-   * Passes all entries to a function.
+   * Captures all entries cheaply. Any thread may verify and encode them later.
    *
-   * @throws ChangedInMemoryException at the first entry that was changed in memory, or when one was
-   *     found before
+   * @return throws {@link ChangedInMemoryException} at the first entry that was changed in memory,
+   *     or when one was found before
    */
-  void forEach(BiConsumer<String, Versioned> action) {
-    for (String key : changed) {
-      throw new ChangedInMemoryException(key);
-    }
-    entries.forEach(
-        (key, kept) -> {
-          requireIntact(key, isIntact(key, kept));
-          action.accept(key, kept.entry());
-        });
+  Supplier<KeyValueCodec.Body> captureEntries() {
+    List<Map.Entry<String, ChecksummedEntry>> captured = List.copyOf(entries.entrySet());
+    return () -> {
+      for (String key : changed) {
+        throw new ChangedInMemoryException(key);
+      }
+      captured.forEach(
+          each -> requireIntact(each.getKey(), isIntact(each.getKey(), each.getValue())));
+      return out -> {
+        out.writeInt(captured.size());
+        for (Map.Entry<String, ChecksummedEntry> each : captured) {
+          KeyValueCodec.string(out, each.getKey());
+          out.writeInt(each.getValue().value().length);
+          out.write(each.getValue().value());
+          out.writeLong(each.getValue().version());
+          out.writeLong(each.getValue().revision());
+        }
+      };
+    };
   }
 
-  /** All entries; fails as {@link #forEach} does. */
-  List<KeyValueEntry> allEntries() {
-    List<KeyValueEntry> all = new ArrayList<>();
-    forEach((key, entry) -> all.add(new KeyValueEntry(key, entry)));
-    return all;
+  /** Adds the entries that {@link #captureEntries} wrote. */
+  void readEntries(DataInputStream in) throws IOException {
+    for (int left = in.readInt(); left > 0; left--) {
+      String key = KeyValueCodec.readRequiredString(in);
+      restore(
+          key,
+          new ChecksummedEntry(key, KeyValueCodec.readBytes(in), in.readLong(), in.readLong()));
+    }
   }
 
   long digest() {
@@ -292,17 +316,22 @@ final class KeyValueState {
 
   private Versioned putNextRevision(
       String key, @Nullable ChecksummedEntry before, String value, long index) {
-    Versioned after =
-        new Versioned(value, index, before == null ? 1 : before.entry().revision() + 1);
-    set(key, before, after);
+    Versioned after = new Versioned(value, index, before == null ? 1 : before.revision() + 1);
+    set(key, before, ChecksummedEntry.of(key, after));
     return after;
   }
 
-  private void set(String key, @Nullable ChecksummedEntry before, Versioned after) {
+  private void set(String key, @Nullable ChecksummedEntry before, ChecksummedEntry after) {
     if (before != null) {
-      digest.remove(key, before.entry());
+      subtract(key, before);
     }
-    entries.put(key, ChecksummedEntry.of(key, after));
+    entries.put(key, after);
     digest.add(key, after);
+    bytes.addAndGet(after.size(key));
+  }
+
+  private void subtract(String key, ChecksummedEntry entry) {
+    digest.remove(key, entry);
+    bytes.addAndGet(-entry.size(key));
   }
 }

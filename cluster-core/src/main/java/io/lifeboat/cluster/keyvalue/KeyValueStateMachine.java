@@ -1,10 +1,12 @@
 package io.lifeboat.cluster.keyvalue;
 
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,65 +132,67 @@ public final class KeyValueStateMachine {
 
   // Snapshots
 
-  /** The index of the last command that was applied. */
-  long lastIndex() {
-    return lastIndex;
+  /**
+   * The verified parts of a snapshot.
+   *
+   * @param state the index of the last command that was applied, and the entries
+   */
+  record Snapshot(KeyValueCodec.Body state, KeyValueCodec.Body restores)
+      implements KeyValueCodec.Body {
+    @Override
+    public void write(DataOutputStream out) throws IOException {
+      state.write(out);
+      restores.write(out);
+    }
   }
 
   /**
-   * All entries.
+   * Captures the whole state cheaply, so that another thread can verify and encode it.
    *
-   * @throws ChangedInMemoryException to keep damage out of a snapshot
+   * @return throws {@link ChangedInMemoryException} to keep damage out of the snapshot
    */
-  List<KeyValueEntry> entries() {
-    return state.allEntries();
+  public Supplier<KeyValueCodec.Body> captureSnapshot() {
+    return captureParts()::get;
   }
 
-  /** The part of a snapshot that belongs to restores. */
-  byte[] encodeRestoreState() {
-    return KeyValueCodec.write(staged::writeTo);
+  Supplier<Snapshot> captureParts() {
+    long index = lastIndex;
+    Supplier<KeyValueCodec.Body> entries = state.captureEntries();
+    Supplier<KeyValueCodec.Body> restores = staged.capture();
+    return () -> {
+      KeyValueCodec.Body verified = entries.get();
+      return new Snapshot(
+          out -> {
+            out.writeLong(index);
+            verified.write(out);
+          },
+          restores.get());
+    };
   }
 
-  /**
-   * Replaces the whole state by the parts of a snapshot.
-   *
-   * @param restores empty in snapshots of earlier versions
-   */
-  void install(long index, List<KeyValueEntry> entries, byte[] restores) {
+  /** Replaces the whole state by a snapshot of this or another replica, which ends the stream. */
+  public void restore(DataInputStream in) {
+    restore(in, rest -> rest);
+  }
+
+  /** Finds the part of a snapshot that belongs to restores. Earlier versions have an empty one. */
+  @FunctionalInterface
+  interface RestoresFinder {
+    DataInputStream find(DataInputStream afterEntries) throws IOException;
+  }
+
+  void restore(DataInputStream in, RestoresFinder restores) {
+    KeyValueState read = new KeyValueState(probe::reportCorruption);
     try {
-      staged = StagedRestore.read(KeyValueCodec.reader(restores), probe::reportCorruption);
+      lastIndex = in.readLong();
+      read.readEntries(in);
+      staged = StagedRestore.read(restores.find(in), probe::reportCorruption);
     } catch (IOException e) {
       throw new UncheckedIOException("a snapshot cannot be read", e);
     }
-    state = new KeyValueState(probe::reportCorruption);
-    entries.forEach(each -> state.restore(each.key(), each.entry()));
-    lastIndex = index;
+    state = read;
     probe.attach(state);
     probe.setStagedRestore(staged.id());
-    probe.onRestored(index, state.digest());
-  }
-
-  /**
-   * Encodes the whole state.
-   *
-   * @throws ChangedInMemoryException to keep damage out of it
-   */
-  public byte[] snapshot() {
-    return KeyValueCodec.write(
-        out -> {
-          out.writeLong(lastIndex);
-          KeyValueCodec.entries(out, entries());
-          staged.writeTo(out);
-        });
-  }
-
-  /** Replaces the whole state by a {@link #snapshot} of this or another replica. */
-  public void restore(byte[] snapshot) {
-    DataInputStream in = KeyValueCodec.reader(snapshot);
-    try {
-      install(in.readLong(), KeyValueCodec.entries(in), in.readAllBytes());
-    } catch (IOException e) {
-      throw new UncheckedIOException("a snapshot cannot be read", e);
-    }
+    probe.onRestored(lastIndex, state.digest());
   }
 }

@@ -3,6 +3,9 @@ package io.lifeboat.cluster.keyvalue;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The digest of a set of entries in {@value #LEAVES} parts. The hash of a key determines its leaf,
@@ -12,16 +15,18 @@ import java.nio.charset.StandardCharsets;
  */
 public final class LeafDigests {
   public static final int LEAVES = 1024;
+  public static final Set<Integer> ALL =
+      IntStream.range(0, LEAVES).boxed().collect(Collectors.toUnmodifiableSet());
   private static final HashFunction KEYS = Hashing.murmur3_32_fixed(0x6c656166);
 
   private final long[] sums = new long[LEAVES];
 
-  /** Adds an entry and returns its leaf. */
-  public int add(String key, Versioned entry) {
-    byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
-    int leaf = leafOf(bytes);
-    sums[leaf] += StateDigest.hash(bytes, entry);
-    return leaf;
+  public void add(String key, Versioned entry) {
+    add(key, ChecksummedEntry.of(key, entry));
+  }
+
+  void add(String key, ChecksummedEntry entry) {
+    sums[leafOf(key)] += entry.hash(key);
   }
 
   public long[] leaves() {
@@ -39,10 +44,6 @@ public final class LeafDigests {
 
   /** The leaf of a key: 0 to {@value #LEAVES} - 1. */
   public static int leafOf(String key) {
-    return leafOf(key.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static int leafOf(byte[] key) {
-    return KEYS.hashBytes(key).asInt() & (LEAVES - 1);
+    return KEYS.hashBytes(key.getBytes(StandardCharsets.UTF_8)).asInt() & (LEAVES - 1);
   }
 }

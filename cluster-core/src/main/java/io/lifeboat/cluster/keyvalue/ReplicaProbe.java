@@ -202,6 +202,12 @@ public final class ReplicaProbe implements ReplicaView {
     return lastWriteIndex;
   }
 
+  @Override
+  public long storedBytes() {
+    KeyValueState now = state;
+    return now == null ? 0 : now.bytes();
+  }
+
   void setStagedRestore(long restore) {
     stagedRestore = restore;
   }

@@ -16,6 +16,9 @@ public interface ReplicaView {
 
   long stagedRestore();
 
+  /** What its entries count against the quota, at {@link #lastIndex} or later. */
+  long storedBytes();
+
   OptionalLong digestAt(long index);
 
   /** Whether the two digests differ at the last index that both replicas have reached. */
@@ -45,7 +48,7 @@ public interface ReplicaView {
 
   void onCorruption(Consumer<ChangedEntry> listener);
 
-  CompletableFuture<MarkedState> expectMark(long mark);
+  CompletableFuture<? extends StateAtMark> expectMark(long mark);
 
   /** Completes when the replica has received all earlier calls. */
   default CompletableFuture<?> whenReceived() {

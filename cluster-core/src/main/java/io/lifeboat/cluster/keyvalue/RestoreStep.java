@@ -18,6 +18,13 @@ public sealed interface RestoreStep {
   }
 
   /**
+   * Continues a staged value that is too long for one log entry.
+   *
+   * @param offset how many characters the value has before this step
+   */
+  record Extend(long id, String key, int offset, String text) implements RestoreStep {}
+
+  /**
    * Replaces the state by the staged entries.
    *
    * @param digest the digest that they must have, see {@link #digestOf}

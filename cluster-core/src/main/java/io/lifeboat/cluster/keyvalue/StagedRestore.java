@@ -2,9 +2,10 @@ package io.lifeboat.cluster.keyvalue;
 
 import io.lifeboat.cluster.keyvalue.RestoreAnswer.Status;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The part of the replicated state that belongs to restores: the one that is being staged, and the
@@ -46,6 +47,7 @@ final class StagedRestore {
         switch (step) {
           case RestoreStep.Begin _ -> index;
           case RestoreStep.Stage stage -> stage.id();
+          case RestoreStep.Extend extend -> extend.id();
           case RestoreStep.Commit commit -> commit.id();
           case RestoreStep.Abort abort -> abort.id();
         };
@@ -63,13 +65,27 @@ final class StagedRestore {
             yield Status.STAGING;
           }
           case RestoreStep.Stage stage -> {
-            stage.entries().forEach(each -> entries.restore(each.key(), each.entry()));
+            // A late repetition must not shorten a value that was extended since.
+            stage.entries().stream()
+                .filter(each -> entries.peek(each.key()) == null)
+                .forEach(each -> entries.restore(each.key(), each.entry()));
             yield Status.STAGING;
           }
+          case RestoreStep.Extend extend -> extend(extend);
           case RestoreStep.Commit commit -> commit(index, commit, replaceState);
           case RestoreStep.Abort _ -> drop();
         };
     return new RestoreAnswer(status, index, keys);
+  }
+
+  private Status extend(RestoreStep.Extend step) {
+    Versioned start = entries.peek(step.key());
+    if (start != null && start.value().length() == step.offset()) {
+      entries.restore(
+          step.key(),
+          new Versioned(start.value() + step.text(), start.version(), start.revision()));
+    }
+    return Status.STAGING;
   }
 
   private Status commit(
@@ -94,20 +110,22 @@ final class StagedRestore {
     return Status.DROPPED;
   }
 
-  /**
-   * Encodes this part of a snapshot.
-   *
-   * @throws ChangedInMemoryException to keep damage out of it
-   */
-  void writeTo(DataOutputStream out) throws IOException {
-    out.writeLong(id);
-    out.writeLong(lastClientWrite);
-    out.writeLong(committedId);
-    out.writeLong(committedIndex);
-    KeyValueCodec.entries(out, entries.allEntries());
+  /** Captures this part of a snapshot, as {@link KeyValueState#captureEntries} does. */
+  Supplier<KeyValueCodec.Body> capture() {
+    List<Long> numbers = List.of(id, lastClientWrite, committedId, committedIndex);
+    Supplier<KeyValueCodec.Body> captured = entries.captureEntries();
+    return () -> {
+      KeyValueCodec.Body verified = captured.get();
+      return out -> {
+        for (long number : numbers) {
+          out.writeLong(number);
+        }
+        verified.write(out);
+      };
+    };
   }
 
-  /** Decodes what {@link #writeTo} wrote. Snapshots of earlier versions end before this part. */
+  /** Decodes what {@link #capture} wrote. Snapshots of earlier versions end before this part. */
   static StagedRestore read(DataInputStream in, Consumer<ChangedEntry> whenChanged)
       throws IOException {
     StagedRestore read = new StagedRestore(whenChanged);
@@ -116,7 +134,7 @@ final class StagedRestore {
       read.lastClientWrite = in.readLong();
       read.committedId = in.readLong();
       read.committedIndex = in.readLong();
-      KeyValueCodec.entries(in).forEach(each -> read.entries.restore(each.key(), each.entry()));
+      read.entries.readEntries(in);
     }
     return read;
   }

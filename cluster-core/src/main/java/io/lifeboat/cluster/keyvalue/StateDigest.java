@@ -4,7 +4,6 @@ import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 
 /**
  * A 64-bit digest of a set of entries that can be updated entry by entry: the sum of their hashes
@@ -16,12 +15,12 @@ final class StateDigest {
 
   private long sum;
 
-  void add(String key, Versioned entry) {
-    sum += hash(key, entry);
+  void add(String key, ChecksummedEntry entry) {
+    sum += entry.hash(key);
   }
 
-  void remove(String key, Versioned entry) {
-    sum -= hash(key, entry);
+  void remove(String key, ChecksummedEntry entry) {
+    sum -= entry.hash(key);
   }
 
   long value() {
@@ -34,19 +33,18 @@ final class StateDigest {
   }
 
   static long hash(String key, Versioned entry) {
-    return hash(key.getBytes(StandardCharsets.UTF_8), entry);
+    return ChecksummedEntry.of(key, entry).hash(key);
   }
 
   /** Computed in one piece, which is faster than field by field and matters for every entry. */
-  static long hash(byte[] key, Versioned entry) {
-    byte[] value = entry.value().getBytes(StandardCharsets.UTF_8);
+  static long hash(byte[] key, byte[] value, long version, long revision) {
     byte[] all =
         ByteBuffer.allocate(Integer.BYTES + key.length + 2 * Long.BYTES + value.length)
             .order(ByteOrder.LITTLE_ENDIAN)
             .putInt(key.length)
             .put(key)
-            .putLong(entry.version())
-            .putLong(entry.revision())
+            .putLong(version)
+            .putLong(revision)
             .put(value)
             .array();
     return HASH.hashBytes(all).asLong();

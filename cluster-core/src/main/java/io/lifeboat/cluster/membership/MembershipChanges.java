@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -138,9 +139,11 @@ public final class MembershipChanges {
                 voting.completeExceptionally(error);
               }
             });
-    return voting
-        .orTimeout(ADD_LIMIT_MS, TimeUnit.MILLISECONDS)
-        .handle((votes, error) -> completeAdd(id, node, hasStarted.get(), error));
+    var _ =
+        context
+            .waitWhileCatchingUp(handle, voting::isDone, ADD_LIMIT_MS)
+            .thenRun(() -> voting.completeExceptionally(new TimeoutException()));
+    return voting.handle((votes, error) -> completeAdd(id, node, hasStarted.get(), error));
   }
 
   /** Gives a node its links, unless it has them. Its process brings the address. */

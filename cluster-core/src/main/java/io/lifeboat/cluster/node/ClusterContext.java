@@ -18,6 +18,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.fact.ObservedFactSink;
+import io.lifeboat.cluster.keyvalue.StoreQuota;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
@@ -67,6 +68,10 @@ public final class ClusterContext {
   public final DataDirectory data;
   public final TcpEndpoints tcp;
   public final ClusterNetwork network;
+
+  /** An external engine has its own quota instead. */
+  public final StoreQuota quota;
+
   public final CommandEffects effects = new CommandEffects();
   private final ScheduledThreadPoolExecutor thread;
   private volatile @Nullable CurrentLeader leading;
@@ -88,6 +93,7 @@ public final class ClusterContext {
       ScheduledThreadPoolExecutor thread) {
     this.config = config;
     this.engine = Engine.of(config.engine());
+    this.quota = StoreQuota.of(Runtime.getRuntime().maxMemory(), config.size());
     this.facts = new ObservedFactSink(facts);
     this.monitor = new ClusterStateMonitor(config.algorithm());
     this.facts.observe(fact -> monitor.onFact(fact, facts.nowMicros()));
@@ -354,6 +360,38 @@ public final class ClusterContext {
     } else {
       schedule(POLL_MS, () -> poll(condition, leftMs - POLL_MS, over));
     }
+  }
+
+  /**
+   * Like {@link #waitUntil}, but the time starts again whenever this node receives a part of what
+   * it has missed. How long a transfer takes depends on the data and on the link.
+   */
+  public CompletableFuture<Void> waitWhileCatchingUp(
+      NodeHandle handle, BooleanSupplier condition, long stallMs) {
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    pollCatchUp(handle, condition, stallMs, over);
+    return over;
+  }
+
+  private void pollCatchUp(
+      NodeHandle handle, BooleanSupplier condition, long stallMs, CompletableFuture<Void> over) {
+    long before = catchUpProgress(handle);
+    BooleanSupplier hasProgressed = () -> catchUpProgress(handle) != before;
+    var _ =
+        waitUntil(() -> condition.getAsBoolean() || hasProgressed.getAsBoolean(), stallMs)
+            .thenRun(
+                () -> {
+                  if (!condition.getAsBoolean() && hasProgressed.getAsBoolean()) {
+                    schedule(POLL_MS, () -> pollCatchUp(handle, condition, stallMs, over));
+                  } else {
+                    over.complete(null);
+                  }
+                });
+  }
+
+  private static long catchUpProgress(NodeHandle handle) {
+    NodeProcess process = handle.process();
+    return process == null ? 0 : process.catchUpProgress();
   }
 
   private static void runSafely(Runnable task) {

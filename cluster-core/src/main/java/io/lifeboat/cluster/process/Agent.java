@@ -66,7 +66,8 @@ public final class Agent {
   private void receive(String line) {
     heard.set(true);
     switch (LineJson.read(line, AgentMessage.class)) {
-      case AgentMessage.Start(long process, NodeId node) -> start(process, node);
+      case AgentMessage.Start(long process, NodeId node, long heapBytes) ->
+          start(process, node, heapBytes);
       case AgentMessage.Line(long process, String text) ->
           find(process).ifPresent(started -> started.input().accept(text));
       case AgentMessage.Signal(long process, Machine.Signal signal) ->
@@ -85,10 +86,10 @@ public final class Agent {
     return Optional.ofNullable(processes.get(process));
   }
 
-  private void start(long process, NodeId node) {
+  private void start(long process, NodeId node, long heapBytes) {
     try {
       Machine.StartedProcess started =
-          machine.start(node, line -> send(new AgentMessage.Line(process, line)));
+          machine.start(node, heapBytes, line -> send(new AgentMessage.Line(process, line)));
       processes.put(process, started);
       started
           .exit()

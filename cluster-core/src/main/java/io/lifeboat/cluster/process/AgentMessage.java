@@ -13,7 +13,7 @@ sealed interface AgentMessage {
   /** The agent's first message. */
   record Hello(int version, String root) implements AgentMessage {}
 
-  record Start(long process, NodeId node) implements AgentMessage {}
+  record Start(long process, NodeId node, long heapBytes) implements AgentMessage {}
 
   /** A line to or from a node's process. */
   record Line(long process, String text) implements AgentMessage {}

@@ -24,10 +24,6 @@ final class ConsoleChannel implements FactSink {
     out.send(LineJson.write(message));
   }
 
-  void awaitCapacity() throws InterruptedException {
-    out.awaitCapacity();
-  }
-
   @Override
   public synchronized void offer(String observer, @Nullable CommandId cause, Fact fact) {
     // A corrected origin must not change the order of this node's facts.

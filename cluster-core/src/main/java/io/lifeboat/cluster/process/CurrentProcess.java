@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class CurrentProcess {
   private static final Logger LOG = LoggerFactory.getLogger(CurrentProcess.class);
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+)");
-  private static final int LEAK_BYTES = 1024 * 1024;
+  private static final int LEAK_STEPS = 160;
   private static final long LEAK_EVERY_MS = 30;
   private final List<byte[]> leaked = new ArrayList<>();
   private long lastNanos = System.nanoTime();
@@ -66,8 +66,9 @@ final class CurrentProcess {
 
   /** Fills the heap within a few seconds. The virtual machine then exits. */
   void leakMemory(ScheduledExecutorService timer) {
+    int step = Math.toIntExact(Runtime.getRuntime().maxMemory() / LEAK_STEPS);
     timer.scheduleWithFixedDelay(
-        () -> leaked.add(new byte[LEAK_BYTES]), 0, LEAK_EVERY_MS, TimeUnit.MILLISECONDS);
+        () -> leaked.add(new byte[step]), 0, LEAK_EVERY_MS, TimeUnit.MILLISECONDS);
   }
 
   /** Makes the kernel refuse every write to a file. A real quota would need root. */

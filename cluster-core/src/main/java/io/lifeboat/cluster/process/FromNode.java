@@ -3,7 +3,6 @@ package io.lifeboat.cluster.process;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.keyvalue.ChangedEntry;
-import io.lifeboat.cluster.keyvalue.ChecksummedEntry;
 import io.lifeboat.cluster.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.LinkSuspicion;
@@ -31,7 +30,9 @@ sealed interface FromNode {
       boolean knowsLeader,
       long lastWrite,
       long stagedRestore,
+      long catchUpProgress,
       Map<Long, Long> digests,
+      long storedBytes,
       List<LinkSuspicion> suspicions,
       List<MessageCounters.LinkCount> counts)
       implements FromNode {}
@@ -40,10 +41,8 @@ sealed interface FromNode {
 
   record Value(String key, @Nullable Versioned entry) implements FromNode {}
 
-  /** A part of the state at a mark. */
-  record MarkPart(long mark, List<Stored> entries) implements FromNode {}
-
-  record MarkEnd(long mark, long index, long runningDigest, int entries) implements FromNode {}
+  /** The replica has applied a mark, and keeps its state of that moment. */
+  record Marked(long mark, long bytes) implements FromNode {}
 
   record FoundChanged(ChangedEntry change) implements FromNode {}
 
@@ -55,7 +54,4 @@ sealed interface FromNode {
   record Answer(long id, String json) implements FromNode {}
 
   record Failed(long id, RequestFailure failure, Phrase message) implements FromNode {}
-
-  /** An entry with its key, which may be too long for a JSON field name. */
-  record Stored(String key, ChecksummedEntry kept) {}
 }

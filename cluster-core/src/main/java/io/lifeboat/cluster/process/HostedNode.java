@@ -110,7 +110,7 @@ final class HostedNode implements LeaderListener {
       case ToNode.Decided(long number, boolean passes) -> faults.applyDecision(number, passes);
       case ToNode.Watch(String key) -> replica.watch(key);
       case ToNode.Expect(long mark) -> replica.expectMark(mark);
-      case ToNode.Forget(long mark) -> process.probe().forgetMark(mark);
+      case ToNode.Forget(long mark) -> replica.forgetMark(mark);
       case ToNode.Correct(long error) -> process.probe().correctDigest(error);
       case ToNode.EntryChanged(ChangedEntry change) -> process.probe().reportCorruption(change);
       case ToNode.ApplyWrongly wrongly ->
@@ -162,6 +162,8 @@ final class HostedNode implements LeaderListener {
     return switch (request) {
       case NodeRequest.Ping _ -> CompletableFuture.completedFuture(null);
       case NodeRequest.TakeExcerpt(Excerpt.Query query) -> process.probe().excerpt(query);
+      case NodeRequest.SummarizeMark(long mark) -> replica.summarize(mark);
+      case NodeRequest.ReadMark read -> replica.read(read);
       case NodeRequest.TakeOver _ -> process.acquireLeadership().thenRun(() -> {});
       case NodeRequest.StepDown _ -> process.stepDown();
       case NodeRequest.StartElection _ -> process.startElection();
@@ -238,7 +240,9 @@ final class HostedNode implements LeaderListener {
             process.hasKnownLeader(),
             process.probe().lastWrite(),
             process.probe().stagedRestore(),
+            process.catchUpProgress(),
             replica.newDigests(),
+            process.probe().storedBytes(),
             process.suspicions(
                 endpoints.stream().filter(each -> !each.isClient()).sorted().toList()),
             network.counters().drain(endpoints)));

@@ -7,12 +7,14 @@ import java.util.List;
 
 /** The command line for another Java process with the same classes as this one. */
 final class JavaCommand {
-  /** A small heap and one compiler tier, because five of these start at once on two cores. */
+  /**
+   * A heap that starts small and one compiler tier, because five of these start at once on two
+   * cores.
+   */
   private static final List<String> SMALL =
       List.of(
           "-Xms12m",
           "-Xmn6m",
-          "-Xmx160m",
           "-Xss512k",
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
@@ -42,10 +44,11 @@ final class JavaCommand {
    * Builds the command line. It uses the runtime's own java, because a packaged launcher may run as
    * two processes.
    */
-  static List<String> of(Class<?> main, String name) {
+  static List<String> of(Class<?> main, String name, long heapBytes) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(SMALL);
+    command.add("-Xmx" + (heapBytes >> 20) + "m");
     command.add("-Dlifeboat.child=true");
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(flag -> INHERITED.stream().anyMatch(flag::startsWith))

@@ -65,14 +65,6 @@ public final class LineQueue {
     return waiting.offer(line);
   }
 
-  /** Waits until few lines are queued, so that a long answer does not displace others. */
-  public synchronized void awaitCapacity() throws InterruptedException {
-    while (!ended.isDone()
-        && (waitingChars.get() > MAX_WAITING_CHARS / 8 || waiting.size() > MAX_WAITING / 8)) {
-      wait();
-    }
-  }
-
   /** Closes the stream after the queued lines are sent. */
   public CompletableFuture<Void> close() {
     var _ = waiting.offer(END);
@@ -87,7 +79,6 @@ public final class LineQueue {
         waitingChars.addAndGet(-line.length());
         if (waiting.isEmpty()) {
           out.flush();
-          signalDrained();
         }
       }
     } catch (IOException e) {
@@ -96,11 +87,6 @@ public final class LineQueue {
       Thread.currentThread().interrupt();
     } finally {
       ended.complete(null);
-      signalDrained();
     }
-  }
-
-  private synchronized void signalDrained() {
-    notifyAll();
   }
 }

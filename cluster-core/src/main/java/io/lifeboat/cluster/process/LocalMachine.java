@@ -28,13 +28,14 @@ public final class LocalMachine implements Machine, ProgramLauncher {
   }
 
   @Override
-  public synchronized StartedProcess start(NodeId node, Consumer<String> output)
+  public synchronized StartedProcess start(NodeId node, long heapBytes, Consumer<String> output)
       throws IOException {
     if (closed) {
       throw new ExplainedIOException(Explanation.CLUSTER_CLOSING.of());
     }
     ChildProcess child =
-        new ChildProcess(node.value(), JavaCommand.of(NodeMain.class, node.value()), output);
+        new ChildProcess(
+            node.value(), JavaCommand.of(NodeMain.class, node.value(), heapBytes), output);
     ProcessHandle process = child.handle();
     running.add(process);
     updateReaper();

@@ -18,7 +18,7 @@ interface Machine {
   record StartedProcess(
       Consumer<String> input, Consumer<Signal> signals, CompletableFuture<Phrase> exit) {}
 
-  StartedProcess start(NodeId node, Consumer<String> output) throws IOException;
+  StartedProcess start(NodeId node, long heapBytes, Consumer<String> output) throws IOException;
 
   /** The data directory on that machine. */
   String root();

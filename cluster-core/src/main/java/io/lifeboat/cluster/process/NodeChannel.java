@@ -5,7 +5,6 @@ import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.filescan.StartCheck;
-import io.lifeboat.cluster.keyvalue.Excerpt;
 import io.lifeboat.cluster.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
@@ -33,11 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeChannel {
   private static final long ANSWER_SECONDS = 5;
   final CompletableFuture<Integer> opened = new CompletableFuture<>();
-  final RemoteReplica replica =
-      new RemoteReplica(
-          this::send,
-          () -> request(new NodeRequest.Ping(), Void.class),
-          asked -> request(asked, Excerpt.class));
+  final RemoteReplica replica = new RemoteReplica(this);
   final AtomicLong received = new AtomicLong();
   final Machine.StartedProcess process;
   final CompletableFuture<Phrase> exit;
@@ -64,7 +59,11 @@ final class NodeChannel {
     this.leaders = leaders;
     this.refusals = refusals;
     report = new NodeReport(node, NodeStatus.STARTING, Role.INACTIVE, 0, null, 0, 0, 0);
-    process = machine.start(node, line -> receive(LineJson.read(line, FromNode.class)));
+    process =
+        machine.start(
+            node,
+            context.quota.nodeHeapBytes(),
+            line -> receive(LineJson.read(line, FromNode.class)));
     exit = process.exit().thenApply(reason -> Objects.requireNonNullElse(broken, reason));
     exit.thenAccept(
         reason -> {
@@ -138,8 +137,7 @@ final class NodeChannel {
         }
       }
       case FromNode.Value value -> replica.update(value);
-      case FromNode.MarkPart part -> replica.update(part);
-      case FromNode.MarkEnd end -> replica.update(end);
+      case FromNode.Marked marked -> replica.update(marked);
       case FromNode.FoundChanged found -> replica.update(found);
       case FromNode.AppliedWrongly(StateCorruptor.Change change) -> whenWrong.accept(change);
       case FromNode.Answer(long id, String json) -> pendingResponse(id).complete(json);

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.keyvalue.Excerpt;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that a node's process answers. */
@@ -14,6 +15,11 @@ sealed interface NodeRequest {
   record Ping() implements NodeRequest {}
 
   record TakeExcerpt(Excerpt.Query query) implements NodeRequest {}
+
+  record SummarizeMark(long mark) implements NodeRequest {}
+
+  /** Asks for the next entries of the state at a mark. */
+  record ReadMark(long mark, Set<Integer> leaves, @Nullable String after) implements NodeRequest {}
 
   record TakeOver() implements NodeRequest {}
 

@@ -133,11 +133,11 @@ final class RemoteMachine implements Machine {
   }
 
   @Override
-  public StartedProcess start(NodeId node, Consumer<String> output) {
+  public StartedProcess start(NodeId node, long heapBytes, Consumer<String> output) {
     long number = numbers.incrementAndGet();
     RunningProcess running = new RunningProcess(output, new CompletableFuture<>());
     processes.put(number, running);
-    send(new AgentMessage.Start(number, node));
+    send(new AgentMessage.Start(number, node, heapBytes));
     return new StartedProcess(
         line -> send(new AgentMessage.Line(number, line)),
         signal -> send(new AgentMessage.Signal(number, signal)),

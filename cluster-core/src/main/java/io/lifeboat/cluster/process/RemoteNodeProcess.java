@@ -34,6 +34,9 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
   /** A generous timeout. Callers that need a shorter one apply it. */
   private static final long LONG_SECONDS = 600;
 
+  /** The node itself gives up a copy that makes no progress. */
+  private static final long COPY_SECONDS = 3_600;
+
   final NodeChannel channel;
   private final Machine machine;
 
@@ -69,6 +72,11 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
   @Override
   public ReplicaView probe() {
     return channel.replica;
+  }
+
+  @Override
+  public long catchUpProgress() {
+    return channel.status().map(FromNode.Status::catchUpProgress).orElse(0L);
   }
 
   @Override
@@ -247,7 +255,7 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
 
     @Override
     public CompletableFuture<Void> copyStateOf(NodeId donor) {
-      return channel.request(new NodeRequest.CopyState(donor), Void.class);
+      return channel.request(new NodeRequest.CopyState(donor), Void.class, COPY_SECONDS);
     }
 
     @Override

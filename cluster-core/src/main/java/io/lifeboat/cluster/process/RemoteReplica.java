@@ -1,48 +1,37 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.keyvalue.ChangedEntry;
-import io.lifeboat.cluster.keyvalue.ChecksummedEntry;
 import io.lifeboat.cluster.keyvalue.Excerpt;
-import io.lifeboat.cluster.keyvalue.MarkedState;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import io.lifeboat.cluster.keyvalue.ReplicaView;
+import io.lifeboat.cluster.keyvalue.StateAtMark;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The console's copy of what a replica in another process has reported. */
 final class RemoteReplica implements ReplicaView {
-  private final Consumer<ToNode> node;
-  private final Supplier<CompletableFuture<?>> ping;
-  private final Function<NodeRequest, CompletableFuture<Excerpt>> excerpts;
+  private final NodeChannel channel;
   private final ReplicaProbe reported = new ReplicaProbe();
   private final Map<String, Optional<Versioned>> values = new ConcurrentHashMap<>();
-  private final Map<Long, Copy> copies = new ConcurrentHashMap<>();
+  private final Map<Long, CompletableFuture<StateAtMark>> marks = new ConcurrentHashMap<>();
   private volatile long lastWrite;
   private volatile long stagedRestore;
 
-  private record Copy(
-      NavigableMap<String, ChecksummedEntry> entries, CompletableFuture<MarkedState> whole) {}
+  private volatile long storedBytes;
 
-  RemoteReplica(
-      Consumer<ToNode> node,
-      Supplier<CompletableFuture<?>> ping,
-      Function<NodeRequest, CompletableFuture<Excerpt>> excerpts) {
-    this.node = node;
-    this.ping = ping;
-    this.excerpts = excerpts;
+  RemoteReplica(NodeChannel channel) {
+    this.channel = channel;
   }
 
   void update(FromNode.Status status) {
+    storedBytes = status.storedBytes();
     new TreeMap<>(status.digests()).forEach(reported::onApplied);
     lastWrite = status.lastWrite();
     stagedRestore = status.stagedRestore();
@@ -56,19 +45,16 @@ final class RemoteReplica implements ReplicaView {
     reported.reportCorruption(found.change());
   }
 
-  void update(FromNode.MarkPart part) {
-    Copy copy = copies.get(part.mark());
-    if (copy != null) {
-      part.entries().forEach(each -> copy.entries().put(each.key(), each.kept()));
+  void update(FromNode.Marked marked) {
+    CompletableFuture<StateAtMark> expected = marks.remove(marked.mark());
+    if (expected != null) {
+      expected.complete(new RemoteMarkedState(channel, marked.mark(), marked.bytes()));
     }
   }
 
-  /** A copy with a missing part counts as no answer, never as a difference. */
-  void update(FromNode.MarkEnd end) {
-    Copy copy = copies.remove(end.mark());
-    if (copy != null && copy.entries().size() == end.entries()) {
-      copy.whole().complete(new MarkedState(end.index(), end.runningDigest(), copy.entries()));
-    }
+  @Override
+  public long storedBytes() {
+    return storedBytes;
   }
 
   @Override
@@ -97,7 +83,7 @@ final class RemoteReplica implements ReplicaView {
         .computeIfAbsent(
             key,
             first -> {
-              node.accept(new ToNode.Watch(key));
+              channel.send(new ToNode.Watch(key));
               return Optional.empty();
             })
         .orElse(null);
@@ -105,7 +91,7 @@ final class RemoteReplica implements ReplicaView {
 
   @Override
   public CompletableFuture<Excerpt> excerpt(Excerpt.Query query) {
-    return excerpts.apply(new NodeRequest.TakeExcerpt(query));
+    return channel.request(new NodeRequest.TakeExcerpt(query), Excerpt.class);
   }
 
   @Override
@@ -120,7 +106,7 @@ final class RemoteReplica implements ReplicaView {
 
   @Override
   public void reportCorruption(ChangedEntry change) {
-    node.accept(new ToNode.EntryChanged(change));
+    channel.send(new ToNode.EntryChanged(change));
   }
 
   @Override
@@ -129,26 +115,26 @@ final class RemoteReplica implements ReplicaView {
   }
 
   @Override
-  public CompletableFuture<MarkedState> expectMark(long mark) {
-    Copy copy = new Copy(new TreeMap<>(), new CompletableFuture<>());
-    copies.put(mark, copy);
-    node.accept(new ToNode.Expect(mark));
-    return copy.whole();
+  public CompletableFuture<StateAtMark> expectMark(long mark) {
+    CompletableFuture<StateAtMark> state = new CompletableFuture<>();
+    marks.put(mark, state);
+    channel.send(new ToNode.Expect(mark));
+    return state;
   }
 
   @Override
   public CompletableFuture<?> whenReceived() {
-    return ping.get();
+    return channel.request(new NodeRequest.Ping(), Void.class);
   }
 
   @Override
   public void forgetMark(long mark) {
-    copies.remove(mark);
-    node.accept(new ToNode.Forget(mark));
+    marks.remove(mark);
+    channel.send(new ToNode.Forget(mark));
   }
 
   @Override
   public void correctDigest(long error) {
-    node.accept(new ToNode.Correct(error));
+    channel.send(new ToNode.Correct(error));
   }
 }

@@ -1,14 +1,16 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
-import io.lifeboat.cluster.keyvalue.ChecksummedEntry;
+import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.keyvalue.MarkedState;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.keyvalue.StateSummary;
 import io.lifeboat.cluster.keyvalue.Versioned;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,16 +18,15 @@ import org.slf4j.LoggerFactory;
 /** Sends the console the data for its {@link RemoteReplica}. */
 final class ReplicaReporter {
   /**
-   * The size of one part. Even with every character escaped, a part stays below the line length
-   * limit.
+   * The size of one page. Even with every character escaped, it stays below the limit of a line.
    */
-  private static final int PART_CHARS = 128 * 1024;
+  private static final int PAGE_CHARS = 256 * 1024;
 
-  private static final int ENTRY_CHARS = 80;
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaReporter.class);
   private final ReplicaProbe probe;
   private final ConsoleChannel console;
   private final Map<String, Optional<Versioned>> watched = new ConcurrentHashMap<>();
+  private final Map<Long, CompletableFuture<MarkedState>> marks = new ConcurrentHashMap<>();
   private long digestsUpTo;
 
   ReplicaReporter(ReplicaProbe probe, ConsoleChannel console) {
@@ -60,28 +61,26 @@ final class ReplicaReporter {
   }
 
   void expectMark(long mark) {
-    probe.expectMark(mark).thenAcceptAsync(state -> send(mark, state));
+    CompletableFuture<MarkedState> state = probe.expectMark(mark);
+    marks.put(mark, state);
+    state.thenAccept(marked -> console.send(new FromNode.Marked(mark, marked.bytes())));
   }
 
-  private void send(long mark, MarkedState state) {
-    List<FromNode.Stored> part = new ArrayList<>();
-    int chars = 0;
-    try {
-      for (Map.Entry<String, ChecksummedEntry> each : state.entries().entrySet()) {
-        part.add(new FromNode.Stored(each.getKey(), each.getValue()));
-        chars += ENTRY_CHARS + each.getKey().length() + each.getValue().entry().value().length();
-        if (chars >= PART_CHARS) {
-          console.send(new FromNode.MarkPart(mark, part));
-          part.clear();
-          chars = 0;
-          console.awaitCapacity();
-        }
-      }
-      console.send(new FromNode.MarkPart(mark, part));
-      console.send(
-          new FromNode.MarkEnd(mark, state.index(), state.runningDigest(), state.entries().size()));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  void forgetMark(long mark) {
+    marks.remove(mark);
+    probe.forgetMark(mark);
+  }
+
+  CompletableFuture<StateSummary> summarize(long mark) {
+    return stateAt(mark).thenApplyAsync(MarkedState::summarize);
+  }
+
+  CompletableFuture<List<KeyValueEntry>> read(NodeRequest.ReadMark request) {
+    return stateAt(request.mark())
+        .thenApplyAsync(state -> state.page(request.leaves(), request.after(), PAGE_CHARS));
+  }
+
+  private CompletableFuture<MarkedState> stateAt(long mark) {
+    return Objects.requireNonNull(marks.get(mark), "the mark was forgotten");
   }
 }

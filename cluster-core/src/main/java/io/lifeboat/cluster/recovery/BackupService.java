@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
@@ -22,12 +23,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,6 @@ public final class BackupService {
   static final String FOLDER = "backups";
   static final int KEPT = 10;
   private static final Logger LOG = LoggerFactory.getLogger(BackupService.class);
-  private static final long MARK_LIMIT_MS = 15_000;
 
   private final ClusterContext context;
   private final DigestBarrier barrier;
@@ -72,14 +71,19 @@ public final class BackupService {
     this.isOn = isOn;
     this.folder = context.data.root().resolve(FOLDER);
     this.catalog = new BackupCatalog(context, folder);
-    this.restoration = new RestoreCoordinator(sessions, clients);
+    this.restoration =
+        new RestoreCoordinator(
+            sessions,
+            clients,
+            Math.min(64 * 1024, context.engine.maxWriteBytes(context.config)),
+            this::roomForRestore);
     this.writes = clients.writes();
   }
 
   /** A task for the backup thread. */
   @FunctionalInterface
   private interface Task {
-    Outcome run() throws IOException, InterruptedException, ExecutionException, TimeoutException;
+    Outcome run() throws IOException, InterruptedException, ExecutionException;
   }
 
   private CompletableFuture<Outcome> submit(Task work) {
@@ -110,16 +114,12 @@ public final class BackupService {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Outcome.Info(Explanation.CLUSTER_CLOSING.of());
-    } catch (TimeoutException e) {
-      return new Outcome.Info(Explanation.NO_ANSWER_FROM_REPLICAS.of());
     } catch (ExecutionException | RuntimeException e) {
-      return new Outcome.Info(Explanation.INTERRUPTED.of(e));
+      return new Outcome.Info(
+          Outcomes.isTimeout(e)
+              ? Explanation.NO_ANSWER_FROM_REPLICAS.of()
+              : Explanation.INTERRUPTED.of(Outcomes.reasonOf(e)));
     }
-  }
-
-  private DigestBarrier.MarkResult mark()
-      throws InterruptedException, ExecutionException, TimeoutException {
-    return barrier.mark().get(MARK_LIMIT_MS, TimeUnit.MILLISECONDS);
   }
 
   // Writing
@@ -159,6 +159,12 @@ public final class BackupService {
     }
   }
 
+  private long roomForRestore() {
+    long stored =
+        context.replicas().stream().mapToLong(each -> each.probe().storedBytes()).max().orElse(0);
+    return Math.max(0, context.quota.restoreBytes() - stored);
+  }
+
   private long lastWrite() {
     return context.replicas().stream()
         .mapToLong(replica -> replica.probe().lastWrite())
@@ -175,9 +181,15 @@ public final class BackupService {
    * @param cause null for a scheduled backup
    */
   private Outcome write(@Nullable CommandId cause)
-      throws IOException, InterruptedException, ExecutionException, TimeoutException {
+      throws IOException, InterruptedException, ExecutionException {
     long began = context.facts.nowMicros();
-    DigestBarrier.MarkResult result = mark();
+    try (MarkResult result = barrier.mark().get()) {
+      return write(result, began, cause);
+    }
+  }
+
+  private Outcome write(MarkResult result, long began, @Nullable CommandId cause)
+      throws IOException, InterruptedException, ExecutionException {
     if (result.replicas().isEmpty()) {
       return Outcomes.of(result.answer()) instanceof Outcome.Fail fail
           ? fail
@@ -187,12 +199,11 @@ public final class BackupService {
     if (from == null) {
       return new Outcome.Fail(FailReason.UNSAFE, Explanation.NO_MAJORITY_TO_BACK_UP.of());
     }
-    ReplicaTree replica = result.replica(from);
-    if (replica.state().size() == 0) {
+    if (result.replica(from).summary().keys() == 0) {
       return new Outcome.Fail(FailReason.NOTHING_TO_DO, Explanation.NOTHING_TO_BACK_UP.of());
     }
-    BackupInfo info = writeAndVerify(replica, cause);
-    schedule.onWritten(began, info.index());
+    BackupInfo info = writeAndVerify(result, from, cause);
+    schedule.onWritten(began, context.facts.nowMicros(), info.index());
     announce(new Fact.BackupWritten(info, context.facts.nowMicros() - began), cause);
     if (cause == null) {
       new BackupWriter(folder).pruneScheduled(KEPT);
@@ -205,18 +216,19 @@ public final class BackupService {
     return new Outcome.Ok(written.of(info.name(), info.keys(), info.index(), from));
   }
 
-  private @Nullable NodeId trustedReplica(DigestBarrier.MarkResult result) {
+  private @Nullable NodeId trustedReplica(MarkResult result) {
     return arbiter.trustedReplica(result.replicas(), context.members().size());
   }
 
   /** Writes and verifies a backup. One that fails is deleted, or it would be the newest. */
-  private BackupInfo writeAndVerify(ReplicaTree replica, @Nullable CommandId cause)
-      throws IOException {
+  private BackupInfo writeAndVerify(MarkResult marked, NodeId from, @Nullable CommandId cause)
+      throws IOException, InterruptedException, ExecutionException {
+    ReplicaTree replica = marked.replica(from);
+    SortedMap<String, Versioned> entries = marked.readAll(from);
     Instant now = Instant.now();
     String name = new BackupWriter(folder).nextName(now, replica.index());
     try {
-      new BackupWriter(folder)
-          .write(replica.index(), replica.root(), replica.state().entries(), now, cause == null);
+      new BackupWriter(folder).write(replica.index(), replica.root(), entries, now, cause == null);
       return BackupFolder.verify(folder.resolve(name));
     } catch (IOException e) {
       context.publish(new Fact.BackupChecked(name, Outcomes.reasonOf(e).toString()), cause);
@@ -254,23 +266,22 @@ public final class BackupService {
     @Override
     public OptionalLong write() throws InterruptedException {
       long began = context.facts.nowMicros();
-      try {
-        DigestBarrier.MarkResult result = mark();
+      try (MarkResult result = barrier.mark().get()) {
         if (result.replicas().isEmpty()) {
           return OptionalLong.empty();
         }
         NodeId from = trustedReplica(result);
         if (from == null) {
-          damaged = KeptStates.write(context.data.root(), result.replicas());
+          damaged = KeptStates.write(context.data.root(), result);
           return OptionalLong.of(result.index());
         }
         ReplicaTree replica = result.replica(from);
-        if (replica.state().size() > 0) {
-          BackupInfo info = writeAndVerify(replica, cause);
+        if (replica.summary().keys() > 0) {
+          BackupInfo info = writeAndVerify(result, from, cause);
           written = new Fact.BackupWritten(info, context.facts.nowMicros() - began);
         }
         return OptionalLong.of(replica.index());
-      } catch (IOException | ExecutionException | TimeoutException e) {
+      } catch (IOException | ExecutionException e) {
         LOG.debug("The state was not backed up before a restore", e);
         return OptionalLong.empty();
       }

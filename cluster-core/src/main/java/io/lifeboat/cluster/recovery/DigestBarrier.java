@@ -1,28 +1,33 @@
 package io.lifeboat.cluster.recovery;
 
+import com.google.common.collect.Sets;
+import io.lifeboat.cluster.checksum.ReplicaArbiter;
 import io.lifeboat.cluster.checksum.ReplicaTree;
 import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.gateway.Gateway;
-import io.lifeboat.cluster.keyvalue.MarkedState;
 import io.lifeboat.cluster.keyvalue.ReplicaView;
+import io.lifeboat.cluster.keyvalue.StateAtMark;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 
 /**
  * Compares the states of all running replicas at one index. A command without effect, the mark,
- * goes through the log. Each replica copies its entries when it applies the mark, and a separate
- * thread computes the digests from the copies, so that no replica waits. Marks bypass the gateway,
- * because they are not client operations.
+ * goes through the log. Each replica copies its entries when it applies the mark, and another
+ * thread of its process computes digests from the copy, so that no replica waits. Entries are read
+ * only where the digests differ. Marks bypass the gateway, because they are not client operations.
  */
 public final class DigestBarrier {
   private static final long ANSWER_LIMIT_MS = 5_000;
@@ -32,6 +37,7 @@ public final class DigestBarrier {
 
   private final ClusterContext context;
   private final Gateway.Sessions sessions;
+  private final ReplicaArbiter arbiter;
   private final Executor digestExecutor;
 
   /**
@@ -40,54 +46,50 @@ public final class DigestBarrier {
    */
   private final AtomicLong lastId = new AtomicLong(System.currentTimeMillis() << 16);
 
-  public DigestBarrier(ClusterContext context, Gateway.Sessions sessions, Executor digestExecutor) {
+  public DigestBarrier(
+      ClusterContext context,
+      Gateway.Sessions sessions,
+      ReplicaArbiter arbiter,
+      Executor digestExecutor) {
+    this.arbiter = arbiter;
     this.context = context;
     this.sessions = sessions;
     this.digestExecutor = digestExecutor;
   }
 
-  /**
-   * The result of a mark.
-   *
-   * @param answer the result of the command
-   * @param replicas the replicas that applied it in time
-   * @param absent running replicas that did not; their states are not known
-   */
-  record MarkResult(
-      OperationResult answer, Map<NodeId, ReplicaTree> replicas, List<NodeId> absent) {
-    MarkResult {
-      replicas = Map.copyOf(replicas);
-      absent = List.copyOf(absent);
-    }
-
-    /** The log index of the mark, 0 when no replica applied it. */
-    long index() {
-      return replicas.values().stream().mapToLong(ReplicaTree::index).findAny().orElse(0);
-    }
-
-    ReplicaTree replica(NodeId node) {
-      return Objects.requireNonNull(replicas.get(node));
-    }
-  }
-
-  /** Can be called on any thread. Completes on another one. */
+  /** Can be called on any thread. Completes on another one. The caller closes the result. */
   CompletableFuture<MarkResult> mark() {
     long id = lastId.incrementAndGet();
     Map<NodeId, ReplicaView> probes = new TreeMap<>();
     context.replicas().forEach(replica -> probes.put(replica.node(), replica.probe()));
-    Map<NodeId, CompletableFuture<MarkedState>> copies = new TreeMap<>();
-    probes.forEach((node, probe) -> copies.put(node, probe.expectMark(id)));
+    Map<NodeId, CompletableFuture<StateAtMark>> copies = new TreeMap<>();
+    probes.forEach((node, probe) -> copies.put(node, probe.expectMark(id).thenApply(copy -> copy)));
+    Runnable forget = () -> probes.values().forEach(probe -> probe.forgetMark(id));
     return Futures.allOf(probes.values().stream().map(ReplicaView::whenReceived))
         .exceptionally(ended -> null)
         .completeOnTimeout(null, ARRIVAL_LIMIT_MS, TimeUnit.MILLISECONDS)
         .thenCompose(waiting -> sessions.submit(new Operation.Mark(id), ANSWER_LIMIT_MS))
         .thenCompose(answer -> awaitReplicas(answer, copies).thenApply(arrived -> answer))
-        .thenApplyAsync(
+        .thenComposeAsync(
             answer -> {
-              probes.values().forEach(probe -> probe.forgetMark(id));
-              return computeResult(answer, probes, copies);
+              Map<NodeId, StateAtMark> states = successful(copies);
+              return readTrees(states, probes)
+                  .thenApply(
+                      trees ->
+                          new MarkResult(
+                              answer,
+                              trees,
+                              List.copyOf(Sets.difference(probes.keySet(), trees.keySet())),
+                              states,
+                              forget));
             },
-            digestExecutor);
+            digestExecutor)
+        .whenComplete(
+            (_, error) -> {
+              if (error != null) {
+                forget.run();
+              }
+            });
   }
 
   /** A correction shows with the next entry, which an idle cluster would never apply. */
@@ -105,7 +107,7 @@ public final class DigestBarrier {
   }
 
   private static CompletableFuture<?> awaitReplicas(
-      OperationResult answer, Map<NodeId, CompletableFuture<MarkedState>> copies) {
+      OperationResult answer, Map<NodeId, CompletableFuture<StateAtMark>> copies) {
     if (answer instanceof OperationResult.Fail) {
       return CompletableFuture.completedFuture(null);
     }
@@ -113,23 +115,47 @@ public final class DigestBarrier {
         .completeOnTimeout(null, ARRIVAL_LIMIT_MS, TimeUnit.MILLISECONDS);
   }
 
-  private MarkResult computeResult(
-      OperationResult answer,
-      Map<NodeId, ReplicaView> probes,
-      Map<NodeId, CompletableFuture<MarkedState>> copies) {
-    Map<NodeId, ReplicaTree> replicas = new TreeMap<>();
-    copies.forEach(
-        (node, copy) -> {
-          if (copy.isDone()) {
-            ReplicaTree tree = ReplicaTree.of(copy.join());
-            ReplicaView probe = Objects.requireNonNull(probes.get(node));
-            correctDigest(probe, tree.digestError());
-            tree.state().corruptedEntries().forEach(probe::reportCorruption);
-            replicas.put(node, tree);
+  private CompletableFuture<Map<NodeId, ReplicaTree>> readTrees(
+      Map<NodeId, StateAtMark> states, Map<NodeId, ReplicaView> probes) {
+    return askEach(states, (_, state) -> state.summarize(digestExecutor).thenApply(ReplicaTree::of))
+        .thenComposeAsync(
+            trees -> {
+              trees.forEach(
+                  (node, tree) -> reportDamage(Objects.requireNonNull(probes.get(node)), tree));
+              Set<Integer> leaves = arbiter.leavesToRead(trees.values());
+              return leaves.isEmpty()
+                  ? CompletableFuture.completedFuture(trees)
+                  : askEach(
+                      trees,
+                      (node, tree) ->
+                          Objects.requireNonNull(states.get(node))
+                              .read(leaves, digestExecutor)
+                              .thenApply(tree::withEntries));
+            },
+            digestExecutor);
+  }
+
+  private void reportDamage(ReplicaView probe, ReplicaTree tree) {
+    correctDigest(probe, tree.summary().digestError());
+    tree.summary().corruptedEntries().forEach(probe::reportCorruption);
+  }
+
+  /** Leaves out the replicas that do not answer. */
+  private static <T, R> CompletableFuture<Map<NodeId, R>> askEach(
+      Map<NodeId, T> replicas, BiFunction<NodeId, T, CompletableFuture<R>> question) {
+    Map<NodeId, CompletableFuture<R>> answers = new TreeMap<>();
+    replicas.forEach((node, replica) -> answers.put(node, question.apply(node, replica)));
+    return Futures.allOf(answers.values().stream()).handle((_, _) -> successful(answers));
+  }
+
+  private static <T> Map<NodeId, T> successful(Map<NodeId, CompletableFuture<T>> answers) {
+    Map<NodeId, T> results = new TreeMap<>();
+    answers.forEach(
+        (node, answer) -> {
+          if (answer.state() == Future.State.SUCCESS) {
+            results.put(node, answer.resultNow());
           }
         });
-    List<NodeId> absent =
-        copies.keySet().stream().filter(node -> !replicas.containsKey(node)).toList();
-    return new MarkResult(answer, replicas, absent);
+    return results;
   }
 }

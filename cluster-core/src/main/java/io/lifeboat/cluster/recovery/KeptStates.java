@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 
 /**
  * The states that a restore replaces when no replica can be trusted. They have the format of
@@ -22,8 +23,9 @@ record KeptStates(Path folder, List<NodeId> corrupted) {
   private static final String PREFIX = "before-restore-";
 
   /** Writes and verifies all states, or leaves nothing. */
-  static KeptStates write(Path dataDirectory, Map<NodeId, ReplicaTree> replicas)
-      throws IOException {
+  static KeptStates write(Path dataDirectory, MarkResult marked)
+      throws IOException, InterruptedException, ExecutionException {
+    Map<NodeId, ReplicaTree> replicas = marked.replicas();
     int number = 1;
     while (Files.exists(dataDirectory.resolve(PREFIX + number))) {
       number++;
@@ -35,18 +37,19 @@ record KeptStates(Path folder, List<NodeId> corrupted) {
         ReplicaTree tree = each.getValue();
         String name =
             new BackupWriter(own)
-                .write(tree.index(), tree.root(), tree.state().entries(), Instant.now(), false)
+                .write(
+                    tree.index(), tree.root(), marked.readAll(each.getKey()), Instant.now(), false)
                 .name();
         BackupFolder.verify(own.resolve(name));
       }
-    } catch (IOException e) {
+    } catch (IOException | InterruptedException | ExecutionException e) {
       DataDirectory.deleteRecursively(folder);
       throw e;
     }
     return new KeptStates(
         folder,
         replicas.entrySet().stream()
-            .filter(each -> !each.getValue().state().corruptedEntries().isEmpty())
+            .filter(each -> !each.getValue().hasIntactMemory())
             .map(Map.Entry::getKey)
             .sorted()
             .toList());

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -203,6 +204,7 @@ public final class ReplicaComparison {
     CompletableFuture<Outcome> result =
         barrier
             .mark()
+            .whenComplete((marked, _) -> Optional.ofNullable(marked).ifPresent(MarkResult::close))
             .handleAsync(
                 (marked, error) ->
                     error == null
@@ -217,9 +219,9 @@ public final class ReplicaComparison {
 
   /** A verdict with the states that it is based on. */
   private record ComparisonResult(
-      DigestBarrier.MarkResult marked, DigestVerdict verdict, List<PairDifference> pairs) {}
+      MarkResult marked, DigestVerdict verdict, List<PairDifference> pairs) {}
 
-  private ComparisonResult evaluate(DigestBarrier.MarkResult all, List<Replica> processes) {
+  private ComparisonResult evaluate(MarkResult all, List<Replica> processes) {
     // The state of a process that has ended meanwhile says nothing about its successor.
     Map<NodeId, ReplicaTree> states = new TreeMap<>(all.replicas());
     states
@@ -227,16 +229,15 @@ public final class ReplicaComparison {
         .retainAll(
             context.replicas().stream().filter(processes::contains).map(Replica::node).toList());
     compared = processes.stream().filter(each -> states.containsKey(each.node())).toList();
-    lastCost = states.values().stream().mapToLong(each -> each.state().cost()).max().orElse(0);
-    var result = new DigestBarrier.MarkResult(all.answer(), states, all.absent());
+    lastCost = states.values().stream().mapToLong(each -> each.summary().cost()).max().orElse(0);
+    MarkResult result = all.withOnly(states);
     NodeSet witnesses =
         NodeSet.copyOf(context.topology().voters()).or(NodeSet.copyOf(states.keySet()));
     DigestVerdict verdict = arbiter.judge(states, witnesses.size());
     return new ComparisonResult(result, verdict, comparePairs(result, verdict));
   }
 
-  private static List<PairDifference> comparePairs(
-      DigestBarrier.MarkResult result, DigestVerdict verdict) {
+  private static List<PairDifference> comparePairs(MarkResult result, DigestVerdict verdict) {
     List<PairDifference> pairs = new ArrayList<>();
     DigestGroup majority = verdict.majority();
     if (majority != null) {
@@ -253,11 +254,13 @@ public final class ReplicaComparison {
     return pairs;
   }
 
-  private static PairDifference comparePair(
-      DigestBarrier.MarkResult result, NodeId node, NodeId reference) {
+  private static PairDifference comparePair(MarkResult result, NodeId node, NodeId reference) {
     ReplicaTree there = result.replica(reference);
     return new PairDifference(
-        node, reference, KeyDifferences.between(result.replica(node), there), there.state().size());
+        node,
+        reference,
+        KeyDifferences.between(result.replica(node), there),
+        there.summary().keys());
   }
 
   // Reporting
@@ -267,7 +270,7 @@ public final class ReplicaComparison {
   }
 
   private Outcome publishResult(ComparisonResult judged, @Nullable CommandId cause) {
-    DigestBarrier.MarkResult result = judged.marked;
+    MarkResult result = judged.marked;
     DigestVerdict verdict = judged.verdict;
     long index = result.index();
     lastIndex = Math.max(lastIndex, index);
@@ -336,7 +339,7 @@ public final class ReplicaComparison {
     }
   }
 
-  private static Outcome inconclusiveOutcome(DigestBarrier.MarkResult result) {
+  private static Outcome inconclusiveOutcome(MarkResult result) {
     if (result.answer() instanceof OperationResult.Fail) {
       return Outcomes.of(result.answer());
     }
@@ -352,10 +355,10 @@ public final class ReplicaComparison {
    * If a replica's own digest was wrong, its memory was changed by something other than log
    * entries.
    */
-  private static Phrase appendDamageNote(Phrase compared, DigestBarrier.MarkResult result) {
+  private static Phrase appendDamageNote(Phrase compared, MarkResult result) {
     List<NodeId> nodes =
         result.replicas().entrySet().stream()
-            .filter(each -> each.getValue().digestError() != 0)
+            .filter(each -> each.getValue().summary().digestError() != 0)
             .map(Map.Entry::getKey)
             .sorted()
             .toList();

@@ -1,59 +1,88 @@
 package io.lifeboat.cluster.recovery;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.lifeboat.cluster.keyvalue.KeyValueEntry;
+import io.lifeboat.cluster.keyvalue.RestoreStep;
+import io.lifeboat.cluster.keyvalue.Versioned;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Packs the entries of a backup into chunks that fit into a log entry. */
-public final class RestoreChunker implements BackupFolder.EntryConsumer {
-  /**
-   * The chunk size. A log entry can hold 64 KiB, or 32 KiB in the smallest segments. An entry of
-   * the backup is never split.
-   */
+/** Packs the entries of a backup into steps that fit into a log entry. */
+final class RestoreChunker {
+  /** The size of a step with several entries. */
   static final int BYTES = 16 * 1024;
 
   private static final int OVERHEAD = 24;
+  private static final int MAX_BYTES_PER_CHAR = 3;
 
-  private final ChunkConsumer use;
-  private final int limit;
-  private List<KeyValueEntry> chunk = new ArrayList<>();
+  /** Room for a key of the longest kind, and for the numbers of a step. */
+  private static final int KEY_BYTES = 3_200;
+
+  private final long restore;
+  private final int pieceBytes;
+  private final StepConsumer use;
+  private final List<KeyValueEntry> chunk = new ArrayList<>();
   private int bytes;
 
-  /** Receives a chunk. */
+  /** Receives a step. */
   @FunctionalInterface
-  public interface ChunkConsumer {
-    void use(List<KeyValueEntry> chunk) throws IOException;
+  interface StepConsumer {
+    void use(RestoreStep step) throws IOException;
   }
 
-  public RestoreChunker(ChunkConsumer use) {
-    this(use, BYTES);
-  }
-
-  RestoreChunker(ChunkConsumer use, int limit) {
+  /**
+   * @param maxWriteBytes what fits into a log entry
+   */
+  RestoreChunker(long restore, int maxWriteBytes, StepConsumer use) {
+    this.pieceBytes = maxWriteBytes - KEY_BYTES;
+    this.restore = restore;
     this.use = use;
-    this.limit = limit;
   }
 
-  @Override
-  public void accept(KeyValueEntry entry) throws IOException {
+  void add(KeyValueEntry entry) throws IOException {
+    Versioned whole = entry.entry();
+    String value = whole.value();
+    int end = endOfPiece(value, 0);
+    addToChunk(
+        new KeyValueEntry(
+            entry.key(),
+            new Versioned(value.substring(0, end), whole.version(), whole.revision())));
+    while (end < value.length()) {
+      flush();
+      int start = end;
+      end = endOfPiece(value, start);
+      use.use(new RestoreStep.Extend(restore, entry.key(), start, value.substring(start, end)));
+    }
+  }
+
+  /** A piece never ends inside a surrogate pair, whose halves have no encoding. */
+  private int endOfPiece(String value, int start) {
+    int end = Math.min(value.length(), start + pieceBytes);
+    if (value.substring(start, end).getBytes(UTF_8).length > pieceBytes) {
+      end = Math.min(end, start + pieceBytes / MAX_BYTES_PER_CHAR);
+    }
+    return end < value.length() && Character.isHighSurrogate(value.charAt(end - 1)) ? end - 1 : end;
+  }
+
+  private void addToChunk(KeyValueEntry entry) throws IOException {
     int size =
         OVERHEAD
-            + entry.key().getBytes(StandardCharsets.UTF_8).length
-            + entry.entry().value().getBytes(StandardCharsets.UTF_8).length;
-    if (!chunk.isEmpty() && bytes + size > limit) {
+            + entry.key().getBytes(UTF_8).length
+            + entry.entry().value().getBytes(UTF_8).length;
+    if (bytes + size > BYTES) {
       flush();
     }
     chunk.add(entry);
     bytes += size;
   }
 
-  /** Passes on the last chunk. */
-  public void flush() throws IOException {
+  /** Passes on the entries that are left. */
+  void flush() throws IOException {
     if (!chunk.isEmpty()) {
-      use.use(chunk);
-      chunk = new ArrayList<>();
+      use.use(new RestoreStep.Stage(restore, chunk));
+      chunk.clear();
       bytes = 0;
     }
   }

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.keyvalue.RestoreAnswer;
 import io.lifeboat.cluster.keyvalue.RestoreAnswer.Status;
 import io.lifeboat.cluster.keyvalue.RestoreStep;
+import io.lifeboat.cluster.keyvalue.StoreQuota;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.ExplainedIOException;
@@ -22,7 +23,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +43,19 @@ final class RestoreCoordinator {
 
   private final Gateway.Sessions sessions;
   private final Clients clients;
+  private final int maxWriteBytes;
+  private final LongSupplier roomBytes;
 
   /** The restore whose commit got no answer. May be read on any thread. */
   private volatile @Nullable Attempt unsettled;
 
-  RestoreCoordinator(Gateway.Sessions sessions, Clients clients) {
+  /**
+   * @param roomBytes how large a backup the replicas can hold next to their state
+   */
+  RestoreCoordinator(
+      Gateway.Sessions sessions, Clients clients, int maxWriteBytes, LongSupplier roomBytes) {
+    this.maxWriteBytes = maxWriteBytes;
+    this.roomBytes = roomBytes;
     this.sessions = sessions;
     this.clients = clients;
   }
@@ -115,7 +126,19 @@ final class RestoreCoordinator {
       throws IOException, InterruptedException {
     BackupFolder backup = BackupFolder.open(folder);
     List<KeyValueEntry> entries = new ArrayList<>();
-    backup.read(entries::add);
+    long room = roomBytes.getAsLong();
+    AtomicLong bytes = new AtomicLong();
+    backup.read(
+        each -> {
+          if (bytes.addAndGet(StoreQuota.sizeOf(each.key(), each.entry().value())) <= room) {
+            entries.add(each);
+          }
+        });
+    if (bytes.get() > room) {
+      return new Outcome.Fail(
+          FailReason.UNSAFE,
+          Explanation.BACKUP_TOO_LARGE.of(Math.ceilDiv(bytes.get(), 1 << 20), room >> 20));
+    }
     // An empty cluster continues the one that was backed up, so it takes the settings that it
     // lacks.
     if (safety != null) {
@@ -144,14 +167,15 @@ final class RestoreCoordinator {
   private void stage(Attempt attempt) throws IOException {
     RestoreChunker chunks =
         new RestoreChunker(
-            chunk -> {
-              if (sendOrThrow(new RestoreStep.Stage(attempt.id, chunk)).status()
-                  != Status.STAGING) {
+            attempt.id,
+            maxWriteBytes,
+            step -> {
+              if (sendOrThrow(step).status() != Status.STAGING) {
                 throw droppedException();
               }
             });
     for (KeyValueEntry entry : attempt.entries) {
-      chunks.accept(entry);
+      chunks.add(entry);
     }
     chunks.flush();
   }

@@ -131,7 +131,8 @@ record StateCopyRebuild(
     whenReplaced.accept(handle.node());
     // The node goes on by itself when the command has stopped waiting, also after a restart.
     return context
-        .waitUntil(() -> isActiveVoter(handle) || handle.process() == null, VOTE_LIMIT_MS)
+        .waitWhileCatchingUp(
+            handle, () -> isActiveVoter(handle) || handle.process() == null, VOTE_LIMIT_MS)
         .thenApply(
             over ->
                 isActiveVoter(handle)

@@ -23,6 +23,7 @@ import io.lifeboat.cluster.filescan.RecordChecksumWriter;
 import io.lifeboat.cluster.filescan.ScanFindings;
 import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.gateway.QuotaLimit;
 import io.lifeboat.cluster.gateway.WriteSizeLimit;
 import io.lifeboat.cluster.membership.ExternalMembers;
 import io.lifeboat.cluster.membership.LeadershipTransfers;
@@ -147,9 +148,14 @@ final class ClusterComponents {
     StaleReader replicas =
         new StaleReader(
             context::replicas, client::localRead, this::isKnownDamaged, network::isLinkedToClient);
+    QuotaLimit quota =
+        program == null
+            ? new QuotaLimit(client::submit, context.quota, new UsageMeter(context)::measure)
+            : null;
     this.gateway =
         new Gateway(
-            new WriteSizeLimit(client::submit, context.engine.maxWriteBytes(config)),
+            new WriteSizeLimit(
+                quota == null ? client::submit : quota, context.engine.maxWriteBytes(config)),
             replicas,
             facts,
             threads.workload,
@@ -221,7 +227,8 @@ final class ClusterComponents {
     StateFaults stateFaults = new StateFaults(context, faults, copies);
     ReplicaArbiter arbiter = new ReplicaArbiter();
     copiedIndices.forEach(arbiter::onStateCopied);
-    DigestBarrier digestBarrier = new DigestBarrier(context, client::submit, threads.copies);
+    DigestBarrier digestBarrier =
+        new DigestBarrier(context, client::submit, arbiter, threads.copies);
     this.comparison =
         new ReplicaComparison(
             context, digestBarrier, copies, arbiter, threads.copies, switchesOn::contains);
@@ -270,7 +277,7 @@ final class ClusterComponents {
             settings,
             InstantSource.system());
     idleMode.onChange(() -> workload.setBatched(idleMode.isIdle()));
-    this.sampler = new ClusterSampler(context, gateway, links, faults, digests, writes);
+    this.sampler = new ClusterSampler(context, gateway, links, faults, digests, writes, quota);
     ProcessFaults processFaults = new ProcessFaults(context, faults, processes);
     NewMemberFault newMember = new NewMemberFault(processFaults);
     membership.onAdded(newMember::onVoterAdded);

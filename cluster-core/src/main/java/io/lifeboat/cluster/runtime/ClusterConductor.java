@@ -137,6 +137,7 @@ final class ClusterConductor implements AutoCloseable {
           threads.scheduleEvery(CARE_MS, components.compaction::tick);
           threads.scheduleEvery(CARE_MS, components.scripted::tick);
           threads.scheduleEvery(CARE_MS, components.memory::tick);
+          threads.scheduleEvery(DIGESTS_MS, components.sampler::sampleQuota);
           threads.scheduleEvery(DIGESTS_MS, components.sampler::sampleSuspicions);
           threads.scheduleEvery(COMPARISON_MS, components.comparison::tick);
           components.backups.start();

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.gateway.QuotaLimit;
 import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Regularly reads values that change without an event: levels, traffic, digests and suspicions. */
 final class ClusterSampler {
@@ -26,6 +28,8 @@ final class ClusterSampler {
   private final FaultLifecycle faults;
   private final DigestSampler digests;
   private final WriteLedger writes;
+  private final @Nullable QuotaLimit quota;
+  private long lastUsedBytes = -1;
   private long lastTrafficMicros;
   private boolean hadTraffic;
   private Fact.WritesCounted lastCounted = new Fact.WritesCounted(0, 0L);
@@ -36,7 +40,9 @@ final class ClusterSampler {
       LinkFaults links,
       FaultLifecycle faults,
       DigestSampler digests,
-      WriteLedger writes) {
+      WriteLedger writes,
+      @Nullable QuotaLimit quota) {
+    this.quota = quota;
     this.writes = writes;
     this.context = context;
     this.gateway = gateway;
@@ -80,6 +86,14 @@ final class ClusterSampler {
       context.facts.offer(FactRecord.CONDUCTOR, counted);
     }
     writes.pollBackupCounts().ifPresent(fact -> context.facts.offer(FactRecord.CONDUCTOR, fact));
+  }
+
+  void sampleQuota() {
+    long used = quota == null ? lastUsedBytes : quota.refresh();
+    if (used != lastUsedBytes && context.hasReadyLeader()) {
+      lastUsedBytes = used;
+      context.facts.offer(FactRecord.CONDUCTOR, new Fact.QuotaUsed(used, context.quota.bytes()));
+    }
   }
 
   void sampleDigests() {

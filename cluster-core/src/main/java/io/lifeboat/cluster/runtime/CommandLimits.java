@@ -17,7 +17,8 @@ final class CommandLimits {
   /** Enough for the longest single step: the start of a node with a large log. */
   private static final long STEP_MS = Duration.ofMinutes(3).toMillis();
 
-  private static final long BACKUP_MS = Duration.ofHours(1).toMillis();
+  /** For commands that move the whole state, and that end by themselves when it stops moving. */
+  private static final long TRANSFER_MS = Duration.ofHours(1).toMillis();
 
   private CommandLimits() {}
 
@@ -29,8 +30,11 @@ final class CommandLimits {
       case OperatorCommand.BackUp _,
           OperatorCommand.VerifyBackup _,
           OperatorCommand.RecoverQuorum _,
-          OperatorCommand.RestoreBackup _ ->
-          BACKUP_MS;
+          OperatorCommand.RestoreBackup _,
+          OperatorCommand.AddNode _,
+          OperatorCommand.ReplaceNode _,
+          OperatorCommand.RebuildNode _ ->
+          TRANSFER_MS;
       default -> STEP_MS;
     };
   }

@@ -95,7 +95,9 @@ record OutsideClients(
           new ClientAnswer.Refused(
               fail.reason() == OperationResult.Reason.TOO_LARGE
                   ? Cause.TOO_LARGE
-                  : Cause.UNAVAILABLE,
+                  : fail.reason() == OperationResult.Reason.OVER_QUOTA
+                      ? Cause.STORE_FULL
+                      : Cause.UNAVAILABLE,
               Outcomes.of(fail).explanation());
       case OperationResult.NotKnown unknown -> new ClientAnswer.NotKnown(unknown.why());
     };

@@ -101,6 +101,6 @@ class KeyDifferencesTest {
   static ReplicaTree tree(Map<String, Versioned> entries) {
     TreeMap<String, ChecksummedEntry> kept = new TreeMap<>();
     entries.forEach((key, entry) -> kept.put(key, ChecksummedEntry.of(key, entry)));
-    return ReplicaTree.of(new MarkedState(9, 0, kept));
+    return ReplicaTree.of(new MarkedState(9, 0, 0, kept).summarize()).withEntries(entries);
   }
 }

@@ -2,8 +2,6 @@ package io.lifeboat.cluster.checksum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.keyvalue.ChecksummedEntry;
-import io.lifeboat.cluster.keyvalue.MarkedState;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
@@ -38,8 +36,7 @@ class ReplicaArbiterTest {
   }
 
   private static ReplicaTree treeOf(String value) {
-    ChecksummedEntry entry = ChecksummedEntry.of("key", new Versioned(value, WRITTEN_AT, 1));
-    return ReplicaTree.of(new MarkedState(200, 0, new TreeMap<>(Map.of("key", entry))));
+    return KeyDifferencesTest.tree(Map.of("key", new Versioned(value, WRITTEN_AT, 1)));
   }
 
   private static String numbers(NodeSet nodes) {

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.primitives.Bytes;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ScanResult;
@@ -28,8 +29,8 @@ class SnapshotImageTest {
     assertThat(JournalScanner.scan(node, ScanOptions.forStoppedNode()).snapshotIndex())
         .isEqualTo(400);
 
-    for (int bit = 0; bit < IMAGE.fileBytes().length * Byte.SIZE; bit++) {
-      byte[] bytes = IMAGE.fileBytes();
+    for (int bit = 0; bit < Bytes.concat(IMAGE.fileParts()).length * Byte.SIZE; bit++) {
+      byte[] bytes = Bytes.concat(IMAGE.fileParts());
       bytes[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
       Files.write(file, bytes);
 

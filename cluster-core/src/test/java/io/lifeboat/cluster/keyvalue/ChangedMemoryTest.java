@@ -84,7 +84,7 @@ class ChangedMemoryTest {
             state ->
                 state.restoreAll(
                     List.of(new KeyValueEntry("key", new Versioned("value", 7, 1))), false),
-            state -> state.forEach((key, entry) -> {}));
+            Snapshots::entriesOf);
     for (Consumer<KeyValueState> write : writes) {
       KeyValueState state = state();
       state.put("key", "value", 7);

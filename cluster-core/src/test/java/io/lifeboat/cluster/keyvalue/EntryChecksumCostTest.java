@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.keyvalue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -38,11 +39,16 @@ class EntryChecksumCostTest {
       Versioned before = entries.get(key);
       Versioned after = new Versioned(value, index, before == null ? 1 : before.revision() + 1);
       if (before != null) {
-        digest.remove(key, before);
+        digest.correct(-hash(key, before));
       }
       entries.put(key, after);
-      digest.add(key, after);
+      digest.correct(hash(key, after));
       return after;
+    }
+
+    private static long hash(String key, Versioned entry) {
+      return StateDigest.hash(
+          key.getBytes(UTF_8), entry.value().getBytes(UTF_8), entry.version(), entry.revision());
     }
   }
 

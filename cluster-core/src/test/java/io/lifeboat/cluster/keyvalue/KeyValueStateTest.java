@@ -50,7 +50,7 @@ class KeyValueStateTest {
         }
       }
       List<String> keys = new ArrayList<>();
-      state.forEach((key, entry) -> keys.add(key));
+      Snapshots.entriesOf(state).forEach(each -> keys.add(each.key()));
       java.util.Collections.shuffle(keys, random);
       KeyValueState rebuilt = new KeyValueState();
       keys.forEach(key -> rebuilt.restore(key, java.util.Objects.requireNonNull(state.get(key))));

@@ -45,9 +45,9 @@ class ReplicaProbeTest {
   @Test
   void copiesMarkedStateOnlyWhenAwaited() {
     ReplicaProbe probe = new ReplicaProbe();
-    MarkedState copy = new MarkedState(7, 0, new TreeMap<>());
+    MarkedState copy = new MarkedState(7, 0, 0, new TreeMap<>());
     var waiting = probe.expectMark(42);
-    probe.onMark(41, () -> new MarkedState(Long.parseLong("nobody asks"), 0, new TreeMap<>()));
+    probe.onMark(41, () -> new MarkedState(Long.parseLong("nobody asks"), 0, 0, new TreeMap<>()));
     assertThat(waiting).isNotDone();
     probe.onMark(42, () -> copy);
     assertThat(waiting).isCompletedWithValue(copy);

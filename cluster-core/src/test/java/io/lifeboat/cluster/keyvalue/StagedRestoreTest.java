@@ -52,7 +52,7 @@ class StagedRestoreTest {
   }
 
   private List<String> keys() {
-    return machine.entries().stream().map(KeyValueEntry::key).toList();
+    return Snapshots.entriesOf(machine).stream().map(KeyValueEntry::key).toList();
   }
 
   @Test
@@ -63,7 +63,7 @@ class StagedRestoreTest {
     assertThat(probe.stagedRestore()).isEqualTo(id);
 
     assertThat(apply(new RestoreStep.Commit(id, DIGEST, id)).status()).isEqualTo(Status.RESTORED);
-    assertThat(machine.entries()).containsExactly(A, B);
+    assertThat(Snapshots.entriesOf(machine)).containsExactly(A, B);
     assertThat(probe.get("a")).isEqualTo(A.entry());
     assertThat(probe.digestAt(index)).hasValue(DIGEST);
     assertThat(probe.stagedRestore()).isZero();
@@ -110,7 +110,9 @@ class StagedRestoreTest {
     assertThat(apply(new RestoreStep.Commit(aborted, DIGEST, index)).status())
         .isEqualTo(Status.DROPPED);
     assertThat(keys()).containsExactly("c");
-    assertThat(machine.encodeRestoreState()).as("nothing stays staged").containsOnly(0);
+    assertThat(KeyValueCodec.write(machine.captureParts().get().restores()))
+        .as("nothing stays staged")
+        .containsOnly(0);
   }
 
   @Test
@@ -137,8 +139,8 @@ class StagedRestoreTest {
               KeyValueCodec.entries(out, List.of(A, B));
             });
     staged();
-    machine.restore(paxos);
-    assertThat(machine.entries()).containsExactly(A, B);
+    machine.restore(KeyValueCodec.reader(paxos));
+    assertThat(Snapshots.entriesOf(machine)).containsExactly(A, B);
     assertThat(probe.stagedRestore()).isZero();
 
     ReplicaProbe raft = new ReplicaProbe();
@@ -182,13 +184,13 @@ class StagedRestoreTest {
   @Test
   void settingsStayAndDoNotCountAsKeys() {
     put("lifeboat/level");
-    KeyValueEntry level = machine.entries().getFirst();
+    KeyValueEntry level = Snapshots.entriesOf(machine).getFirst();
     assertThat(apply(new RestoreStep.Begin()).keys()).isZero();
     long id = staged();
 
     apply(new RestoreStep.Commit(id, DIGEST, id));
 
-    assertThat(machine.entries()).containsExactly(A, B, level);
+    assertThat(Snapshots.entriesOf(machine)).containsExactly(A, B, level);
     assertThat(probe.digestAt(index)).hasValue(RestoreStep.digestOf(List.of(A, B, level)));
   }
 
@@ -208,6 +210,6 @@ class StagedRestoreTest {
               out.writeLong(id);
             }));
 
-    assertThat(machine.entries()).containsExactly(A, B);
+    assertThat(Snapshots.entriesOf(machine)).containsExactly(A, B);
   }
 }

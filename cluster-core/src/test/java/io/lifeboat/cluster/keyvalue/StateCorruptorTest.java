@@ -24,7 +24,7 @@ class StateCorruptorTest {
     state.put("b", "2", 2);
     long kept = state.digest();
     MarkedState before = state.captureAtMark(3);
-    assertThat(before.digestError(before.toHashedState())).isZero();
+    assertThat(before.summarize().digestError()).isZero();
 
     StateCorruptor.Change change =
         Objects.requireNonNull(tamper.changeSilently("", new Random(seed)));
@@ -33,17 +33,17 @@ class StateCorruptorTest {
     assertThat(Objects.requireNonNull(state.peek(change.key())).value()).isEqualTo(change.after());
     assertThat(state.digest()).isEqualTo(kept);
     MarkedState after = state.captureAtMark(4);
-    HashedState computed = after.toHashedState();
+    StateSummary computed = after.summarize();
     assertThat(computed.corruptedEntries())
         .extracting(ChangedEntry::key)
         .containsExactly(change.key());
-    assertThat(after.digestError(computed)).isNotZero();
-    assertThat(computed.leaves()).isNotEqualTo(before.toHashedState().leaves());
+    assertThat(computed.digestError()).isNotZero();
+    assertThat(computed.leaves()).isNotEqualTo(before.summarize().leaves());
 
-    state.correctDigest(after.digestError(computed));
+    state.correctDigest(computed.digestError());
     state.put("c", "3", 5);
     MarkedState corrected = state.captureAtMark(6);
-    assertThat(corrected.digestError(corrected.toHashedState())).isZero();
+    assertThat(corrected.summarize().digestError()).isZero();
   }
 
   @Test

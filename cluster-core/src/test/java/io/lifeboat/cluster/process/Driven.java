@@ -32,11 +32,18 @@ final class Driven implements AutoCloseable {
   final FactWatch facts;
 
   Driven(ClusterConfig config) {
+    this(config, true);
+  }
+
+  /** A full store would refuse the first write. */
+  Driven(ClusterConfig config, boolean awaitsWrite) {
     cluster = new EmbeddedCluster(config);
     facts = new FactWatch(cluster);
     try {
       cluster.start().toCompletableFuture().join();
-      served();
+      if (awaitsWrite) {
+        served();
+      }
     } catch (RuntimeException e) {
       cluster.close();
       throw e;

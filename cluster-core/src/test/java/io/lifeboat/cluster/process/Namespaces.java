@@ -58,7 +58,7 @@ final class Namespaces implements AutoCloseable {
                         27_400,
                         Stream.concat(
                                 Stream.of("ip", "netns", "exec", name(i)),
-                                JavaCommand.of(Agent.class, "agent").stream())
+                                JavaCommand.of(Agent.class, "agent", 160 << 20).stream())
                             .toList(),
                         List.of()))
             .toList());

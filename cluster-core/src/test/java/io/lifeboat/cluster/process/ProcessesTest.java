@@ -73,11 +73,11 @@ class ProcessesTest {
   void suspendedNodeAndFilesDoNotOutliveKilledParent() throws Exception {
     CompletableFuture<String> hello = new CompletableFuture<>();
     ChildProcess agent =
-        new ChildProcess("agent", JavaCommand.of(Agent.class, "agent"), hello::complete);
+        new ChildProcess("agent", JavaCommand.of(Agent.class, "agent", 160 << 20), hello::complete);
     try {
       Path root =
           Path.of(((AgentMessage.Hello) LineJson.read(hello.get(), AgentMessage.class)).root());
-      agent.input().send(LineJson.write(new AgentMessage.Start(1, NodeId.of(1))));
+      agent.input().send(LineJson.write(new AgentMessage.Start(1, NodeId.of(1), 160 << 20)));
       agent.input().send(LineJson.write(new AgentMessage.Signal(1, Machine.Signal.STOP)));
       Driven.until("SIGSTOP", () -> agent.handle().children().anyMatch(ProcessesTest::isSuspended));
       List<ProcessHandle> children = agent.handle().children().toList();
@@ -102,7 +102,7 @@ class ProcessesTest {
     assertThat(slow.toFile().setExecutable(true)).isTrue();
     List<String> agent =
         new ArrayList<>(List.of("env", "PATH=" + programs + ":" + System.getenv("PATH")));
-    agent.addAll(JavaCommand.of(Agent.class, "agent"));
+    agent.addAll(JavaCommand.of(Agent.class, "agent", 160 << 20));
     Host host = new Host("a", "127.0.0.1", freePort() - 1, agent, List.of());
 
     try (Driven run =

@@ -34,7 +34,7 @@ class RegionalSettingsTest {
       throws IOException, InterruptedException {
     Path output = folder.resolve("output");
     ProcessBuilder builder =
-        new ProcessBuilder(JavaCommand.of(Program.class, language))
+        new ProcessBuilder(JavaCommand.of(Program.class, language, 160 << 20))
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
     builder.environment().put("LC_ALL", "C.UTF-8");

@@ -103,7 +103,7 @@ class WrongCertificatesTest {
     node =
         new ChildProcess(
             "n1",
-            JavaCommand.of(NodeMain.class, "n1"),
+            JavaCommand.of(NodeMain.class, "n1", 160 << 20),
             line -> fromNode.add(LineJson.read(line, FromNode.class)));
     send(
         new ToNode.Open(

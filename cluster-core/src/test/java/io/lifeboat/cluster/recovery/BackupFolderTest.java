@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.lifeboat.cluster.checksum.MerkleTree;
-import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.keyvalue.LeafDigests;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.BackupInfo;
@@ -16,7 +15,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -188,32 +186,6 @@ class BackupFolderTest {
     assertThat(left).doesNotExist();
     assertThat(BackupFolder.list(backups)).hasSize(1);
     assertThat(BackupFolder.list(backups.resolve("nowhere"))).isEmpty();
-  }
-
-  @Property(tries = 100)
-  void chunksCoverAllEntriesInOrderWithinSizeLimit(@ForAll long seed) throws IOException {
-    Random random = new Random(seed);
-    List<KeyValueEntry> entries = new ArrayList<>();
-    for (int i = 0; i < random.nextInt(60); i++) {
-      String value = "v".repeat(random.nextInt(40));
-      entries.add(new KeyValueEntry("k" + i, new Versioned(value, i + 1, 1)));
-    }
-    List<List<KeyValueEntry>> chunks = new ArrayList<>();
-    RestoreChunker packing = new RestoreChunker(chunk -> chunks.add(List.copyOf(chunk)), 120);
-    for (KeyValueEntry entry : entries) {
-      packing.accept(entry);
-    }
-    packing.flush();
-
-    assertThat(chunks.stream().flatMap(List::stream).toList()).isEqualTo(entries);
-    assertThat(chunks)
-        .allSatisfy(
-            chunk ->
-                assertThat(
-                        chunk.stream()
-                            .mapToInt(e -> 24 + e.key().length() + e.entry().value().length())
-                            .sum())
-                    .isBetween(1, 120));
   }
 
   private static BackupInfo write(

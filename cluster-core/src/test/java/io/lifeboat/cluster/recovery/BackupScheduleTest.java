@@ -9,9 +9,17 @@ class BackupScheduleTest {
   private final BackupSchedule schedule = new BackupSchedule();
 
   @Test
+  void slowBackupIsRepeatedLessOften() {
+    schedule.onStarted(0);
+    schedule.onWritten(0, 4_000_000, 600);
+    assertThat(schedule.isDue(199_000_000, 601)).isFalse();
+    assertThat(schedule.isDue(200_000_000, 601)).isTrue();
+  }
+
+  @Test
   void backupIsDueAfterAMinuteWithWrites() {
     schedule.onStarted(5);
-    schedule.onWritten(5, 600);
+    schedule.onWritten(5, 5, 600);
     assertThat(schedule.isDue(EVERY_MICROS + 4, 601)).isFalse();
     assertThat(schedule.isDue(EVERY_MICROS + 5, 599)).isFalse();
     assertThat(schedule.isDue(EVERY_MICROS + 5, 601)).isTrue();
@@ -19,10 +27,10 @@ class BackupScheduleTest {
 
   @Test
   void scheduleContinuesAtLowerIndicesAfterRecovery() {
-    schedule.onWritten(5, 600);
+    schedule.onWritten(5, 5, 600);
     schedule.onQuorumRecovered(6);
     assertThat(schedule.isDue(EVERY_MICROS, 10)).isTrue();
-    schedule.onWritten(7, 11);
+    schedule.onWritten(7, 7, 11);
     assertThat(schedule.isDue(EVERY_MICROS, 10)).isFalse();
     assertThat(schedule.isDue(EVERY_MICROS, 12)).isTrue();
   }
@@ -30,7 +38,7 @@ class BackupScheduleTest {
   @Test
   void backupThatOverlapsRecoveryDoesNotStopSchedule() {
     schedule.onQuorumRecovered(6);
-    schedule.onWritten(5, 600);
+    schedule.onWritten(5, 5, 600);
     assertThat(schedule.isDue(EVERY_MICROS, 10)).isTrue();
   }
 }

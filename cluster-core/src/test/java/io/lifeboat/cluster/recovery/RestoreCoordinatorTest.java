@@ -26,6 +26,8 @@ import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.OutsideWrites;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,6 +66,7 @@ class RestoreCoordinatorTest {
   private KeyValueStateMachine machine = new KeyValueStateMachine(probe);
   private long index;
   private long now;
+  private long roomBytes = Long.MAX_VALUE;
   private final WriteLedger ledger = new WriteLedger();
   private final OperationRecorder recorder = new OperationRecorder(() -> ++now, "run/", true);
   private final List<Fact> facts = new ArrayList<>();
@@ -77,7 +80,9 @@ class RestoreCoordinatorTest {
           (operation, limitMs) ->
               CompletableFuture.completedFuture(
                   network.apply(((Operation.Restore) operation).step())),
-          new RestoreClientGate(idleLoad(), new OutsideWrites(), recorder, ledger));
+          new RestoreClientGate(idleLoad(), new OutsideWrites(), recorder, ledger),
+          RestoreChunker.BYTES,
+          () -> roomBytes);
 
   private final class Safety implements RestoreCoordinator.SafetyBackup {
     @Nullable Map<String, String> saved;
@@ -114,9 +119,9 @@ class RestoreCoordinatorTest {
   }
 
   private OperationResult.Ok apply(String operation, byte[] argument) {
-    byte[] snapshot = machine.snapshot();
+    byte[] snapshot = KeyValueCodec.write(machine.captureSnapshot().get());
     machine = new KeyValueStateMachine(probe);
-    machine.restore(snapshot);
+    machine.restore(new DataInputStream(new ByteArrayInputStream(snapshot)));
     return new OperationResult.Ok(
         KeyValueCodec.decodeResult(machine.apply(++index, operation, argument)), N1, 1);
   }
@@ -173,6 +178,17 @@ class RestoreCoordinatorTest {
     machine = new KeyValueStateMachine(probe);
     assertThat(replace(backup)).isInstanceOf(Outcome.Ok.class);
     assertThat(values()).containsEntry("a", "1").doesNotContainKey("lifeboat/policy");
+  }
+
+  @Test
+  void backupThatDoesNotFitIntoMemoryIsRefusedBeforeItsFirstStep() throws Exception {
+    Path backup = backUpAndChange();
+    long before = index;
+    roomBytes = LONG.length();
+
+    assertThat(replace(backup).explanation().is(Explanation.BACKUP_TOO_LARGE)).isTrue();
+    assertThat(index).isEqualTo(before);
+    assertNotRestored();
   }
 
   private Outcome replace(Path backup) throws Exception {

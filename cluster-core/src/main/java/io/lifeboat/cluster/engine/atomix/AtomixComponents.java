@@ -18,6 +18,7 @@ import io.lifeboat.cluster.network.EndpointServices;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -57,6 +58,7 @@ final class AtomixComponents {
   final SnapshotReceiver receiver;
   final Compactor compactor;
   final ConfigurationChangeGate changes = new ConfigurationChangeGate();
+  final AtomicLong catchUpProgress = new AtomicLong();
   final Predicate<SwitchName> isOn;
 
   private volatile boolean ended;
@@ -130,8 +132,8 @@ final class AtomixComponents {
       context
           .configurations()
           .onChange(() -> thread.run(() -> thread.run(monitor::sampleConfiguration)));
-      this.receiver = new SnapshotReceiver(context);
-      this.compactor = new Compactor(context, thread, monitor::beforeRemoval);
+      this.receiver = new SnapshotReceiver(context, catchUpProgress::incrementAndGet);
+      this.compactor = new Compactor(context, thread, probe, monitor::beforeRemoval);
       this.leadership = new LeadershipController(self, context);
       this.membership = new MembershipController(self, context, changes);
       context.addRoleChangeListener(this::onRoleChanged);

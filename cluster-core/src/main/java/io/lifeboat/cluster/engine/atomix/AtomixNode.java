@@ -175,6 +175,11 @@ public final class AtomixNode
     return components.probe;
   }
 
+  @Override
+  public long catchUpProgress() {
+    return components.catchUpProgress.get();
+  }
+
   /**
    * How long this node has gone without hearing from other members, and the resulting suspicion
    * level. A leader monitors all members; any other node monitors its last leader.

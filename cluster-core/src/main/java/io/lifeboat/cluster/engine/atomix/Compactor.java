@@ -6,6 +6,7 @@ import io.atomix.storage.buffer.HeapBuffer;
 import io.atomix.utils.serializer.Serializer;
 import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.journal.SnapshotImage;
+import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,12 +22,19 @@ final class Compactor {
   private static final long DUE_BYTES = 1 << 20;
   private static final int OVERDUE_SEGMENTS = 32;
   private static final long OVERDUE_BYTES = 8 << 20;
+
+  /**
+   * Room for the sessions in a snapshot. A buffer that has to grow needs three times the memory.
+   */
+  private static final int SESSION_BYTES = 64 * 1024;
+
   private static final Duration STEP_LIMIT = Duration.ofMinutes(1);
 
   private final GuardedContext context;
   private final IndexedLog log;
   private final LatestSnapshotStore snapshots;
   private final RaftThread thread;
+  private final ReplicaProbe probe;
   private final long segmentBytes;
   private final Runnable beforeRemoval;
   private volatile @Nullable Prepared prepared;
@@ -36,7 +44,8 @@ final class Compactor {
    */
   private record Prepared(long firstKept, @Nullable SnapshotImage state) {}
 
-  Compactor(GuardedContext context, RaftThread thread, Runnable beforeRemoval) {
+  Compactor(GuardedContext context, RaftThread thread, ReplicaProbe probe, Runnable beforeRemoval) {
+    this.probe = probe;
     this.context = context;
     this.log = context.getLog();
     this.snapshots = context.getSnapshotStore();
@@ -47,9 +56,13 @@ final class Compactor {
 
   /**
    * A compaction is due when it frees a few segments, and at least as many bytes as the last
-   * snapshot has, so that a large state is not written all the time (dissertation §5.1.2).
+   * snapshot has, so that a large state is not written all the time (dissertation §5.1.2). It waits
+   * for the end of a restore, because the snapshot would have two states.
    */
   Compaction.Need compactionNeed() {
+    if (probe.stagedRestore() != 0) {
+      return Compaction.Need.NONE;
+    }
     long kept = firstRetainedIndex(Compaction.Extent.ALL_BUT_NEWEST);
     long freed = log.segmentsUpTo(kept - 1).stream().mapToLong(IndexedLog.Segment::bytes).sum();
     long due = Math.max(Math.min(DUE_SEGMENTS * segmentBytes, DUE_BYTES), snapshots.bytes());
@@ -138,7 +151,7 @@ final class Compactor {
   private SnapshotImage captureState() {
     long index = context.getLastApplied();
     SnapshotImage unfinished = SnapshotImage.of(index, 0, 0, new byte[0]);
-    HeapBuffer buffer = HeapBuffer.allocate();
+    HeapBuffer buffer = HeapBuffer.allocate(Math.toIntExact(probe.storedBytes() + SESSION_BYTES));
     try (SnapshotWriter out =
         new SnapshotWriter(buffer, new LoadedSnapshot(unfinished, snapshots))) {
       for (RaftServiceContext service : context.getServices()) {

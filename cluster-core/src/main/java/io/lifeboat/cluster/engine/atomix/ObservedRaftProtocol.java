@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine.atomix;
 
+import com.google.common.base.Throwables;
 import io.atomix.cluster.MemberId;
 import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.atomix.protocols.raft.RaftError;
@@ -38,6 +39,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.MessageCounters;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -49,6 +51,8 @@ import java.util.function.Predicate;
  * lower level, on bytes.
  */
 final class ObservedRaftProtocol extends CountingRaftProtocol {
+  private static final int PART_ATTEMPTS = 10;
+
   private final AtomixComponents components;
   private final RequestHandlers handlers;
   private final HeartbeatDeduplicator heartbeatDeduplicator;
@@ -221,9 +225,26 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
                 to,
                 MessageKind.INSTALL,
                 request.term(),
-                super.install(to, request)
+                sendPart(to, request, PART_ATTEMPTS)
                     .thenApply(answer -> probeTermIfRefused(to, request, answer)),
                 ObservedRaftProtocol::isOk));
+  }
+
+  /**
+   * Repeats a part that got no answer. The engine would start again with the first one, and never
+   * complete a large snapshot on a link that loses messages.
+   */
+  private CompletableFuture<InstallResponse> sendPart(
+      MemberId to, InstallRequest request, int attempts) {
+    return super.install(to, request)
+        .exceptionallyCompose(
+            error ->
+                attempts > 1
+                        && request.chunkOffset() > 0
+                        && request.term() == components.context.getTerm()
+                        && Throwables.getRootCause(error) instanceof TimeoutException
+                    ? sendPart(to, request, attempts - 1)
+                    : CompletableFuture.failedFuture(error));
   }
 
   /**

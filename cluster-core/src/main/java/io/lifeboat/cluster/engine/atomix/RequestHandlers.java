@@ -55,6 +55,8 @@ record RequestHandlers(AtomixComponents node) {
     }
     if (response.succeeded() && response.lastLogIndex() >= request.commitIndex()) {
       node.leader.markCaughtUp();
+    } else if (response.succeeded() && !request.entries().isEmpty()) {
+      node.catchUpProgress.set(response.lastLogIndex());
     }
     return response;
   }

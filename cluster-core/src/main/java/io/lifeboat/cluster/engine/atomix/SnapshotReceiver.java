@@ -1,11 +1,13 @@
 package io.lifeboat.cluster.engine.atomix;
 
+import com.google.common.primitives.Bytes;
 import io.atomix.protocols.raft.RaftError;
 import io.atomix.protocols.raft.protocol.InstallRequest;
 import io.atomix.protocols.raft.protocol.InstallResponse;
 import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.lifeboat.cluster.journal.SnapshotImage;
-import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,14 +23,14 @@ final class SnapshotReceiver {
 
   private final GuardedContext context;
   private final LatestSnapshotStore snapshots;
+  private final Runnable onProgress;
   private @Nullable Transfer transfer;
 
   /** The parts so far. A term has one leader, which has one snapshot with an index. */
   private static final class Transfer {
     final long term;
     final long index;
-    final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    int parts;
+    final List<byte[]> parts = new ArrayList<>();
 
     Transfer(InstallRequest first) {
       this.term = first.term();
@@ -36,7 +38,8 @@ final class SnapshotReceiver {
     }
   }
 
-  SnapshotReceiver(GuardedContext context) {
+  SnapshotReceiver(GuardedContext context, Runnable onProgress) {
+    this.onProgress = onProgress;
     this.context = context;
     this.snapshots = context.getSnapshotStore();
   }
@@ -58,20 +61,20 @@ final class SnapshotReceiver {
         || transfer.index != request.snapshotIndex()) {
       transfer = new Transfer(request);
     }
-    if (request.chunkOffset() > transfer.parts) {
+    if (request.chunkOffset() > transfer.parts.size()) {
       return errorResponse();
     }
-    if (request.chunkOffset() == transfer.parts) {
-      transfer.bytes.writeBytes(request.data());
-      transfer.parts++;
+    if (request.chunkOffset() == transfer.parts.size()) {
+      transfer.parts.add(request.data());
+      onProgress.run();
     }
     if (!request.complete()) {
       return CompletableFuture.completedFuture(okResponse());
     }
-    SnapshotImage image =
-        SnapshotImage.fromReceived(
-            request.snapshotIndex(), request.snapshotTimestamp(), transfer.bytes.toByteArray());
+    byte[] bytes = Bytes.concat(transfer.parts.toArray(byte[][]::new));
     transfer = null;
+    SnapshotImage image =
+        SnapshotImage.fromReceived(request.snapshotIndex(), request.snapshotTimestamp(), bytes);
     if (!image.isIntact()) {
       LOG.warn("{} rejected a damaged snapshot from {}", context.getName(), request.leader());
       return errorResponse();

@@ -134,7 +134,7 @@ final class EtcdCluster implements ExternalCluster {
     return leader().isPresent() || runningMembers().size() > voters / 2;
   }
 
-  private Optional<EtcdMember> leader() {
+  Optional<EtcdMember> leader() {
     return runningMembers().stream()
         .filter(
             member ->

@@ -15,7 +15,9 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +56,7 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
   final long quotaBytes;
   final MemberMonitor monitor;
   private final EtcdCluster cluster;
+  private final Path snapshots;
   private final ProgramLauncher.Running process;
   private final CompletableFuture<Phrase> exit;
   private final CompletableFuture<Void> settled = new CompletableFuture<>();
@@ -72,6 +76,7 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
       throws IOException {
     this.node = setup.node();
     this.cluster = cluster;
+    this.snapshots = setup.directory().resolve("member").resolve("snap");
     this.quotaBytes = MemberFlags.quotaBytes(command.command());
     this.api = new EtcdApi(cluster.ports.clientPort(node), cluster.ports.peerPort(node));
     this.monitor =
@@ -243,6 +248,19 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
   @Override
   public ReplicaView probe() {
     return new EtcdReplica(monitor, cluster.keys, api);
+  }
+
+  /**
+   * etcd writes a snapshot into a temporary file as it arrives. It promotes a learner that has nine
+   * tenths of the log, so later entries are no progress.
+   */
+  @Override
+  public long catchUpProgress() {
+    File[] arriving = snapshots.toFile().listFiles((_, name) -> name.startsWith("tmp"));
+    long applied = monitor.report().appliedIndex();
+    long committed = cluster.leader().map(leader -> leader.lastReport().commitIndex()).orElse(0L);
+    return (applied < committed / 10 * 9 ? applied : 0)
+        + (arriving == null ? 0 : Stream.of(arriving).mapToLong(File::length).sum());
   }
 
   @Override

@@ -29,6 +29,11 @@ record EtcdReplica(MemberMonitor monitor, ObservedKeys keys, EtcdApi api) implem
   }
 
   @Override
+  public long storedBytes() {
+    throw notOffered();
+  }
+
+  @Override
   public OptionalLong digestAt(long index) {
     return OptionalLong.empty();
   }

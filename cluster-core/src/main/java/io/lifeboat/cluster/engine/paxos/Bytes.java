@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine.paxos;
 
+import io.lifeboat.cluster.keyvalue.KeyValueCodec;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -23,12 +24,7 @@ final class Bytes {
 
   /** Reads what {@link #writeTo} has written. */
   static Bytes readFrom(DataInputStream in) throws IOException {
-    int size = in.readInt();
-    byte[] content = in.readNBytes(size);
-    if (content.length != size) {
-      throw new IOException("it ends too early");
-    }
-    return of(content);
+    return of(KeyValueCodec.readBytes(in));
   }
 
   /** Writes the size and the content. */

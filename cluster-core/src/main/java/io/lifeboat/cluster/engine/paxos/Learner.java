@@ -2,7 +2,9 @@ package io.lifeboat.cluster.engine.paxos;
 
 import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,13 +12,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class Learner {
   private static final int BATCH = 256;
-  private static final int BATCH_BYTES = 256 * 1024;
+
+  /** Heartbeats wait behind a batch on the same link. */
+  private static final int BATCH_BYTES = 32 * 1024;
 
   private final PaxosDurableState durableState;
   private final Outbox outbox;
   private long targetSlot;
   private @Nullable NodeId source;
-  private boolean asked;
+
+  /** At most one for each node. */
+  private final Map<NodeId, OpenRequest> fetches = new HashMap<>();
 
   Learner(PaxosDurableState durableState, Outbox outbox) {
     this.durableState = durableState;
@@ -80,32 +86,55 @@ final class Learner {
 
   private void fetch() {
     NodeId from = source;
-    if (from != null && !asked && durableState.decidedSlot() < targetSlot) {
-      asked = true;
+    if (durableState.decidedSlot() >= targetSlot) {
+      fetches.clear();
+    } else if (from != null && fetches.putIfAbsent(from, new OpenRequest()) == null) {
       outbox.send(from, new PaxosMessage.Fetch(durableState.decidedSlot()));
     }
   }
 
-  /** Retries, because the request or its response may be lost. */
+  void onPeerHeard(NodeId peer) {
+    OpenRequest open = fetches.get(peer);
+    if (open != null) {
+      open.onPeerHeard();
+    }
+  }
+
+  /** Call this once for each heartbeat interval, because a request or its response may be lost. */
   void retryFetch() {
-    asked = false;
+    fetches.values().removeIf(OpenRequest::tick);
     fetch();
   }
 
-  void onFetchResponse(PaxosMessage.Decided answer) {
+  /**
+   * A response without news may be a repetition, which must not start a second series of them. It
+   * also explains why the open request has no response yet.
+   */
+  private void continueAfter(long decidedBefore, NodeId from) {
+    if (durableState.decidedSlot() > decidedBefore) {
+      fetches.remove(from);
+      fetch();
+    } else {
+      fetches.replace(from, new OpenRequest());
+    }
+  }
+
+  void onFetchResponse(NodeId from, PaxosMessage.Decided answer) {
+    long before = durableState.decidedSlot();
     long slot = answer.first();
     for (Decree decree : answer.decrees()) {
       learn(slot++, decree);
     }
-    retryFetch();
+    continueAfter(before, from);
   }
 
-  void onFetchResponse(PaxosMessage.State answer) {
-    if (answer.slot() > durableState.decidedSlot()) {
+  void onFetchResponse(NodeId from, PaxosMessage.State answer) {
+    long before = durableState.decidedSlot();
+    if (answer.slot() > before) {
       outbox.write(new DiskRecord.Checkpoint(answer.slot(), answer.content()));
       decideFrom(answer.slot());
     }
-    retryFetch();
+    continueAfter(before, from);
   }
 
   /** Answers another learner. */

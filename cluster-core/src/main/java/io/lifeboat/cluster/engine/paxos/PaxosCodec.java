@@ -170,10 +170,66 @@ final class PaxosCodec {
     return decrees;
   }
 
+  // Transfers of a state
+
+  static byte[] write(TransferMessage message) {
+    return KeyValueCodec.write(out -> write(out, message));
+  }
+
+  private static void write(DataOutputStream out, TransferMessage message) throws IOException {
+    switch (message) {
+      case TransferMessage.Offer(long trimmedSlot) -> {
+        out.writeByte(1);
+        out.writeLong(trimmedSlot);
+      }
+      case TransferMessage.Request(long transfer, int offset) -> {
+        out.writeByte(2);
+        out.writeLong(transfer);
+        out.writeInt(offset);
+      }
+      case TransferMessage.Part part -> {
+        out.writeByte(3);
+        out.writeLong(part.transfer());
+        out.writeLong(part.image().slot());
+        out.writeInt(part.image().size());
+        out.writeInt(part.image().checksum());
+        out.writeInt(part.offset());
+        part.content().writeTo(out);
+      }
+      case TransferMessage.Done(long transfer) -> {
+        out.writeByte(4);
+        out.writeLong(transfer);
+      }
+    }
+  }
+
+  static TransferMessage readTransferMessage(byte[] bytes) {
+    return read(bytes, PaxosCodec::readTransferMessage);
+  }
+
+  private static TransferMessage readTransferMessage(DataInputStream in) throws IOException {
+    int kind = in.readByte();
+    return switch (kind) {
+      case 1 -> new TransferMessage.Offer(in.readLong());
+      case 2 -> new TransferMessage.Request(in.readLong(), in.readInt());
+      case 3 ->
+          new TransferMessage.Part(
+              in.readLong(),
+              new TransferMessage.Image(in.readLong(), in.readInt(), in.readInt()),
+              in.readInt(),
+              Bytes.readFrom(in));
+      case 4 -> new TransferMessage.Done(in.readLong());
+      default -> throw new IOException("no message " + kind);
+    };
+  }
+
   // Records
 
   static byte[] write(DiskRecord written) {
-    return KeyValueCodec.write(out -> write(out, written));
+    KeyValueCodec.Body body = out -> write(out, written);
+    return written instanceof DiskRecord.Checkpoint
+        ? KeyValueCodec.writeLarge(body)
+        : KeyValueCodec.write(body);
   }
 
   private static void write(DataOutputStream out, DiskRecord written) throws IOException {
@@ -217,8 +273,8 @@ final class PaxosCodec {
     }
   }
 
-  static DiskRecord readRecord(byte[] bytes) {
-    return read(bytes, PaxosCodec::readRecord);
+  static DiskRecord readRecord(byte[] bytes, int offset, int length) {
+    return read(new ByteArrayInputStream(bytes, offset, length), PaxosCodec::readRecord);
   }
 
   private static DiskRecord readRecord(DataInputStream in) throws IOException {
@@ -279,7 +335,11 @@ final class PaxosCodec {
   // Streams
 
   private static <T> T read(byte[] bytes, Reader<T> reader) {
-    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+    return read(new ByteArrayInputStream(bytes), reader);
+  }
+
+  private static <T> T read(ByteArrayInputStream bytes, Reader<T> reader) {
+    try (DataInputStream in = new DataInputStream(bytes)) {
       T value = reader.read(in);
       if (in.available() > 0) {
         throw new IOException("something follows it");

@@ -11,13 +11,15 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a node's records to its {@link PaxosFile}, which compaction replaces. After each write,
@@ -36,6 +38,7 @@ public final class PaxosDisk implements AutoCloseable {
   private FileChannel channel;
   private long lastRecord;
   private long sizeBytes;
+  private @Nullable Replacement replacement;
 
   private PaxosDisk(Path directory, NodeId node, boolean flush, PaxosFile read) throws IOException {
     this.file = directory.resolve(FILE);
@@ -129,10 +132,10 @@ public final class PaxosDisk implements AutoCloseable {
     if (records.isEmpty()) {
       return;
     }
-    ByteBuffer bytes = PaxosFile.encodeRecords(lastRecord + 1, records);
-    sizeBytes += bytes.remaining();
-    while (bytes.hasRemaining()) {
-      channel.write(bytes);
+    DurableFile.append(channel, PaxosFile.encodeRecords(lastRecord + 1, records));
+    sizeBytes = channel.position();
+    if (replacement != null) {
+      replacement.appendedSince.addAll(records);
     }
     if (flush) {
       channel.force(false);
@@ -143,17 +146,56 @@ public final class PaxosDisk implements AutoCloseable {
 
   /** Atomically replaces all records with an equivalent set. */
   void replace(List<DiskRecord> records) throws IOException {
-    byte[] content = PaxosFile.encode(node, lastRecord + 1, records);
-    channel.close();
-    try {
-      DurableFile.replace(file, content);
-    } finally {
-      channel = FileChannel.open(file, StandardOpenOption.WRITE);
-      sizeBytes = channel.size();
-      channel.position(sizeBytes);
+    Replacement whole = startReplacement();
+    whole.write(records);
+    whole.complete();
+  }
+
+  /** Starts to replace the records so far. Only one replacement may be written at a time. */
+  Replacement startReplacement() {
+    replacement = new Replacement();
+    return replacement;
+  }
+
+  /** A new file, which is written while the node goes on appending to the old one. */
+  final class Replacement {
+    private final long first = lastRecord + 1;
+    private final List<DiskRecord> appendedSince = new ArrayList<>();
+    private volatile int written;
+
+    /** Writes records that are equivalent to those at the start. Callable from any thread. */
+    void write(List<DiskRecord> records) throws IOException {
+      DurableFile.write(DurableFile.nextOf(file), PaxosFile.encode(node, first, records));
+      written = records.size();
     }
-    lastRecord += records.size();
-    acknowledged.recordAppended(lastRecord);
+
+    /** Adds the records that came meanwhile, and atomically replaces the file. */
+    void complete() throws IOException {
+      replacement = null;
+      try (FileChannel next =
+          FileChannel.open(DurableFile.nextOf(file), StandardOpenOption.APPEND)) {
+        DurableFile.append(next, PaxosFile.encodeRecords(first + written, appendedSince));
+        if (flush) {
+          next.force(false);
+        }
+      }
+      channel.close();
+      try {
+        DurableFile.replaceByNext(file);
+      } finally {
+        channel = FileChannel.open(file, StandardOpenOption.WRITE);
+        sizeBytes = channel.size();
+        channel.position(sizeBytes);
+      }
+      lastRecord += written;
+      acknowledged.recordAppended(lastRecord);
+    }
+
+    /** Keeps the old file. Call this after {@link #write} has returned. */
+    void abandon() throws IOException {
+      replacement = null;
+      Files.deleteIfExists(DurableFile.nextOf(file));
+    }
   }
 
   @Override

@@ -14,6 +14,7 @@ final class PaxosDurableState {
   private Ballot promised = Ballot.NONE;
   private final NavigableMap<Long, Vote> votes = new TreeMap<>();
   private final NavigableMap<Long, Decree> known = new TreeMap<>();
+  private long knownBytes;
   private long decidedSlot;
   private DiskRecord.@Nullable Checkpoint checkpoint;
   private DiskRecord.@Nullable Wiped wiped;
@@ -31,12 +32,12 @@ final class PaxosDurableState {
         promised = Ballot.max(promised, ballot);
         votes.put(slot, new Vote(ballot, decree));
       }
-      case DiskRecord.Learned(long slot, Decree decree) -> known.put(slot, decree);
+      case DiskRecord.Learned(long slot, Decree decree) -> remember(slot, decree);
       case DiskRecord.DecidedUpTo(long slot) -> decideUpTo(slot);
       case DiskRecord.Checkpoint taken -> {
         checkpoint = taken;
         decidedSlot = taken.slot();
-        known.headMap(decidedSlot, true).clear();
+        trimDecrees(0, 0);
         votes.headMap(decidedSlot, true).clear();
       }
       case DiskRecord.Wiped loss -> {
@@ -57,7 +58,7 @@ final class PaxosDurableState {
         if (vote == null) {
           throw new IllegalStateException("the decree of slot " + slot + " is missing");
         }
-        known.put(slot, vote.decree());
+        remember(slot, vote.decree());
       }
       decidedSlot = slot;
     }
@@ -104,8 +105,22 @@ final class PaxosDurableState {
   }
 
   /** Forgets decrees that only nodes far behind could ask for. */
-  void trimDecrees(int decrees) {
-    known.headMap(decidedSlot - decrees, true).clear();
+  void trimDecrees(int keptDecrees, long keptBytes) {
+    while (!known.isEmpty()
+        && known.firstKey() <= decidedSlot
+        && (known.firstKey() <= decidedSlot - keptDecrees || knownBytes > keptBytes)) {
+      knownBytes -= known.pollFirstEntry().getValue().size();
+    }
+  }
+
+  /** The last slot whose decree was forgotten; 0 if there is none. */
+  long trimmedSlot() {
+    return known.isEmpty() ? decidedSlot : Math.min(decidedSlot, known.firstKey() - 1);
+  }
+
+  private void remember(long slot, Decree decree) {
+    Decree before = known.put(slot, decree);
+    knownBytes += decree.size() - (before == null ? 0 : before.size());
   }
 
   /**

@@ -1,14 +1,15 @@
 package io.lifeboat.cluster.engine.paxos;
 
+import com.google.common.collect.ObjectArrays;
 import io.lifeboat.cluster.datadir.FileLease;
 import io.lifeboat.cluster.journal.ScanProgressListener;
 import io.lifeboat.cluster.model.NodeId;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,7 @@ final class PaxosFile {
   private static final int FIRST_RECORD_HEADER = 3 * Integer.BYTES;
   private static final int RECORD_HEADER = 3 * Integer.BYTES + Long.BYTES;
   private static final int PROGRESS_EVERY_BYTES = 1 << 20;
+  private static final int LARGE_CONTENT_BYTES = 16 * 1024;
 
   private final ByteBuffer bytes;
   private final boolean isFirstFormat;
@@ -75,26 +77,37 @@ final class PaxosFile {
 
   // Writing
 
-  /** A whole file whose records are numbered from {@code first}. */
-  static byte[] encode(NodeId node, long first, List<DiskRecord> records) {
-    ByteBuffer framed = encodeRecords(first, records);
-    ByteBuffer file = ByteBuffer.allocate(HEADER + framed.remaining());
-    file.putLong(MAGIC).putLong(node.number()).putLong(first).putLong(first + records.size() - 1);
-    return file.putInt(checksum(file.array(), 0, file.position())).put(framed).array();
+  /** The parts of a whole file whose records are numbered from {@code first}. */
+  static byte[][] encode(NodeId node, long first, List<DiskRecord> records) {
+    ByteBuffer header = ByteBuffer.allocate(HEADER);
+    header.putLong(MAGIC).putLong(node.number()).putLong(first).putLong(first + records.size() - 1);
+    header.putInt(checksum(header.array(), 0, header.position()));
+    return ObjectArrays.concat(header.array(), encodeRecords(first, records));
   }
 
-  /** Records to append, numbered from {@code first}. */
-  static ByteBuffer encodeRecords(long first, List<DiskRecord> records) {
-    List<byte[]> contents = records.stream().map(PaxosCodec::write).toList();
-    ByteBuffer framed =
-        ByteBuffer.allocate(contents.stream().mapToInt(each -> RECORD_HEADER + each.length).sum());
+  /**
+   * Records to append, numbered from {@code first}. They are one part, except that a large content
+   * is not copied.
+   */
+  static byte[][] encodeRecords(long first, List<DiskRecord> records) {
+    List<byte[]> parts = new ArrayList<>();
+    ByteArrayOutputStream small = new ByteArrayOutputStream();
     long number = first;
-    for (byte[] content : contents) {
-      int start = framed.position();
-      framed.putInt(content.length).putInt(checksum(content, 0, content.length)).putLong(number++);
-      framed.putInt(checksum(framed.array(), start, framed.position() - start)).put(content);
+    for (DiskRecord each : records) {
+      byte[] content = PaxosCodec.write(each);
+      ByteBuffer header = ByteBuffer.allocate(RECORD_HEADER);
+      header.putInt(content.length).putInt(checksum(content, 0, content.length)).putLong(number++);
+      small.writeBytes(header.putInt(checksum(header.array(), 0, header.position())).array());
+      if (content.length < LARGE_CONTENT_BYTES) {
+        small.writeBytes(content);
+      } else {
+        parts.add(small.toByteArray());
+        parts.add(content);
+        small.reset();
+      }
     }
-    return framed.flip();
+    parts.add(small.toByteArray());
+    return parts.toArray(byte[][]::new);
   }
 
   private static int checksum(byte[] array, int offset, int length) {
@@ -172,7 +185,7 @@ final class PaxosFile {
     int end = (int) frame.end();
     DiskRecord content;
     try {
-      content = PaxosCodec.readRecord(Arrays.copyOfRange(bytes.array(), frame.content(), end));
+      content = PaxosCodec.readRecord(bytes.array(), frame.content(), frame.length());
       if (gaps.isEmpty()) {
         durableState.add(content);
       }

@@ -14,7 +14,6 @@ import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
-import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.MessageKind;
@@ -22,6 +21,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.network.PeerMessaging;
+import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +41,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +57,10 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   private static final int BATCH = 256;
   private static final int TICKS_PER_HEARTBEAT = 4;
   private static final int KEPT_DECREES = 10_000;
-  private static final long COMPACT_AT = 2L * 1024 * 1024;
+  private static final long KEPT_DECREE_BYTES = 16 << 20;
+
+  /** A repair applies the decrees that were decided while its copy was on the way. */
+  private static final long KEPT_DURING_REPAIR_BYTES = 64 << 20;
 
   private final NodeId self;
   private final FactSink facts;
@@ -80,11 +84,14 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   private final Consumer<Throwable> whenBroken;
 
   private final long tickMicros;
-  private long compactAt = COMPACT_AT;
+  private final PaxosCompactor compactor;
+  private final StateTransfers transfers;
+  private long ticks;
+  private volatile long fetchedSlot;
   private final Freezer freezer = new Freezer();
+  private final CompletableFuture<Void> whenEnded = new CompletableFuture<>();
   private volatile boolean ended;
-  private volatile boolean isStateWithheld;
-  private @Nullable StateCopy copy;
+
   private @Nullable CompletableFuture<Void> takingOver;
 
   /**
@@ -112,6 +119,8 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
             disk.memory(),
             new Random(config.seed() * 31 + self.number()));
     this.monitor = new PaxosNodeMonitor(self, node, facts, setup.leaders());
+    this.compactor = new PaxosCompactor(self, disk, store);
+    this.transfers = new StateTransfers(node, new TransferHost(), config.heartbeatMs());
     this.hearing = new HeartbeatMonitor(self, config.heartbeatMs(), setup.facts()::nowMicros);
     this.thread =
         new ScheduledThreadPoolExecutor(
@@ -134,6 +143,12 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
         (from, bytes) -> {
           PaxosMessage message = PaxosCodec.readMessage(bytes);
           enqueue(() -> receive(from, message));
+        });
+    peers.registerHandler(
+        PaxosMessageClassifier.TRANSFER,
+        (from, bytes) -> {
+          TransferMessage message = PaxosCodec.readTransferMessage(bytes);
+          enqueue(() -> transfers.receive(from, message));
         });
     peers.registerRequestHandler(PaxosMessageClassifier.HEARTBEAT, this::onHeartbeat);
     peers.registerRequestHandler(
@@ -163,15 +178,15 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
         });
     // A fixed delay, so that a pause of the machine does not count as silence of the leader.
     thread.scheduleWithFixedDelay(
-        () ->
-            runIfAlive(
-                () -> {
-                  node.tick();
-                  executeStep();
-                }),
-        tickMicros,
-        tickMicros,
-        TimeUnit.MICROSECONDS);
+        () -> runIfAlive(this::tick), tickMicros, tickMicros, TimeUnit.MICROSECONDS);
+  }
+
+  private void tick() {
+    node.tick();
+    if (++ticks % TICKS_PER_HEARTBEAT == 0) {
+      transfers.tick();
+    }
+    executeStep();
   }
 
   /** Runs a task on the node's thread. Does nothing after the node has stopped. */
@@ -255,19 +270,26 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
     heartbeats.clear();
     if (step.state() != null) {
       store.restore(step.state().state());
+      compactor.onCheckpoint(step.state().state().size());
     }
     for (Effects.Slot slot : step.decrees()) {
       Bytes answer = store.apply(slot);
       clients.onApplied(slot.decree(), answer);
     }
-    step.needState().forEach(this::sendState);
+    if (!probe.isCorrupted()) {
+      step.needState().forEach(transfers::offerTo);
+    }
     step.confirmedReads().forEach(this::answerRead);
     step.refusedReads().forEach(this::refuseRead);
     if (node.role() != Role.LEADER) {
       clients.redirectAll();
     }
     completeTakeover();
-    node.memory().trimDecrees(KEPT_DECREES);
+    if (transfers.isRepairing()) {
+      node.memory().trimDecrees(Integer.MAX_VALUE, KEPT_DURING_REPAIR_BYTES);
+    } else {
+      node.memory().trimDecrees(KEPT_DECREES, KEPT_DECREE_BYTES);
+    }
     compactIfNeeded();
   }
 
@@ -277,16 +299,14 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
     whenBroken.accept(e);
   }
 
+  /** It waits for the end of a restore, because the checkpoint would have two states. */
   private void compactIfNeeded() {
-    if (disk.size() < compactAt || isStateWithheld) {
-      return;
-    }
     try {
-      disk.replace(node.memory().toCompactedRecords(store.state()));
-      compactAt = COMPACT_AT + 4 * disk.size();
-    } catch (ChangedInMemoryException e) {
-      LOG.warn("{} keeps its log, because its memory was changed: {}", self, e.getMessage());
-      compactAt = 2 * disk.size();
+      if (transfers.isWithheld()) {
+        compactor.abandon();
+      } else {
+        compactor.advance(probe.stagedRestore() == 0);
+      }
     } catch (IOException e) {
       onDiskFailure(e);
     }
@@ -325,20 +345,6 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
     }
   }
 
-  private void sendState(NodeId to) {
-    if (isStateWithheld) {
-      return;
-    }
-    try {
-      send(to, new PaxosMessage.State(node.decidedSlot(), store.state()));
-    } catch (ChangedInMemoryException e) {
-      LOG.warn(
-          "{} does not give its state away, because its memory was changed: {}",
-          self,
-          e.getMessage());
-    }
-  }
-
   private void receive(NodeId from, PaxosMessage message) {
     monitor.beforeReceive(from, message);
     switch (message) {
@@ -349,24 +355,53 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
       }
     }
     node.receive(from, message);
-    StateCopy wanted = copy;
-    if (wanted != null
-        && wanted.donor().equals(from)
-        && message instanceof PaxosMessage.State state) {
-      copy = null;
-      installState(state, wanted.done());
+    if (message instanceof PaxosMessage.Decided) {
+      fetchedSlot = node.decidedSlot();
     }
   }
 
-  private void installState(PaxosMessage.State state, CompletableFuture<Void> done) {
-    executeStep();
-    try {
-      if (!ended && StateCopy.load(state, node.memory(), store)) {
-        disk.replace(node.memory().toCompactedRecords(store.state()));
-        done.complete(null);
+  private final class TransferHost implements StateTransfers.Host {
+    @Override
+    public void send(NodeId to, PaxosMessage message) {
+      PaxosHost.this.send(to, message);
+    }
+
+    @Override
+    public void send(NodeId to, TransferMessage message) {
+      if (message instanceof TransferMessage.Part) {
+        peers.count(to, MessageKind.INSTALL);
       }
-    } catch (IOException e) {
-      onDiskFailure(e);
+      peers.send(to, PaxosMessageClassifier.TRANSFER, PaxosCodec.write(message));
+    }
+
+    @Override
+    public CompletableFuture<StateDonor.Encoded> captureState() {
+      executeStep(); // so that the state has every decided slot
+      long slot = node.decidedSlot();
+      Supplier<Bytes> state = store.captureState();
+      return CompletableFuture.supplyAsync(() -> StateDonor.Encoded.of(slot, state.get()))
+          .whenCompleteAsync((_, _) -> {}, PaxosHost.this::run);
+    }
+
+    @Override
+    public void onStateReceived(
+        NodeId from, PaxosMessage.State state, @Nullable CompletableFuture<Void> repair) {
+      receive(from, state);
+      executeStep();
+      try {
+        if (repair == null || ended) {
+          return;
+        }
+        if (StateCopy.load(state, node.memory(), store)) {
+          compactor.compactNow();
+          repair.complete(null);
+        } else {
+          repair.completeExceptionally(
+              new RefusedByNodeException(Explanation.COPY_OUTDATED.of(from)));
+        }
+      } catch (IOException e) {
+        onDiskFailure(e);
+      }
     }
   }
 
@@ -443,6 +478,11 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   @Override
   public ReplicaProbe probe() {
     return probe;
+  }
+
+  @Override
+  public long catchUpProgress() {
+    return fetchedSlot + transfers.progress();
   }
 
   @Override
@@ -538,16 +578,23 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
 
   @Override
   public CompletableFuture<Void> copyStateOf(NodeId donor) {
-    return request(
-        answer -> {
-          copy = new StateCopy(donor, answer);
-          send(donor, StateCopy.REQUEST);
-        });
+    CompletableFuture<Void> copied = new CompletableFuture<>();
+    var _ =
+        whenEnded.thenRun(
+            () ->
+                copied.completeExceptionally(
+                    new ExplainedIOException(Explanation.PROCESS_ENDED.of())));
+    return this.<Void>request(
+            started -> {
+              transfers.copyFrom(donor, copied);
+              started.complete(null);
+            })
+        .thenCompose(_ -> copied);
   }
 
   @Override
   public CompletableFuture<Void> withholdState(boolean withheld) {
-    isStateWithheld = withheld;
+    transfers.setWithheld(withheld);
     return CompletableFuture.completedFuture(null);
   }
 
@@ -570,6 +617,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
 
   private void disconnect() {
     ended = true;
+    whenEnded.complete(null);
     peers.shutDown();
   }
 
@@ -581,8 +629,8 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
     CompletableFuture<Void> closed = new CompletableFuture<>();
     thread.execute(
         () -> {
-          try {
-            disk.close();
+          try (disk) {
+            compactor.abandon();
           } catch (IOException e) {
             LOG.warn("The file of {} could not be closed", self, e);
           } finally {

@@ -70,7 +70,10 @@ sealed interface PaxosMessage {
   /** Consecutive decided decrees, starting at slot {@code first}. */
   record Decided(long first, List<Decree> decrees) implements PaxosMessage {}
 
-  /** The sender's state, sent in place of decrees that it has discarded. */
+  /**
+   * The sender's state, in place of decrees that it has discarded. {@link TransferMessage}s carry
+   * it.
+   */
   record State(long slot, Bytes content) implements PaxosMessage {}
 
   /**

@@ -15,6 +15,9 @@ public final class PaxosMessageClassifier implements MessageClassifier {
   /** Heartbeats, which are answered, so that the round trip can be measured. */
   static final String HEARTBEAT = "paxos-heartbeat";
 
+  /** The parts of a state, and the requests for them. */
+  static final String TRANSFER = "paxos-transfer";
+
   /** Clients' commands, and reads that must see all of them. */
   static final String COMMAND = "paxos-command";
 
@@ -27,6 +30,9 @@ public final class PaxosMessageClassifier implements MessageClassifier {
 
   @Override
   public Classification classify(String type, byte[] payload) {
+    if (type.equals(TRANSFER)) {
+      return new Classification(MessageKind.INSTALL, null);
+    }
     if (!type.equals(MESSAGE) && !type.equals(HEARTBEAT)) {
       return new Classification(MessageKind.CLIENT, null);
     }

@@ -255,6 +255,7 @@ final class PaxosNode {
   // Messages
 
   void receive(NodeId from, PaxosMessage message) {
+    learner.onPeerHeard(from);
     Rejoin rejoining = rejoin;
     if (rejoining == null) {
       handle(from, message);
@@ -315,8 +316,8 @@ final class PaxosNode {
       }
       case PaxosMessage.Following following -> proposer.onHeartbeatResponse(from, following);
       case PaxosMessage.Fetch(long after) -> learner.onFetchRequest(from, after);
-      case PaxosMessage.Decided decided -> learner.onFetchResponse(decided);
-      case PaxosMessage.State state -> learner.onFetchResponse(state);
+      case PaxosMessage.Decided decided -> learner.onFetchResponse(from, decided);
+      case PaxosMessage.State state -> learner.onFetchResponse(from, state);
       case PaxosMessage.RejoinRequest request ->
           outbox.send(from, acceptor.createRejoinResponse(request));
       case PaxosMessage.RejoinResponse _ -> {

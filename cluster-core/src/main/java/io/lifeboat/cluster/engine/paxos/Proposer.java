@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.engine.paxos;
 
 import io.lifeboat.cluster.model.NodeId;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,9 @@ final class Proposer {
    * decrees.
    */
   static final int WINDOW = 512;
+
+  /** Repeating a decree of this size costs a link little more than a heartbeat. */
+  private static final int SMALL_DECREE_BYTES = 512;
 
   private final NodeId self;
   private final List<NodeId> members;
@@ -73,6 +77,10 @@ final class Proposer {
   private static final class Proposal {
     final Decree decree;
     final Set<NodeId> accepted = new HashSet<>();
+
+    /** For each member, the last heartbeat that was sent before the proposal. */
+    final Map<NodeId, Long> sentAfterHeartbeat = new HashMap<>();
+
     int ticks;
 
     Proposal(Decree decree) {
@@ -192,6 +200,9 @@ final class Proposer {
     }
     Proposal proposal = new Proposal(decree);
     leading.open.put(slot, proposal);
+    if (decree.size() > SMALL_DECREE_BYTES) {
+      members.forEach(each -> proposal.sentAfterHeartbeat.put(each, leading.reads.lastHeartbeat()));
+    }
     outbox.broadcast(new PaxosMessage.Accept(ballot, slot, decree, announcedSlot(leading)));
     onAccepted(leading, self, slot);
   }
@@ -283,13 +294,19 @@ final class Proposer {
     return hasMajority(leading) && checkCatchUpProgress(leading);
   }
 
-  /** Resends a proposal, because the message or its answer may have been lost. */
+  /**
+   * Resends a proposal, because the message or its answer may have been lost. A large one may still
+   * be on its way over a thin link, unless the member has answered a later heartbeat.
+   */
   private void resendProposal(Term leading, long slot, Proposal proposal) {
     if (++proposal.ticks % timing.heartbeat() != 0) {
       return;
     }
     for (NodeId member : members) {
-      if (!proposal.accepted.contains(member)) {
+      Long sentAfter = proposal.sentAfterHeartbeat.get(member);
+      if (!proposal.accepted.contains(member)
+          && (sentAfter == null || leading.reads.lastAnsweredBy(member) > sentAfter)) {
+        proposal.sentAfterHeartbeat.replace(member, leading.reads.lastHeartbeat());
         outbox.send(
             member, new PaxosMessage.Accept(ballot, slot, proposal.decree, announcedSlot(leading)));
       }

@@ -36,6 +36,14 @@ final class ReadConfirmation {
     return sent;
   }
 
+  long lastHeartbeat() {
+    return sent;
+  }
+
+  long lastAnsweredBy(NodeId member) {
+    return followed.getOrDefault(member, 0L);
+  }
+
   /** Refuses the read if too many are waiting, as at a leader that is cut off. */
   void add(long read, Outbox outbox) {
     if (waiting.size() < MAX_WAITING) {

@@ -6,11 +6,11 @@ import io.lifeboat.cluster.keyvalue.KeyValueStateMachine;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,17 +79,30 @@ final class SessionStore {
    * @throws ChangedInMemoryException if the state is corrupted, so that the damage is not copied
    */
   Bytes state() {
-    return Bytes.of(KeyValueCodec.write(this::writeState));
+    return captureState().get();
   }
 
-  private void writeState(DataOutputStream out) throws IOException {
-    out.writeInt(sessions.size());
-    for (Map.Entry<Long, LastCommand> each : sessions.entrySet()) {
-      out.writeLong(each.getKey());
-      out.writeLong(each.getValue().number());
-      each.getValue().answer().writeTo(out);
-    }
-    Bytes.of(machine.snapshot()).writeTo(out);
+  /** Captures the {@link #state} cheaply, so that another thread can verify and encode it. */
+  Supplier<Bytes> captureState() {
+    Map<Long, LastCommand> captured = new LinkedHashMap<>(sessions);
+    Supplier<KeyValueCodec.Body> snapshot = machine.captureSnapshot();
+    return () -> encode(captured, snapshot.get());
+  }
+
+  private static Bytes encode(Map<Long, LastCommand> sessions, KeyValueCodec.Body snapshot) {
+    int snapshotBytes = KeyValueCodec.sizeOf(snapshot);
+    return Bytes.of(
+        KeyValueCodec.writeLarge(
+            out -> {
+              out.writeInt(sessions.size());
+              for (Map.Entry<Long, LastCommand> each : sessions.entrySet()) {
+                out.writeLong(each.getKey());
+                out.writeLong(each.getValue().number());
+                each.getValue().answer().writeTo(out);
+              }
+              out.writeInt(snapshotBytes);
+              snapshot.write(out);
+            }));
   }
 
   void restore(Bytes state) {
@@ -99,7 +112,10 @@ final class SessionStore {
       for (int i = 0; i < count; i++) {
         sessions.put(in.readLong(), new LastCommand(in.readLong(), Bytes.readFrom(in)));
       }
-      machine.restore(Bytes.readFrom(in).array());
+      if (in.readInt() != in.available()) {
+        throw new IOException("its snapshot has another length");
+      }
+      machine.restore(in);
     } catch (IOException e) {
       throw new UncheckedIOException("a checkpoint cannot be read", e);
     }

@@ -1,19 +1,14 @@
 package io.lifeboat.cluster.engine.paxos;
 
-import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Replaces a replica's state by that of another node. Promises and votes stay, because an acceptor
  * that forgets them could let a slot be decided twice. Runs on the node's thread.
- *
- * @param done completes when the new state is on disk
  */
-record StateCopy(NodeId donor, CompletableFuture<Void> done) {
-  /** No node has a decree for slot 0, so it answers with its whole state. */
-  static final PaxosMessage REQUEST = new PaxosMessage.Fetch(-1);
+final class StateCopy {
+  private StateCopy() {}
 
   /**
    * Loads the state and applies the decrees after it. Returns false if those are no longer kept.

@@ -329,6 +329,9 @@ final class ClientSession {
           new OperationResult.Ok(
               KeyValueCodec.decodeResult(response.result()), to, isItsOwn ? term : 0));
       finish();
+      if (isWrite) {
+        pool.onWriteAnswered(response.result().length);
+      }
       if (isWrite && isItsOwn) {
         pool.onLeaderAcknowledged(term);
       }

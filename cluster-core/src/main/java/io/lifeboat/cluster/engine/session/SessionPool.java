@@ -47,6 +47,9 @@ public final class SessionPool implements EngineClient {
   private static final long OLD_MS = 1_000;
   private static final long KEEP_ALIVE_MS = 5_000;
 
+  /** Replicas keep every answer, with its value, until a keep-alive says that it has arrived. */
+  private static final long UNCONFIRMED_BYTES = 2 << 20;
+
   private static final long[] NUDGES_AFTER_READY_MS = {0, 10, 30, 80};
 
   final RaftClientProtocol protocol;
@@ -67,6 +70,7 @@ public final class SessionPool implements EngineClient {
 
   @Nullable Long acknowledgedNanos;
   private long awakeMs = System.currentTimeMillis();
+  private long unconfirmedBytes;
   private boolean closed;
 
   /**
@@ -297,7 +301,15 @@ public final class SessionPool implements EngineClient {
     dispatch();
   }
 
+  void onWriteAnswered(int bytes) {
+    unconfirmedBytes += bytes;
+    if (unconfirmedBytes > UNCONFIRMED_BYTES) {
+      keepAlive();
+    }
+  }
+
   private void keepAlive() {
+    unconfirmedBytes = 0;
     replaceSessionsAfterSleep();
     NodeId to = leader;
     List<ClientSession> open = slots.stream().filter(slot -> slot.session != 0).toList();

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PaxosDiskTest {
   private static final NodeId NODE = NodeId.of(2);
@@ -62,6 +63,29 @@ class PaxosDiskTest {
     try (PaxosDisk disk = PaxosDisk.open(directory, NODE, true, false)) {
       disk.append(records);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void recordsAppendedDuringReplacementSurviveWhetherItCompletesOrNot(boolean completes)
+      throws IOException {
+    Bytes state = Bytes.of(new byte[100_000]);
+    try (PaxosDisk disk = PaxosDisk.open(directory, NODE, false, false)) {
+      disk.append(RECORDS.subList(0, 4));
+      PaxosDisk.Replacement replacement = disk.startReplacement();
+      disk.append(RECORDS.subList(4, 5));
+      replacement.write(DiskRecords.replay(RECORDS.subList(0, 4)).toCompactedRecords(state));
+      disk.append(List.of(new DiskRecord.DecidedUpTo(3)));
+      if (completes) {
+        replacement.complete();
+      }
+      disk.append(List.of(new DiskRecord.Promised(new Ballot(33))));
+    }
+
+    PaxosDurableState reopened = reopened();
+    assertEquals(completes ? new DiskRecord.Checkpoint(2, state) : null, reopened.takeCheckpoint());
+    assertEquals(DECREE, reopened.decree(3));
+    assertEquals(new Ballot(33), reopened.promisedBallot());
   }
 
   @Test
@@ -95,7 +119,7 @@ class PaxosDiskTest {
   void truncatesTornRecordBeyondMark() throws IOException {
     write(RECORDS.subList(0, 4));
     long before = Files.size(file);
-    byte[] next = PaxosFile.encodeRecords(5, RECORDS.subList(4, 5)).array();
+    byte[] next = PaxosFile.encodeRecords(5, RECORDS.subList(4, 5))[0];
     for (int length = 1; length < next.length; length++) {
       for (int size : new int[] {length, next.length, 4_096}) {
         appendBytes(Arrays.copyOf(Arrays.copyOf(next, length), size));
@@ -215,7 +239,7 @@ class PaxosDiskTest {
   @Test
   void scanIgnoresPartialRecordOnRunningNode() throws IOException {
     write(RECORDS);
-    appendBytes(Arrays.copyOf(PaxosFile.encodeRecords(6, RECORDS).array(), 25));
+    appendBytes(Arrays.copyOf(PaxosFile.encodeRecords(6, RECORDS)[0], 25));
     assertEquals(
         ScanVerdict.SOUND,
         PaxosScan.of(NODE, directory, ScanOptions.running(Long.MAX_VALUE), true).verdict());

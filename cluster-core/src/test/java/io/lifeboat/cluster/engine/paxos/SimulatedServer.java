@@ -125,7 +125,7 @@ final class SimulatedServer {
   void copyStateOf(NodeId other) {
     if (node != null) {
       donor = other;
-      around.send(id, other, StateCopy.REQUEST);
+      around.send(id, other, new PaxosMessage.Fetch(-1));
     }
   }
 
@@ -155,7 +155,7 @@ final class SimulatedServer {
     PaxosNode now = node;
     if (now != null && worksOn(now)) {
       disk = new ArrayList<>(now.memory().toCompactedRecords(store.state()));
-      now.memory().trimDecrees(keep);
+      now.memory().trimDecrees(keep, Long.MAX_VALUE);
     }
   }
 

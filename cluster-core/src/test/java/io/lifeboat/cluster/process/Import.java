@@ -1,0 +1,108 @@
+package io.lifeboat.cluster.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.lifeboat.cluster.client.ClientAnswer;
+import io.lifeboat.cluster.client.ClientRequest;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.keyvalue.StoreQuota;
+import io.lifeboat.cluster.model.RequestPriority;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+/** Fills a cluster as an outside client, and reads it back. Each value follows from its key. */
+final class Import {
+  private static final int CLIENTS = 8;
+
+  private final Driven run;
+  private final int valueBytes;
+  private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger numbers = new AtomicInteger();
+
+  Import(Driven run, int valueBytes) {
+    this.run = run;
+    this.valueBytes = valueBytes;
+  }
+
+  static long quotaBytes(Driven run) {
+    return run.facts.await(Fact.QuotaUsed.class, _ -> true).quotaBytes();
+  }
+
+  /** One wide character doubles the memory of a string, which is the worst case. */
+  private String valueOf(String key) {
+    return key + "值" + "x".repeat(valueBytes - key.length() - 3);
+  }
+
+  ClientAnswer send(ClientRequest request) {
+    return run.cluster.send(request).toCompletableFuture().join();
+  }
+
+  /** Repeats a request while the cluster is unavailable. */
+  ClientAnswer insist(ClientRequest request) {
+    return await()
+        .atMost(Driven.PATIENCE)
+        .pollDelay(Duration.ZERO)
+        .pollInSameThread()
+        .dontCatchUncaughtExceptions()
+        .until(
+            () -> send(request),
+            answer ->
+                answer instanceof ClientAnswer.Served served
+                    ? !served.isStale()
+                    : answer instanceof ClientAnswer.Refused refused
+                        && refused.cause() != ClientAnswer.Cause.UNAVAILABLE);
+  }
+
+  ClientAnswer put(String key) {
+    return insist(new ClientRequest.Put(key, valueOf(key), RequestPriority.CRITICAL));
+  }
+
+  /** Writes until the store is full or has this many bytes. */
+  void fill(long bytes) {
+    try (ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {
+      IntStream.range(0, CLIENTS)
+          .mapToObj(_ -> CompletableFuture.runAsync(() -> write(bytes), clients))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+    write(bytes);
+  }
+
+  private void write(long bytes) {
+    while (storedBytes() < bytes) {
+      String key = "item%07d".formatted(numbers.incrementAndGet());
+      if (!(put(key) instanceof ClientAnswer.Served)) {
+        return;
+      }
+      acknowledged.add(key);
+    }
+  }
+
+  long storedBytes() {
+    return (long) acknowledged.size() * (StoreQuota.ENTRY_OVERHEAD + 11 + valueBytes);
+  }
+
+  String anyKey() {
+    return acknowledged.iterator().next();
+  }
+
+  void assertKeptBy(Driven reader) {
+    Import client = new Import(reader, valueBytes);
+    acknowledged.parallelStream()
+        .forEach(
+            key ->
+                assertThat(
+                        client.insist(new ClientRequest.Get(key, RequestPriority.CRITICAL))
+                                instanceof ClientAnswer.Served served
+                            && valueOf(key).equals(served.value()))
+                    .as(key)
+                    .isTrue());
+  }
+}
