@@ -71,8 +71,16 @@ public final class PlanGenerator {
         families.contains(Move.Family.MEMORY) || families.contains(Move.Family.RECOVERIES);
     boolean compacts =
         families.contains(Move.Family.COMPACTION) || dice.chance(needsSnapshots ? 60 : 10);
-    Map<String, Object> cluster = clusterSettings(dice, size, families, compacts);
+    // Separate dice, so that the other choices of a seed do not depend on these.
+    Dice links = new Dice(~seed);
+    boolean isHeavy = compacts && links.chance(30);
+    // Large values fill a segment in a second, so that logs are compacted and snapshots are sent.
+    int valueBytes = !compacts ? 16 : engine == EngineKind.PAXOS ? 32_768 : isHeavy ? 32_000 : 4_096;
+    Map<String, Object> cluster = clusterSettings(dice, size, families, compacts, valueBytes);
     PlanDraft draft = new PlanDraft(dice, size, damages, compacts, timeoutMs);
+    if (isHeavy) {
+      thinOutLinks(draft, links);
+    }
     boolean repairsEarly = damages && dice.chance(50);
     if (repairsEarly) {
       repairAutomatically(draft);
@@ -85,6 +93,18 @@ public final class PlanGenerator {
     }
     List<DrawnStep> steps = draft.steps().stream().map(this::withLimit).toList();
     return toRunnablePlan(new Plan(seed, cluster, steps, checks(steps), Set.of()));
+  }
+
+  /** The load writes up to 0.9 MB a second, so little is left for a node that has to catch up. */
+  private void thinOutLinks(PlanDraft draft, Dice dice) {
+    draft.addStep(
+        "disturb-links",
+        "from",
+        "all",
+        "bytesPerSecond",
+        dice.between(10, 30) * 100_000,
+        DURATION,
+        dice.between(10, 30) * timeoutMs);
   }
 
   private static void repairAutomatically(PlanDraft draft) {
@@ -111,10 +131,7 @@ public final class PlanGenerator {
   }
 
   private Map<String, Object> clusterSettings(
-      Dice dice, int size, Set<Move.Family> families, boolean compacts) {
-    // Large values fill a segment in a second, so that logs are compacted and snapshots are sent.
-    int valueBytes = !compacts ? 16 : engine != EngineKind.PAXOS ? 4_096 : 32_768;
-    Map<String, Object> cluster = baseSettings(size);
+      Dice dice, int size, Set<Move.Family> families, boolean compacts, int valueBytes) { Map<String, Object> cluster = baseSettings(size);
     cluster.put("segmentKb", 64);
     cluster.put(
         "tolerance",

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.engine.atomix;
 
+import java.util.Arrays;
+
 import io.atomix.protocols.raft.service.RaftServiceContext;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotWriter;
 import io.atomix.storage.buffer.HeapBuffer;
@@ -153,7 +155,7 @@ final class Compactor {
     SnapshotImage unfinished = SnapshotImage.of(index, 0, 0, new byte[0]);
     HeapBuffer buffer = HeapBuffer.allocate(Math.toIntExact(probe.storedBytes() + SESSION_BYTES));
     try (SnapshotWriter out =
-        new SnapshotWriter(buffer, new LoadedSnapshot(unfinished, snapshots))) {
+        new LoadedSnapshot(unfinished, snapshots).writerTo(buffer)) {
       for (RaftServiceContext service : context.getServices()) {
         int lengthAt = buffer.position();
         byte[] config =
@@ -164,9 +166,7 @@ final class Compactor {
         service.takeSnapshot(out);
         buffer.writeInt(lengthAt, buffer.position() - lengthAt - Integer.BYTES);
       }
-      byte[] content = new byte[buffer.position()];
-      buffer.flip().read(content);
-      return SnapshotImage.of(index, 0, 0, content);
+      return SnapshotImage.of(index, 0, 0, Arrays.copyOf(buffer.array(), buffer.position()));
     }
   }
 }

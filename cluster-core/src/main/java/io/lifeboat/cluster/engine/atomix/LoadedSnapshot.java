@@ -28,6 +28,19 @@ final class LoadedSnapshot extends Snapshot {
     return new SnapshotReader(HeapBuffer.wrap(image.content()), this);
   }
 
+  /** Writes a new snapshot with this one's index. The engine's writer copies arrays byte by byte, which stalls a replica with a large state for seconds. */
+  SnapshotWriter writerTo(HeapBuffer buffer) {
+    return new SnapshotWriter(buffer, this) {
+      @Override
+      public SnapshotWriter write(byte[] bytes, int offset, int length) {
+        int start = buffer.position();
+        buffer.position(start + length); // this grows the array
+        System.arraycopy(bytes, offset, buffer.array(), start, length);
+        return this;
+      }
+    };
+  }
+
   @Override
   public SnapshotWriter openWriter() {
     throw new UnsupportedOperationException("a complete snapshot does not change");
