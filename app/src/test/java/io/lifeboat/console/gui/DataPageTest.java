@@ -50,6 +50,17 @@ class DataPageTest extends GuiTest {
   }
 
   @Test
+  void showsUseOfQuotaOnceItIsKnown() throws Exception {
+    size(1280, 640);
+    assertThat(onFx(() -> isThere("store-use"))).isFalse();
+    cluster.tell(new Fact.QuotaUsed(3 << 19, 68 << 20));
+    await("the use", () -> isThere("store-use"));
+    assertThat(textOf("store-use")).isEqualTo("Store: 1.5 of 68 MiB");
+    language(Language.CHINESE);
+    await("Chinese", () -> textOf("store-use").equals("存储：1.5 / 68 MiB"));
+  }
+
+  @Test
   void scanFindsDamageAndRepairClearsIt() throws Exception {
     cluster.submit(new DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, false));
     awaitFrames();

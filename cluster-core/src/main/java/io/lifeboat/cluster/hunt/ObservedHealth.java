@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class ObservedHealth {
   private static final long MINUTE_MICROS = 60_000_000;
   private static final int FLAPPING_ELECTIONS = 3;
+  private static final long LARGEST_WRITE_BYTES = 64 * 1_024 + 128;
 
   /** The state of nodes and copies tells what is left of these. */
   private static final Set<FaultKind> NODE_FAULTS =
@@ -49,6 +50,7 @@ final class ObservedHealth {
   private final List<Long> electionMicros = new ArrayList<>();
   private Fact.Certificates certificates = new Fact.Certificates(List.of(), List.of(), Map.of());
   private boolean outOfSpace;
+  private Fact.@Nullable QuotaUsed quota;
   private long nowMicros;
 
   void accept(FactRecord record) {
@@ -61,6 +63,7 @@ final class ObservedHealth {
       case Fact.DiskSpace f -> set(fullDisks, f.node(), f.freeBytes() < f.neededBytes());
       case Fact.DiskLatency f -> set(slowDisks, f.node(), f.slow());
       case Fact.Certificates f -> certificates = f;
+      case Fact.QuotaUsed f -> quota = f;
       case Fact.SpaceAlarm f -> outOfSpace = f.raised();
       case Fact.StoreAlarm f -> set(storeAlarms, f.type() + " " + f.subject(), f.raised());
       case Fact.FaultChanged f when !NODE_FAULTS.contains(f.fault()) ->
@@ -143,6 +146,9 @@ final class ObservedHealth {
       case "certificate-refused" -> !certificates.refused().isEmpty();
       case "certificate-expiring" ->
           certificates.all().stream().anyMatch(CertificateInfo::needsRenewal);
+      case "store-nearly-full" -> quota != null && 4 * quota.bytes() >= 3 * quota.quotaBytes();
+      case "store-full" ->
+          quota != null && quota.bytes() + LARGEST_WRITE_BYTES > quota.quotaBytes();
       case "no-space" -> outOfSpace;
       case "store-corrupt", "store-alarm" -> !storeAlarms.isEmpty();
       default -> false;

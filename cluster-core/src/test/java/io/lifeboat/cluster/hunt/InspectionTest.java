@@ -188,6 +188,13 @@ class InspectionTest {
   }
 
   @Test
+  void alarmsOfQuotaEndWhenStoreHasRoom() {
+    add(new Fact.QuotaUsed(9_990_000, 10_000_000));
+    assertCauseEnds("store-full", new Fact.QuotaUsed(7_500_000, 10_000_000));
+    assertCauseEnds("store-nearly-full", new Fact.QuotaUsed(7_499_999, 10_000_000));
+  }
+
+  @Test
   void flappingEndsAfterOneMinute() {
     Stream.of(2, 3, 4).forEach(term -> add(new Fact.LeaderElected(N1, term)));
     nowMicros = 61_000_000;

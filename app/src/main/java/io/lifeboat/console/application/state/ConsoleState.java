@@ -4,10 +4,12 @@ import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.ClusterState;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -15,6 +17,7 @@ import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.alarm.AlarmSummary;
 import io.lifeboat.console.application.state.timeline.TimelineState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,6 +42,7 @@ public record ConsoleState(
     ServiceState service,
     ElectionsState elections,
     LogsState logs,
+    QuotaState quota,
     LinksState links,
     FaultsState ledger,
     Set<SwitchName> switchesOn,
@@ -82,6 +86,7 @@ public record ConsoleState(
         ServiceState.NONE,
         ElectionsState.NONE,
         LogsState.NONE,
+        QuotaState.NONE,
         LinksState.NONE,
         ledger,
         Set.of(),
@@ -111,6 +116,7 @@ public record ConsoleState(
         service,
         elections,
         logs,
+        quota,
         links,
         ledger,
         switchesOn,
@@ -230,6 +236,39 @@ public record ConsoleState(
       }
     }
     return Optional.empty();
+  }
+
+  /** The nodes that have not {@linkplain #hasLeft left}, ordered by number. */
+  public List<ObservedNode> remainingNodes() {
+    return nodes.stream().filter(node -> !hasLeft(node.node())).toList();
+  }
+
+  /**
+   * Whether a node was removed for good. A repair removes its node only to add it again, so that
+   * node is missing, also if the repair fails.
+   */
+  public boolean hasLeft(NodeId node) {
+    DetectionState.RepairState repair = detection.repairs().get(node);
+    return cluster.node(node).status() == NodeStatus.REMOVED
+        && !isUnderRepair(node)
+        && (repair == null || !repair.isOutstanding());
+  }
+
+  /** The disks without room for a log. Nothing reports room again for a node that has left. */
+  public List<Fact.DiskSpace> fullDisks() {
+    return logs.disks().isEmpty()
+        ? List.of()
+        : logs.disks().values().stream().filter(disk -> !hasLeft(disk.node())).toList();
+  }
+
+  /**
+   * The use of the quota, if it is known. Of an external engine's databases, the fullest stops the
+   * writes first. A trainee does not see it, because it would give a drill's fault away.
+   */
+  public Optional<StoreUse> storeUse() {
+    return quota.store() != null || ledger.hidden()
+        ? Optional.ofNullable(quota.store())
+        : quota.databases().values().stream().max(Comparator.comparingDouble(StoreUse::share));
   }
 
   /** The members, their links and their damage, as far as this console may know them. */

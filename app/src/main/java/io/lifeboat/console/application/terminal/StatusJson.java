@@ -31,8 +31,16 @@ final class StatusJson {
     root.put("leader", leader == null ? null : leader.value()).put("term", state.service().term());
     ArrayNode nodes = root.putArray("nodes");
     state
-        .nodes()
+        .remainingNodes()
         .forEach(node -> describe(node, ReplicaChecksum.of(state, node), nodes.addObject()));
+    state
+        .storeUse()
+        .ifPresentOrElse(
+            use ->
+                root.putObject("store")
+                    .put("usedBytes", use.bytes())
+                    .put("quotaBytes", use.quotaBytes()),
+            () -> root.putNull("store"));
     ObjectNode degradation = root.putObject("degradation");
     new TreeMap<>(state.degradation().switches())
         .forEach(

@@ -38,7 +38,7 @@ final class StatusTable {
                 TerminalMsg.CHECKSUM)
             .map(messages::get)
             .toList());
-    for (ObservedNode node : state.nodes()) {
+    for (ObservedNode node : state.remainingNodes()) {
       rows.add(
           List.of(
               node.node().value(),
@@ -50,6 +50,7 @@ final class StatusTable {
     Columns.formatTable(rows, column -> column == 2 || column == 3)
         .forEach(row -> lines.add(row.stripTrailing()));
     lines.add("");
+    state.storeUse().ifPresent(use -> lines.add(messages.format(use.describe())));
     lines.add(messages.get(TerminalMsg.DEGRADATION, orNone(degradeSwitches(state))));
     lines.add(messages.get(TerminalMsg.SWITCHES, orNone(switchesOn(state))));
     lines.add(messages.format(describeFaults(state)));

@@ -49,7 +49,11 @@ final class AlarmCauses {
 
   /** These look like overload at the gateway, which counts their refusals. */
   private static final Set<AlarmKind> REFUSING_STORE =
-      Set.of(AlarmKind.NO_SPACE, AlarmKind.STORE_CORRUPT, AlarmKind.NO_CREDENTIALS);
+      Set.of(
+          AlarmKind.STORE_FULL,
+          AlarmKind.NO_SPACE,
+          AlarmKind.STORE_CORRUPT,
+          AlarmKind.NO_CREDENTIALS);
 
   /** A failure raises its client-facing alarms within this time. */
   private static final long AT_ONCE_MICROS = 15_000_000;
@@ -130,13 +134,15 @@ final class AlarmCauses {
   }
 
   /**
-   * Whether an alarm may be raised long after the one that it groups: nodes fail one by one, and
-   * under overload the service level may fall long after the first requests were refused.
+   * Whether an alarm may be raised long after the one that it groups: nodes fail one by one, a
+   * store fills slowly, and under overload the service level may fall long after the first requests
+   * were refused.
    */
   private static boolean canFollowLate(Span cause, Span effect) {
     AlarmKind kind = effect.key().kind();
     return cause.raisedMicros() <= effect.clearedMicros()
         && (kind == NODE_DOWN
+            || kind == AlarmKind.STORE_NEARLY_FULL
             || (OVERLOAD.contains(kind) && OVERLOAD.contains(cause.key().kind())));
   }
 
@@ -176,6 +182,7 @@ final class AlarmCauses {
       case REPLICA_NOT_APPLYING -> kind == DISK_FULL && hasCommonSubject(cause, effect);
       case CORRUPTION_FOUND -> kind == QUARANTINED && hasCommonSubject(cause, effect);
 
+      case STORE_NEARLY_FULL -> kind == AlarmKind.STORE_FULL;
       case LINK_DEGRADED -> kind == QUORUM_LOST || isCutTogether(cause, effect);
       case SAFETY_BROKEN,
           QUORUM_LOST,
@@ -183,6 +190,7 @@ final class AlarmCauses {
           CANNOT_TELL,
           DISK_FULL,
           SLOW_DISK,
+          STORE_FULL,
           NO_SPACE,
           STORE_CORRUPT,
           NO_CREDENTIALS,

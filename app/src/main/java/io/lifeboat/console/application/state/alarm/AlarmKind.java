@@ -30,6 +30,7 @@ public enum AlarmKind {
   STALE_LEADER(AlarmPriority.HIGH, AlarmDisplay.NODE, 1_000, 0, 500),
   REPLICA_NOT_APPLYING(AlarmPriority.HIGH, AlarmDisplay.LOGS, 4_000, 0, 1_000),
   DISK_FULL(AlarmPriority.HIGH, AlarmDisplay.LOGS, 0, 0, 1_000),
+  STORE_FULL(AlarmPriority.HIGH, AlarmDisplay.DETECTION, 0, 0, 2_000),
   NO_SPACE(AlarmPriority.HIGH, AlarmDisplay.LOGS, 0, 0, 1_000),
   NO_CREDENTIALS(AlarmPriority.HIGH, AlarmDisplay.OVERVIEW, 0, 0, 1_000),
   STORE_ALARM(AlarmPriority.HIGH, AlarmDisplay.OVERVIEW, 0, 0, 1_000),
@@ -40,6 +41,7 @@ public enum AlarmKind {
   QUARANTINED(AlarmPriority.HIGH, AlarmDisplay.DETECTION, 0, 0, 0),
   LEADER_FLAPPING(AlarmPriority.MEDIUM, AlarmDisplay.TIMELINE, 0, 0, 0),
   REPLICA_LAGGING(AlarmPriority.MEDIUM, AlarmDisplay.LOGS, 2_000, 0, 1_000),
+  STORE_NEARLY_FULL(AlarmPriority.MEDIUM, AlarmDisplay.DETECTION, 0, 0, 1_000),
   CERTIFICATE_EXPIRING(AlarmPriority.MEDIUM, AlarmDisplay.SECURITY, 0, 0, 1_000),
 
   SHED_RATE(AlarmPriority.MEDIUM, AlarmDisplay.DEGRADATION, 0, 0, 2_000),

@@ -10,12 +10,16 @@ import java.util.Set;
  *
  * @param fullDisks disks without space for a node's log
  * @param slowDisks running nodes that report slow writes
- * @param isOutOfSpace whether the engine refuses writes for lack of space
+ * @param isNearlyFull whether an embedded engine's store is close to its quota
+ * @param isFull whether it has reached its quota
+ * @param isOutOfSpace whether an external engine refuses writes for lack of space
  * @param storeAlarms the other conditions that it reports
  */
 public record StorageConditions(
     Set<AlarmSubject.Disk> fullDisks,
     Set<NodeId> slowDisks,
+    boolean isNearlyFull,
+    boolean isFull,
     boolean isOutOfSpace,
     List<Fact.StoreAlarm> storeAlarms) {
 
@@ -25,6 +29,8 @@ public record StorageConditions(
 
   void addSignalsTo(SignalCollector signals) {
     fullDisks.forEach(signals::addDiskFull);
+    signals.addClusterCondition(AlarmKind.STORE_NEARLY_FULL, isNearlyFull);
+    signals.addClusterCondition(AlarmKind.STORE_FULL, isFull);
     signals.addClusterCondition(AlarmKind.NO_SPACE, isOutOfSpace);
     signals.addStoreAlarms(storeAlarms);
     slowDisks.forEach(node -> signals.addNodeCondition(AlarmKind.SLOW_DISK, node, true));

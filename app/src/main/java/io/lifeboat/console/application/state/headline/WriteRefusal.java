@@ -18,14 +18,16 @@ import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Optional;
 
-/** Why no write is accepted although a leader is ready. It is known without any load. */
+/** Why writes are refused although a leader is ready. It is known without any load. */
 public enum WriteRefusal {
   NO_CREDENTIALS,
   CORRUPT,
   NO_SPACE,
   CLIENTS_CUT,
   OPERATOR,
-  POLICY;
+  POLICY,
+  /** Unlike the others, it lets deletes and the writes that fit pass. */
+  STORE_FULL;
 
   private static final KeysByName<WriteRefusal> REASONS =
       KeysByName.of(WriteRefusal.class, HeadlineMsg.class, "refused-*");
@@ -38,14 +40,20 @@ public enum WriteRefusal {
   /** The word for the status band. Without credentials, reads are refused too. */
   public Text label() {
     return Text.of(
-        this == NO_CREDENTIALS ? HeadlineMsg.STATE_REFUSED : HeadlineMsg.STATE_NO_WRITES);
+        switch (this) {
+          case NO_CREDENTIALS -> HeadlineMsg.STATE_REFUSED;
+          case STORE_FULL -> HeadlineMsg.STATE_STORE_FULL;
+          default -> HeadlineMsg.STATE_NO_WRITES;
+        });
   }
 
   /** Clients that have credentials can still write. */
   Text sentence() {
-    return this == NO_CREDENTIALS
-        ? Text.of(HeadlineMsg.NO_CREDENTIALS)
-        : Text.of(HeadlineMsg.NO_WRITES, reason());
+    return switch (this) {
+      case NO_CREDENTIALS -> Text.of(HeadlineMsg.NO_CREDENTIALS);
+      case STORE_FULL -> Text.of(HeadlineMsg.ONLY_WRITES_THAT_FIT, reason());
+      default -> Text.of(HeadlineMsg.NO_WRITES, reason());
+    };
   }
 
   public static Optional<WriteRefusal> of(ConsoleState state) {
@@ -66,7 +74,8 @@ public enum WriteRefusal {
     if (ServiceHeadline.isCutFromClients(leader, state) && state.client().writesPerSecond() == 0) {
       return Optional.of(CLIENTS_CUT);
     }
-    return ofGateway(state.degradation());
+    return ofGateway(state.degradation())
+        .or(() -> state.quota().isFull() ? Optional.of(STORE_FULL) : Optional.empty());
   }
 
   private static Optional<WriteRefusal> ofGateway(DegradationState degradation) {

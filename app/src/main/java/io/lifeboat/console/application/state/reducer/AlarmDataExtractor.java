@@ -150,16 +150,16 @@ final class AlarmDataExtractor {
     return new StorageConditions(
         fullDisks(state),
         deployment.slowDisks(),
+        state.quota().isNearlyFull(),
+        state.quota().isFull(),
         deployment.external().isOutOfSpace(),
         deployment.external().alarms());
   }
 
   private static Set<AlarmSubject.Disk> fullDisks(ConsoleState state) {
-    return state.logs().disks().isEmpty()
-        ? Set.of()
-        : state.logs().disks().values().stream()
-            .map(full -> new AlarmSubject.Disk(full.node(), full.disk()))
-            .collect(Collectors.toSet());
+    return state.fullDisks().stream()
+        .map(full -> new AlarmSubject.Disk(full.node(), full.disk()))
+        .collect(Collectors.toSet());
   }
 
   private static boolean hasRepairFailed(DetectionState.@Nullable RepairState repair) {

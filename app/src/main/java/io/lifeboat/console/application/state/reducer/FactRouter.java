@@ -42,9 +42,9 @@ record FactRouter(StateBuilder builder) {
           Fact.RequestAnswered _,
           Fact.KeysDeleted _,
           Fact.KeysOverwritten _,
-          Fact.KeyChanged _,
-          Fact.QuotaUsed _,
-          Fact.StoreMeasured _ -> {}
+          Fact.KeyChanged _ -> {}
+      case Fact.QuotaUsed f -> builder.quota = builder.quota.with(f);
+      case Fact.StoreMeasured f -> builder.quota = builder.quota.with(f);
       case Fact.WritesCounted f -> builder.client = builder.client.with(f);
       case Fact.Traffic f -> builder.links = LinksReducer.onTraffic(builder.links, f);
       case Fact.ClientOperations f -> onClientOperations(f);

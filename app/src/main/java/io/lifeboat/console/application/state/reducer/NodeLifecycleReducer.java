@@ -88,6 +88,7 @@ final class NodeLifecycleReducer {
     onNodeEnded(builder, node, NodeStatus.REMOVED);
     builder.detection = DetectionReducer.onNodeRemoved(builder.detection, node);
     builder.logs = LogsReducer.onNodeRemoved(builder.logs, node);
+    builder.quota = builder.quota.withoutDatabaseOf(node);
     builder.nodes.update(
         node,
         card -> {

@@ -20,6 +20,7 @@ import io.lifeboat.console.application.state.FaultsState;
 import io.lifeboat.console.application.state.LinksState;
 import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.LogsState;
+import io.lifeboat.console.application.state.QuotaState;
 import io.lifeboat.console.application.state.RunHistory;
 import io.lifeboat.console.application.state.RunInfo;
 import io.lifeboat.console.application.state.SafetyState;
@@ -46,6 +47,7 @@ final class StateBuilder {
   ServiceState service;
   ElectionsState elections;
   LogsState logs;
+  QuotaState quota;
   LinksState links;
   FaultsState ledger;
   Set<SwitchName> switchesOn;
@@ -82,6 +84,7 @@ final class StateBuilder {
     service = state.service();
     elections = state.elections();
     logs = state.logs();
+    quota = state.quota();
     links = state.links();
     ledger = state.ledger();
     switchesOn = state.switchesOn();
@@ -127,6 +130,7 @@ final class StateBuilder {
             service,
             elections,
             logs,
+            quota,
             links,
             ledger,
             switchesOn,

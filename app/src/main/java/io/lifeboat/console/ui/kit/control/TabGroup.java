@@ -35,9 +35,14 @@ public final class TabGroup extends Deck {
         .subscribe(() -> tabs.getChildren().setAll(entries().stream().map(this::tab).toList()));
   }
 
+  /** Adds a control at the end of the row of tabs. */
+  public void addTool(Node control) {
+    header.getChildren().add(control);
+  }
+
   /** Adds a control at the end of the row of tabs, and its details below that row. */
   public void addTool(Node control, Node details) {
-    header.getChildren().add(control);
+    addTool(control);
     setTop(null);
     setTop(new VBox(header, details));
   }

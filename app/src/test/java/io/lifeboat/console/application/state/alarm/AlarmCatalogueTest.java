@@ -46,6 +46,8 @@ class AlarmCatalogueTest {
           LEADER_FLAPPING,
           SERVICE_UNAVAILABLE,
           CANNOT_TELL,
+          STORE_NEARLY_FULL,
+          STORE_FULL,
           NO_SPACE,
           STORE_CORRUPT,
           NO_CREDENTIALS,

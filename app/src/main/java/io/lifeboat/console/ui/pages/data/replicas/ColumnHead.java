@@ -6,7 +6,6 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeScans;
 import io.lifeboat.console.application.state.ObservedNode;
@@ -34,10 +33,7 @@ record ColumnHead(
 
   /** A node that is removed only for its repair keeps its column. */
   static List<ColumnHead> all(ConsoleState state) {
-    return state.nodes().stream()
-        .filter(node -> node.status() != NodeStatus.REMOVED || state.isUnderRepair(node.node()))
-        .map(node -> of(state, node))
-        .toList();
+    return state.remainingNodes().stream().map(node -> of(state, node)).toList();
   }
 
   private static ColumnHead of(ConsoleState state, ObservedNode node) {

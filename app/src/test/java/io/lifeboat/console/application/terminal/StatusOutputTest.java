@@ -1,0 +1,73 @@
+package io.lifeboat.console.application.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.reducer.ConsoleReducer;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+class StatusOutputTest {
+  private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
+  private static final long MIB = 1 << 20;
+  private static final NodeId N3 = NodeId.of(3);
+
+  private static String table(ConsoleState state) {
+    return StatusTable.format(state, ENGLISH);
+  }
+
+  private static JsonNode json(ConsoleState state) {
+    return JsonMappers.INDENTED.readTree(StatusJson.format(state, state.run().engine(), ENGLISH));
+  }
+
+  private static Facts etcdWithSmallQuota() {
+    return Facts.healthyEtcd(3)
+        .add(new Fact.StoreMeasured(NodeId.of(1), 4 * MIB, 2_048 * MIB, 0))
+        .add(new Fact.StoreMeasured(NodeId.of(2), 5 * MIB, Long.MAX_VALUE, 0))
+        .add(new Fact.StoreMeasured(N3, 3 * MIB, 4 * MIB, 0));
+  }
+
+  @Test
+  void showsQuotaOnceItIsKnown() {
+    Facts facts = Facts.healthy(3);
+    assertThat(table(facts.state())).doesNotContain("Store");
+    assertThat(json(facts.state()).get("store").isNull()).isTrue();
+
+    ConsoleState state = facts.add(new Fact.QuotaUsed(3 * MIB / 2, 68 * MIB)).state();
+    assertThat(table(state).lines()).contains("Store: 1.5 of 68 MiB");
+    assertThat(json(state).get("store"))
+        .hasToString("{\"usedBytes\":1572864,\"quotaBytes\":71303168}");
+  }
+
+  @Test
+  void showsFullestDatabaseOfEtcdsMembers() {
+    Facts facts = etcdWithSmallQuota();
+    assertThat(table(facts.state())).contains("Store: 3.0 of 4 MiB");
+    assertThat(table(facts.add(new Fact.NodeRemoved(N3)).state()))
+        .contains("Store: 4.0 of 2,048 MiB");
+  }
+
+  @Test
+  void hidesQuotaOfEtcdFromTrainee() {
+    ConsoleReducer trainee = ConsoleReducer.ofTrainee();
+    for (FactRecord record : etcdWithSmallQuota().records()) {
+      trainee = trainee.next(record);
+    }
+    assertThat(table(trainee.state())).doesNotContain("Store");
+    assertThat(json(trainee.state()).get("store").isNull()).isTrue();
+  }
+
+  @Test
+  void leavesOutRemovedNode() {
+    ConsoleState state = Facts.healthy(3).add(new Fact.NodeRemoved(N3)).state();
+    assertThat(table(state).lines()).noneMatch(line -> line.startsWith("n3  "));
+    assertThat(json(state).get("nodes").findValuesAsString("node")).containsExactly("n1", "n2");
+  }
+}
