@@ -27,4 +27,25 @@ public record ServiceState(
     @Nullable Long downSinceMicros) {
   public static final ServiceState NONE =
       new ServiceState(ServiceStatus.UNKNOWN, null, 0, false, 0, 0, 0, 0, true, null);
+
+  /** Whether members are missing, and no further one may fail. */
+  public boolean hasBareQuorum() {
+    return margin == 0 && available < voters;
+  }
+
+  public ServiceState with(ServiceStatus next) {
+    return next == status
+        ? this
+        : new ServiceState(
+            next,
+            leader,
+            term,
+            leaderReady,
+            voters,
+            available,
+            quorum,
+            margin,
+            marginKnown,
+            downSinceMicros);
+  }
 }

@@ -6,7 +6,7 @@ public enum ServiceStatus {
   UNKNOWN,
   UP,
   /**
-   * The service works with a restriction: a degrade switch is on, the store refuses writes, or no
+   * The service works with a restriction: requests fail or are given up, writes are refused, or no
    * further failure is tolerated.
    */
   DEGRADED,

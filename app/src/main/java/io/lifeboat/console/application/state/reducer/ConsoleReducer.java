@@ -27,8 +27,8 @@ import java.util.Set;
  *       in the role of leader with a lower term than the highest won is a <em>stale leader</em>.
  *   <li>The service is <em>unknown</em> before the first leader is ready and after the end;
  *       <em>down</em> while clients are not served, while there is no leader, while the leader is
- *       not ready, or when the quorum is lost; <em>degraded</em> while the gateway restricts
- *       requests, or when members are missing and no further failure is tolerated; <em>up</em>
+ *       not ready, or when the quorum is lost; <em>degraded</em> while requests fail or are
+ *       restricted, or when members are missing and no further failure is tolerated; <em>up</em>
  *       otherwise. A healthy cluster of two tolerates no failure either, but that is its normal
  *       state.
  *   <li>A digest's verdict is that of the latest index that another replica also reported.

@@ -53,7 +53,6 @@ record DerivedState(StateBuilder builder) {
             builder.nodes.views(),
             builder.cluster,
             builder.run.phase() == Phase.RUNNING && !builder.run.unserved(),
-            builder.degradation.isDegraded(),
             builder.run.deployment().external().refusesWrites(),
             !builder.ledger.hidden() || builder.reachability.isComplete(),
             isIdle() ? null : builder.downSinceMicros);

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderResolver {
   private LeaderResolver() {}
 
+  /** A service that is not down counts as up here. {@link ServiceJudge} then looks closer. */
   static ServiceState service(
       List<ObservedNode> nodes,
       ClusterState cluster,
       boolean served,
-      boolean givenUp,
       boolean storeRefuses,
       boolean complete,
       @Nullable Long unacknowledgedSinceMicros) {
@@ -37,15 +37,11 @@ public final class LeaderResolver {
     int available = voters == 0 ? 0 : topology.availableCount(leaderId);
     int quorum = voters == 0 ? 0 : topology.quorum();
     int margin = available - quorum;
-    boolean bare = margin == 0 && available < voters;
-    boolean degraded = bare || givenUp || storeRefuses;
     // Only an acknowledgement ends an outage, and a store that refuses gives none.
     Long downSinceMicros = ready && storeRefuses ? null : unacknowledgedSinceMicros;
     boolean down = downSinceMicros != null || margin < 0 || !ready;
     return new ServiceState(
-        !served
-            ? ServiceStatus.UNKNOWN
-            : down ? ServiceStatus.DOWN : degraded ? ServiceStatus.DEGRADED : ServiceStatus.UP,
+        !served ? ServiceStatus.UNKNOWN : down ? ServiceStatus.DOWN : ServiceStatus.UP,
         leaderId,
         leaderId != null && elected != null
             ? elected.term()

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.reducer;
 
+import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.checker.SafetyChecker;
 import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.fact.Fact;
@@ -38,6 +39,9 @@ final class ReducerStep {
   }
 
   void add(FactRecord record) {
+    // Failed requests also age while none is reported.
+    boolean isNewSlot =
+        record.atMicros() / ServiceAccount.SLOT_MICROS != builder.at / ServiceAccount.SLOT_MICROS;
     builder.sequence = record.sequence();
     builder.at = record.atMicros();
     builder.cause = record.cause();
@@ -59,6 +63,15 @@ final class ReducerStep {
       derived.update();
       builder.digestsChanged = true;
     }
+    if (builder.structureChanged || isNewSlot || isAboutClients(record.fact())) {
+      builder.service = ServiceJudge.judge(builder.result().state());
+    }
+  }
+
+  private static boolean isAboutClients(Fact fact) {
+    return fact instanceof Fact.GatewayFigures
+        || fact instanceof Fact.ClientOperations
+        || fact instanceof Fact.QuotaUsed;
   }
 
   private void updateCluster(FactRecord record) {
@@ -118,9 +131,7 @@ final class ReducerStep {
     }
   }
 
-  /**
-   * Frequent facts affect neither leadership nor links nor the status of the service by themselves.
-   */
+  /** Frequent facts affect neither leadership nor links nor outages by themselves. */
   private static boolean isStructural(Fact fact) {
     return !(fact instanceof Fact.Level
         || fact instanceof Fact.OperationHistory

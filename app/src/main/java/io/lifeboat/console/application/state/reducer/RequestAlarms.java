@@ -32,8 +32,23 @@ final class RequestAlarms {
     }
 
     boolean isFailing() {
-      return missed > 0 && missed * 100 >= due * FAILING_PERCENT;
+      return isTooMany(missed, due);
     }
+  }
+
+  /**
+   * Whether the alarm has its cause, or the same share of the latest requests is missed. The alarm
+   * looks at those only two seconds later.
+   */
+  static boolean areFailing(ConsoleState state) {
+    RecentService recent = RecentService.of(state);
+    FailingRequests cause = extract(state);
+    return isTooMany(recent.missed(), recent.judged())
+        || (cause != null && state.nowMicros() < cause.untilMicros());
+  }
+
+  private static boolean isTooMany(long missed, long all) {
+    return missed > 0 && missed * 100 >= all * FAILING_PERCENT;
   }
 
   /**

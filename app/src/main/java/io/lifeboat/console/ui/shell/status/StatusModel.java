@@ -1,8 +1,6 @@
 package io.lifeboat.console.ui.shell.status;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.BreakerState;
-import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -15,6 +13,7 @@ import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.state.reducer.ServiceJudge;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
@@ -140,13 +139,12 @@ record StatusModel(
         || (difference != null && difference.suspects().isEmpty())) {
       return new StateLabel(Tone.RISK, FrameMsg.STATE_AT_RISK);
     }
-    BreakerView breaker = state.degradation().gateway().breaker();
-    if (state.isDegraded() || (breaker != null && breaker.state() == BreakerState.OPEN)) {
+    ServiceState service = state.service();
+    if (service.status() == ServiceStatus.DEGRADED
+        && (!service.hasBareQuorum() || ServiceJudge.isImpaired(state))) {
       return new StateLabel(Tone.RISK, FrameMsg.STATE_DEGRADED);
     }
-    return state.service().status() == ServiceStatus.DEGRADED
-            || !state.logs().disks().isEmpty()
-            || state.safety().hasViolation()
+    return service.hasBareQuorum() || !state.fullDisks().isEmpty() || state.safety().hasViolation()
         ? new StateLabel(Tone.RISK, FrameMsg.STATE_AT_RISK)
         : new StateLabel(Tone.NORMAL, FrameMsg.STATE_UP);
   }

@@ -17,6 +17,7 @@ import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.Served;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -65,6 +66,20 @@ class StatusModelTest {
         .isEqualTo("At risk | n1 leads · term 1 | tolerates no failure");
     assertThat(row(facts.killed(1))).isEqualTo("Down | No leader · term 1 | 1 more needed");
     assertThat(StatusModel.of(facts.state()).pips()).isEqualTo(new StatusModel.Pips(5, 3, 2));
+  }
+
+  @Test
+  void failingRequestsAreDegradedRatherThanUpOrAtRisk() {
+    Facts facts = serving(3);
+    assertThat(row(facts.load(4, Served.HALF))).startsWith("Degraded |");
+    assertThat(row(facts.killed(3))).startsWith("Degraded |");
+    assertThat(row(facts.load(4, Served.ALL))).startsWith("At risk |");
+  }
+
+  @Test
+  void fullStoreIsNamed() {
+    assertThat(row(serving(3).add(new Fact.QuotaUsed(9_000_000, 9_000_000))))
+        .startsWith("Store full |");
   }
 
   @Test
