@@ -32,6 +32,9 @@ public final class HttpGateway implements AutoCloseable {
       Map.of(
           "jdk.httpserver.maxConnections",
           MAX_CONNECTIONS,
+          // Beyond its default of 200, the server closes a connection after it has answered.
+          "sun.net.httpserver.maxIdleConnections",
+          MAX_CONNECTIONS,
           "sun.net.httpserver.maxReqHeaderSize",
           16 * 1024,
           "sun.net.httpserver.maxReqTime",
@@ -56,7 +59,7 @@ public final class HttpGateway implements AutoCloseable {
   private @Nullable Integer chosenPort;
 
   /**
-   * Sends all further requests to this cluster.
+   * Sends all further requests to this cluster, and starts the counters at zero.
    *
    * @param state only what a client may know
    * @param initial the cluster's level until it reports one

@@ -3,7 +3,6 @@ package io.lifeboat.console.application.http;
 import static io.lifeboat.console.application.text.EnumNames.kebabCase;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.collect.BinarySearch;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Latencies;
@@ -16,6 +15,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.StoreUse;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.application.state.alarm.AlarmSummary;
@@ -65,11 +65,12 @@ final class Metrics {
 
   private Metrics() {}
 
-  static Response of(ConsoleState state, long leaderChanges) throws IOException {
+  static Response of(ConsoleState state, Counters counters) throws IOException {
     Metrics metrics = new Metrics();
-    metrics.addService(state.service(), leaderChanges);
-    metrics.addNodes(state.nodes());
-    metrics.addRequests(state.client().account().total());
+    metrics.addService(state.service(), counters.leaderChanges(state));
+    metrics.addNodes(state.remainingNodes());
+    state.storeUse().ifPresent(metrics::addStore);
+    metrics.addRequests(state, counters);
     metrics.addSwitches(state);
     metrics.addAlarms(state.alarms());
     ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -126,7 +127,18 @@ final class Metrics {
         labelOf(node), "role", Role.values(), role -> node.status().isUp() && role == node.role());
   }
 
-  private void addRequests(Requests total) {
+  private void addStore(StoreUse use) {
+    gauge(
+        "store_used_bytes",
+        "The size of the store, as its quota counts it.",
+        Stream.of(point(Labels.EMPTY, use.bytes())));
+    gauge(
+        "store_quota_bytes",
+        "The size beyond which the store refuses writes.",
+        Stream.of(point(Labels.EMPTY, use.quotaBytes())));
+  }
+
+  private void addRequests(ConsoleState state, Counters counters) {
     CounterSnapshot.Builder outcomes =
         CounterSnapshot.builder().name(PREFIX + "requests").help("Requests of all clients.");
     HistogramSnapshot.Builder durations =
@@ -134,13 +146,13 @@ final class Metrics {
             .name(PREFIX + "request_duration_seconds")
             .help("Latency of answered requests, from the time at which they were due.");
     for (RequestPriority priority : RequestPriority.values()) {
-      Requests requests = total.only(priority);
       Labels labels = Labels.of("priority", kebabCase(priority));
       OUTCOMES.forEach(
           (outcome, figure) ->
               outcomes.dataPoint(
-                  count(labels.add("outcome", outcome), figure.applyAsLong(requests.counts()))));
-      durations.dataPoint(histogram(labels, requests.latencies()));
+                  count(
+                      labels.add("outcome", outcome), counters.requests(state, priority, figure))));
+      durations.dataPoint(histogram(labels, counters.latencies(state, priority)));
     }
     all.metricSnapshot(outcomes.build()).metricSnapshot(durations.build());
   }

@@ -7,6 +7,7 @@ import io.lifeboat.console.application.text.HttpMsg;
 import io.lifeboat.console.application.text.Messages;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,9 +15,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps out web pages, and clients without the token. */
 final class RequestGuard {
-  /** Another name may be a web page's, by DNS rebinding. Another port may be a tunnel's. */
-  private static final Pattern LOCAL_HOST =
-      Pattern.compile("(?i)(localhost|" + Pattern.quote(HttpGateway.HOST) + ")(:\\d+)?");
+  /**
+   * This machine, also as the containers of Docker, Podman, Lima and minikube call it. No public
+   * DNS has these names. Another one may be a web page's, by DNS rebinding.
+   */
+  private static final List<String> LOCAL_HOSTS =
+      List.of(
+          HttpGateway.HOST,
+          "localhost",
+          "host.docker.internal",
+          "host.containers.internal",
+          "host.lima.internal",
+          "host.minikube.internal");
+
+  /** Another port than ours may be a tunnel's. */
+  private static final Pattern PORT = Pattern.compile(":\\d+$");
 
   private static final Pattern BEARER = Pattern.compile("(?i)Bearer +(\\S+)");
 
@@ -28,8 +41,9 @@ final class RequestGuard {
 
   /** Null if the request may pass. */
   @Nullable Response refusal(Headers headers, boolean needsToken, Messages messages) {
-    if (!LOCAL_HOST.matcher(valueOf(headers, "Host")).matches()) {
-      return Response.line(403, messages.get(HttpMsg.FOREIGN_HOST));
+    String host = PORT.matcher(valueOf(headers, "Host")).replaceFirst("");
+    if (!LOCAL_HOSTS.contains(host.toLowerCase(Locale.ROOT))) {
+      return Response.line(403, messages.get(HttpMsg.FOREIGN_HOST, String.join(", ", LOCAL_HOSTS)));
     }
     // A browser sends no Origin for an image or a script, and "none" for a typed address.
     String site = valueOf(headers, "Sec-Fetch-Site");

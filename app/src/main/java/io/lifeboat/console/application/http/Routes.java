@@ -25,7 +25,7 @@ final class Routes {
   private final Supplier<ConsoleState> state;
   private final ToleranceLevel initial;
   private final BooleanSupplier isHidden;
-  private final LeaderChangeCounter leaderChanges = new LeaderChangeCounter();
+  private final Counters counters;
 
   Routes(
       ClientPort clients,
@@ -36,6 +36,7 @@ final class Routes {
     this.state = state;
     this.initial = initial;
     this.isHidden = isHidden;
+    this.counters = new Counters(state.get());
   }
 
   boolean needsToken() {
@@ -61,9 +62,7 @@ final class Routes {
       return Response.allowingOnly("GET, HEAD", messages);
     }
     ConsoleState now = state.get();
-    return path.equals("/health")
-        ? health(now, messages)
-        : Metrics.of(now, leaderChanges.count(now.timeline()));
+    return path.equals("/health") ? health(now, messages) : Metrics.of(now, counters);
   }
 
   private static Response health(ConsoleState state, Messages messages) {

@@ -113,7 +113,10 @@ class HttpGatewayTest {
   @CsvSource({
     "403, /kv/a -H Host:localhost.example",
     "403, /metrics -H Host:page.example",
+    "403, /metrics -H Host:host.docker.internal.example",
+    "403, /metrics -H Host:page.internal",
     "403, /kv/a -H Host:",
+    "403, /kv/a -H Host:host.docker.internal -H Origin:null",
     "403, /kv/a -X PUT -H Origin:null",
     "403, /health -H Origin:http://localhost",
     "403, /kv/a -H Sec-Fetch-Site:cross-site",
@@ -129,6 +132,12 @@ class HttpGatewayTest {
   void refusesWithoutAskingCluster(int status, String request) throws Exception {
     assertThat(curl(request).status()).isEqualTo(status);
     assertThat(sent).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"host.docker.internal:7379", "HOST.containers.internal", "host.lima.internal:1"})
+  void acceptsNamesOfThisMachineInContainers(String host) throws Exception {
+    assertThat(curl("/metrics -H Host:" + host).status()).isEqualTo(200);
   }
 
   @Test

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.console.Launcher;
 import io.lifeboat.console.cli.CommandRun;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -144,6 +146,25 @@ class ServeProcessTest {
       client.close();
     }
     awaitWrite();
+  }
+
+  @Test
+  void allConnectionsStayUsableWhenIdle() throws Exception {
+    start(List.of());
+    while (clients.size() < HttpGateway.MAX_CONNECTIONS) {
+      assertIsAnswered(stall(""));
+    }
+    for (Socket client : clients) {
+      assertIsAnswered(client);
+    }
+  }
+
+  private static void assertIsAnswered(Socket client) throws IOException {
+    client.getOutputStream().write("HEAD / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
+    BufferedReader reply =
+        new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
+    assertThat(reply.lines().takeWhile(line -> !line.isEmpty()).toList())
+        .contains("HTTP/1.1 404 Not Found");
   }
 
   @Test
