@@ -257,9 +257,10 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
   @Override
   public long catchUpProgress() {
     File[] arriving = snapshots.toFile().listFiles((_, name) -> name.startsWith("tmp"));
-    long applied = monitor.report().appliedIndex();
+    
     long committed = cluster.leader().map(leader -> leader.lastReport().commitIndex()).orElse(0L);
-    return (applied < committed / 10 * 9 ? applied : 0)
+    boolean isBehind = monitor.report().lastLogIndex() < committed / 10 * 9;
+ return (isBehind ? monitor.receivedEntries() : 0)
         + (arriving == null ? 0 : Stream.of(arriving).mapToLong(File::length).sum());
   }
 

@@ -49,7 +49,8 @@ final class MemberMonitor {
   /** etcd does not report the end of its log. This is the highest index that it has shown. */
   private long lastIndex;
 
-  private long sentNanos = System.nanoTime();
+  private long receivedEntries;
+private long sentNanos = System.nanoTime();
   private @Nullable MemberStatus status;
   private @Nullable NodeId leader;
   private Fact.@Nullable LeaderHeard heard;
@@ -93,6 +94,11 @@ final class MemberMonitor {
     if (level != null && !level.equals(reported.put(level.getClass(), level))) {
       offer(level);
     }
+  }
+
+  /** Includes repetitions, of which a leader sends several before it has the first response. */
+  synchronized long receivedEntries() {
+    return receivedEntries;
   }
 
   // The log
@@ -212,6 +218,7 @@ final class MemberMonitor {
   }
 
   synchronized void onReceived(NodeId from, RaftMessage message) {
+ receivedEntries += message.type() == RaftMessage.APPEND ? message.entries() : 0;
     if (isFrozen || message.term() < term) {
       return;
     }

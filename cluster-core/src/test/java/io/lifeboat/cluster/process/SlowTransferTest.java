@@ -1,0 +1,100 @@
+package io.lifeboat.cluster.process;
+
+import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.ClusterConfig;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.engine.ExternalEngine;
+import java.util.List;
+import io.lifeboat.cluster.model.LinkShapes;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.Algorithm;
+import org.junit.jupiter.api.Test;
+import java.util.Set;
+import io.lifeboat.cluster.command.Explanation;
+import org.junit.jupiter.api.Timeout;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.command.NemesisCommand;
+import org.junit.jupiter.params.provider.EnumSource;
+import io.lifeboat.cluster.model.LinkEffect;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/** A repair takes as long as its link needs, and fails only when nothing arrives. */
+@Timeout(600)
+class SlowTransferTest {
+  private static final int BYTES = 5_000_000;
+
+  private static ClusterConfig config(EngineKind engine) {
+    return ClusterConfig.defaults(7)
+        .withSize(3)
+        .withEngine(engine)
+        .withWorkload(WorkloadSettings.DEFAULT.withOperationsPerSecond(5));
+  }
+
+  private static void disturb(Driven run, NodeId node, Set<MessageKind> kinds, LinkEffect effect) {
+    List<NodeId> others = run.cluster.config().nodes().stream().filter(n -> !n.equals(node)).toList();
+    run.ok(new NemesisCommand.DisturbLinks(LinkShapes.between(List.of(node), others), kinds, effect, 0));
+  }
+
+  private static void repairOver(EngineKind engine, LinkEffect effect) {
+    try (Driven run = new Driven(config(engine))) {
+      Import items = new Import(run, 60_000);
+      items.fill(BYTES);
+      if (engine == EngineKind.ATOMIX) {
+        run.outcome(new OperatorCommand.CompactLog(run.leader()));
+      }
+      NodeId follower = run.follower();
+      disturb(run, follower, Set.of(), effect);
+
+      run.ok(new OperatorCommand.RebuildNode(follower));
+
+      run.ok(new NemesisCommand.HealAll("repaired"));
+      run.eventually(() -> new OperatorCommand.TransferLeadership(follower));
+      items.assertKeptBy(run);
+    }
+  }
+
+  @Test
+  @Tag("integration")
+  void paxosCopyOutlastsTheLimitOfOneRequest() {
+    repairOver(EngineKind.PAXOS, LinkEffect.NONE.withBandwidth(1_000_000));
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @EnumSource(EngineKind.class)
+  void repairOutlastsHalfAMinute(EngineKind engine) {
+    if (Engine.of(engine) instanceof ExternalEngine external) {
+      assumeTrue(external.unavailableReason().isEmpty());
+    }
+    repairOver(engine, LinkEffect.NONE.withBandwidth(130_000));
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @EnumSource(Algorithm.class)
+  void lostPartDoesNotRestartTheTransfer(Algorithm algorithm) {
+    repairOver(EngineKind.of(algorithm), LinkEffect.NONE.withLoss(5));
+  }
+
+  @Test
+  @Tag("slow")
+  void paxosCopyFailsWhenNoPartArrives() {
+    try (Driven run = new Driven(config(EngineKind.PAXOS))) {
+      NodeId follower = run.follower();
+      disturb(run, follower, Set.of(MessageKind.INSTALL), LinkEffect.CUT);
+
+      Outcome outcome = run.outcome(new OperatorCommand.RebuildNode(follower));
+
+      assertThat(outcome).isInstanceOf(Outcome.Fail.class);
+      assertThat(outcome.explanation().is(Explanation.COPY_STALLED)).isTrue();
+      run.assertNothingIsLost();
+    }
+  }
+}
