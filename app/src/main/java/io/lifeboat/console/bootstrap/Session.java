@@ -153,11 +153,13 @@ final class Session implements AutoCloseable {
             ? local
             : ClientPort.unavailable(Explanation.CLUSTER_NOT_RUNNING.of());
     if (led != null) {
-      return led.exercise().traineeClients(port);
+      return port.through(led.exercise().traineeClients(port));
     }
     ClientPort held = ClientPort.unavailable(Explanation.EXERCISE_ON_HOLD.of());
-    return request ->
-        (terminalRestriction() == TerminalService.Restriction.ON_HOLD ? held : port).send(request);
+    return port.through(
+        request ->
+            (terminalRestriction() == TerminalService.Restriction.ON_HOLD ? held : port)
+                .send(request));
   }
 
   /** Whether this is the user's own cluster, rather than a drill, exercise or demonstration. */

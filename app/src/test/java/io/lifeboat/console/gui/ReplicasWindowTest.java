@@ -7,6 +7,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DegradeSwitch;
@@ -205,6 +206,24 @@ class ReplicasWindowTest extends GuiTest {
     give(new OperatorCommand.BackUp());
     give(new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP));
     await("no answer about replaced data", () -> textOf("hand-answer").isEmpty());
+  }
+
+  @Test
+  void emptyValueNeedsSecondPressAndKeyKeepsItsSpaces() {
+    enter("write-key", " a ");
+    awaitText("hand-answer", "No such key");
+    click("write-once");
+    awaitText("hand-details", "press Write again");
+    click("write-once");
+
+    await(
+        "the write",
+        () ->
+            state().commands().stream()
+                .anyMatch(
+                    each ->
+                        each.command().equals(new OperatorCommand.ClientWrite(" a ", ""))
+                            && each.outcome() instanceof Outcome.Ok));
   }
 
   @Test

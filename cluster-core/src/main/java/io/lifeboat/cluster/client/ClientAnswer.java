@@ -29,7 +29,9 @@ public sealed interface ClientAnswer {
     TOO_LARGE,
     /** The store has reached its quota. Reads and deletes are still served. */
     STORE_FULL,
-    /** The key is reserved, or the user may not write. */
-    FORBIDDEN
+    /** The key is reserved or no valid text, or the user may not write. */
+    FORBIDDEN,
+    /** A {@link ClientRequest.PutIfAbsent} found a value. */
+    KEY_HAS_VALUE
   }
 }

@@ -12,5 +12,8 @@ public sealed interface ClientRequest {
 
   record Put(String key, String value, RequestPriority priority) implements ClientRequest {}
 
+  /** Writes only if the key has no value, in one atomic step. */
+  record PutIfAbsent(String key, String value, RequestPriority priority) implements ClientRequest {}
+
   record Delete(String key, RequestPriority priority) implements ClientRequest {}
 }

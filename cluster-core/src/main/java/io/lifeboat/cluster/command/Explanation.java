@@ -524,6 +524,9 @@ public enum Explanation implements Template {
           + " is rebuilt or restarted"),
   KEY_OF_LOAD("an outside client may only read the keys of the load"),
   KEY_LENGTH("a key must have 1 to {0#} characters"),
+  KEY_AND_VALUE_SIZE("a key and its value may have at most {0#} bytes together, in UTF-8"),
+  NOT_UNICODE("the key or the value has an unpaired surrogate, which UTF-8 cannot store"),
+  KEY_HAS_VALUE("the key already has a value"),
   WRITES_PAUSED("writes are paused while the data is restored or checked"),
   RESERVED_KEYS("keys that begin with {0} are the console's own"),
 

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandSupport;
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.model.EngineKind;
 import java.util.Collection;
 
@@ -46,6 +47,11 @@ public sealed interface Engine extends CommandSupport permits EmbeddedEngine, Ex
   /** The largest key and value of one write together, in bytes. */
   default int maxWriteBytes(ClusterConfig config) {
     return Integer.MAX_VALUE;
+  }
+
+  /** What a cluster of this engine accepts from its users. */
+  default KeyLimits limits(ClusterConfig config) {
+    return new KeyLimits(maxWriteBytes(config));
   }
 
   /** The number of election rounds that a term stands for. */

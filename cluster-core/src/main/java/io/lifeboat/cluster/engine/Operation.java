@@ -12,9 +12,20 @@ public sealed interface Operation {
     return !(this instanceof Get || this instanceof Scan);
   }
 
-  /** The value of a {@link Put}; null for all other operations. */
+  /** The value that a {@link Put} or a {@link CompareAndSet} writes; null for all others. */
   default @Nullable String putValue() {
-    return this instanceof Put put ? put.value() : null;
+    return switch (this) {
+      case Put put -> put.value();
+      case CompareAndSet swap -> swap.value();
+      default -> null;
+    };
+  }
+
+  /** Whether this is a {@link CompareAndSet} that found another value, and so wrote nothing. */
+  default boolean hasFailedComparison(OperationResult result) {
+    return this instanceof CompareAndSet
+        && result instanceof OperationResult.Ok ok
+        && ok.entry() == null;
   }
 
   record Put(String key, String value) implements Operation {}

@@ -41,6 +41,8 @@ public final class JsonSchema {
           withDefault(type("number").put("minimum", least).put("maximum", most), usual);
       case Shape.Flag(Boolean usual) -> withDefault(type("boolean"), usual);
       case Shape.Text text -> type("string").put("minLength", 1).put("maxLength", text.mostChars());
+      case Shape.AnyText text ->
+          type("string").put("minLength", text.leastChars()).put("maxLength", text.mostChars());
       case Shape.Name _ -> matching(Shape.Name.PATTERN);
       case Shape.PolicyFile _ -> matching(Shape.PolicyFile.PATTERN);
       case Shape.Null _ -> type("null");

@@ -36,6 +36,9 @@ public sealed interface Shape {
    */
   record Text(Phrase expected, int mostChars) implements Shape {}
 
+  /** A user's key or value, which may be blank. Its length is in code points. */
+  record AnyText(Phrase expected, int leastChars, int mostChars) implements Shape {}
+
   /** A name as used in files and on the command line. */
   record Name() implements Shape {
     public static final Pattern PATTERN = Pattern.compile("[a-z0-9][a-z0-9-]{0,59}");

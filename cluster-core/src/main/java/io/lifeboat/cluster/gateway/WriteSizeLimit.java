@@ -1,25 +1,22 @@
 package io.lifeboat.cluster.gateway;
 
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * Refuses a write that does not fit into a log entry. The engine's own refusal cannot be told from
- * a lost answer.
+ * a lost answer. This concerns the load, because {@link KeyLimits} stops the writes of users
+ * earlier.
  *
  * @param maxBytes for the key and the value together, in UTF-8
  */
 public record WriteSizeLimit(Gateway.Sessions sessions, int maxBytes) implements Gateway.Sessions {
-  public static boolean exceeds(Operation operation, int maxBytes) {
-    return operation instanceof Operation.Put(String key, String value)
-        && (key + value).getBytes(StandardCharsets.UTF_8).length > maxBytes;
-  }
-
   @Override
   public CompletableFuture<OperationResult> submit(Operation operation, long timeoutMs) {
-    return exceeds(operation, maxBytes)
+    String value = operation.putValue();
+    return value != null && KeyLimits.bytesOf(operation.key(), value) > maxBytes
         ? CompletableFuture.completedFuture(
             new OperationResult.Fail(OperationResult.Reason.TOO_LARGE))
         : sessions.submit(operation, timeoutMs);

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.runtime;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.degradation.control.ReplicatedSettings;
 import io.lifeboat.cluster.engine.EngineClient;
@@ -21,6 +22,7 @@ import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Client requests outside the load: those of an operator, an outside client or an audit. */
@@ -35,19 +37,34 @@ record ClientRequests(
     String loadPrefix) {
   private static final long CONFIRMATION_MS = 1_000;
 
+  KeyLimits limits() {
+    return context.engine.limits(context.config);
+  }
+
+  private CompletableFuture<Outcome> withinLimits(
+      String key, @Nullable String value, Supplier<CompletableFuture<OperationResult>> request) {
+    return limits()
+        .refusal(key, value)
+        .map(why -> Outcomes.fail(FailReason.BAD_ARGUMENT, why))
+        .orElseGet(() -> request.get().thenApply(Outcomes::of));
+  }
+
   CompletableFuture<Outcome> read(CommandId id, String key, @Nullable RequestPriority priority) {
-    return submitAsOperator(id, new Operation.Get(key), priority).thenApply(Outcomes::of);
+    return withinLimits(key, null, () -> submitAsOperator(id, new Operation.Get(key), priority));
   }
 
   /** Reads from one replica, which may be behind. */
   CompletableFuture<Outcome> readLocally(NodeId node, String key) {
-    values.onUsedByHand(key);
-    return client
-        .localRead(
-            context.nodeHandle(node).node(),
-            new Operation.Get(key),
-            ClusterNetwork.CLIENT_TIMEOUT_MS)
-        .thenApply(Outcomes::of);
+    return withinLimits(
+        key,
+        null,
+        () -> {
+          values.onUsedByHand(key);
+          return client.localRead(
+              context.nodeHandle(node).node(),
+              new Operation.Get(key),
+              ClusterNetwork.CLIENT_TIMEOUT_MS);
+        });
   }
 
   CompletableFuture<Outcome> write(
@@ -56,6 +73,11 @@ record ClientRequests(
       return Outcomes.fail(
           FailReason.BAD_ARGUMENT, Explanation.RESERVED_KEYS, ReplicatedSettings.PREFIX);
     }
+    return withinLimits(key, value, () -> submitWrite(id, key, value, priority));
+  }
+
+  private CompletableFuture<OperationResult> submitWrite(
+      CommandId id, String key, String value, @Nullable RequestPriority priority) {
     Operation put = new Operation.Put(key, value);
     Consumer<OperationResult> ledger =
         key.startsWith(loadPrefix) && Fact.KeysDeleted.isLoadKey(key)
@@ -66,7 +88,7 @@ record ClientRequests(
             result -> {
               ledger.accept(result);
               scripted.onWrittenByCommand(key);
-              return Outcomes.of(result);
+              return result;
             });
   }
 
@@ -118,7 +140,8 @@ record ClientRequests(
             result -> {
               ledger.accept(result);
               scripted.onWrittenOutside(operation, result);
-              if (!(result instanceof OperationResult.Fail)) {
+              if (!(result instanceof OperationResult.Fail)
+                  && !operation.hasFailedComparison(result)) {
                 values.onWrittenOutside(operation.key());
               }
               return result;
@@ -128,11 +151,12 @@ record ClientRequests(
   /** Just after its alarm is disarmed, a full store applies a write that it claims to refuse. */
   static CompletableFuture<OperationResult> confirmRefusal(
       Operation write, OperationResult result, Gateway.Sessions store) {
-    if (!result.isRefusedByStore() || !(write instanceof Operation.Put(String key, String value))) {
+    String value = write.putValue();
+    if (!result.isRefusedByStore() || value == null) {
       return CompletableFuture.completedFuture(result);
     }
     return store
-        .submit(new Operation.Get(key), CONFIRMATION_MS)
+        .submit(new Operation.Get(write.key()), CONFIRMATION_MS)
         .thenApply(
             read -> {
               boolean isConfirmed =

@@ -169,9 +169,7 @@ final class ClusterComponents {
     ClientRequests clients =
         new ClientRequests(
             context, gateway, client, operations, writes, values, scripted, loadPrefix);
-    this.outside =
-        new OutsideClients(
-            clients, outsideWrites, config.access().role(), context.engine.maxWriteBytes(config));
+    this.outside = new OutsideClients(clients, outsideWrites, config.access().role());
     this.workload =
         new WorkloadGenerator(
             gateway,

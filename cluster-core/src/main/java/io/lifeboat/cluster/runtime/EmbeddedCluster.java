@@ -12,13 +12,16 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.RecordedValue;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -159,12 +162,18 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
 
   private CompletionStage<Outcome> request(
       CommandId id, Command command, Actor actor, @Nullable String name) {
-    facts.offer(FactRecord.CONDUCTOR, id, new Fact.CommandRequested(id, command, actor, name));
+    facts.offer(
+        FactRecord.CONDUCTOR,
+        id,
+        new Fact.CommandRequested(id, RecordedValue.of(command), actor, name));
     return audit
         .runAudited(id, command, actor, () -> admit(id, command, actor))
         .whenComplete(
             (result, error) ->
-                facts.offer(FactRecord.CONDUCTOR, id, new Fact.CommandCompleted(id, result)));
+                facts.offer(
+                    FactRecord.CONDUCTOR,
+                    id,
+                    new Fact.CommandCompleted(id, RecordedValue.of(result))));
   }
 
   private CompletionStage<Outcome> admit(CommandId id, Command command, Actor actor) {
@@ -186,6 +195,11 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
             ? ClientPort.unavailable(Explanation.CLUSTER_NOT_RUNNING.of())
             : running.clientPort();
     return port.send(request);
+  }
+
+  @Override
+  public KeyLimits limits() {
+    return Engine.of(config.engine()).limits(config);
   }
 
   /** Writes the facts of this run next to the nodes' files, if these outlast the program. */

@@ -6,14 +6,15 @@ import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.client.ClientRequest;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.degradation.control.ReplicatedSettings;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.gateway.WriteSizeLimit;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.workload.OutsideWrites;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,14 +24,12 @@ import org.jspecify.annotations.Nullable;
  * Admits the requests of outside clients, and words the answers. A request that no cluster would
  * serve never reaches the gateway, so that it does not count against the service. Thread-safe.
  */
-record OutsideClients(
-    ClientRequests requests, OutsideWrites writes, AccessRole role, int maxWriteBytes)
+record OutsideClients(ClientRequests requests, OutsideWrites writes, AccessRole role)
     implements ClientPort {
-  /** The checks keep thousands of keys in memory. */
-  static final int MAX_KEY_CHARS = 1_024;
-
-  /** Applies also where the engine has no limit. */
-  private static final int MAX_WRITE_BYTES = 64 * 1_024;
+  @Override
+  public KeyLimits limits() {
+    return requests.limits();
+  }
 
   @Override
   public CompletionStage<ClientAnswer> send(ClientRequest request) {
@@ -38,6 +37,8 @@ record OutsideClients(
         switch (request) {
           case ClientRequest.Get get -> new Operation.Get(get.key());
           case ClientRequest.Put put -> new Operation.Put(put.key(), put.value());
+          case ClientRequest.PutIfAbsent put ->
+              new Operation.CompareAndSet(put.key(), null, put.value());
           case ClientRequest.Delete delete -> new Operation.Delete(delete.key());
         };
     ClientAnswer refusal = refusal(operation);
@@ -55,9 +56,12 @@ record OutsideClients(
               if (operation.isWrite()) {
                 writes.end();
               }
-              return error == null
-                  ? toAnswer(result)
-                  : new ClientAnswer.NotKnown(Outcomes.reasonOf(error));
+              if (error != null) {
+                return new ClientAnswer.NotKnown(Outcomes.reasonOf(error));
+              }
+              return operation.hasFailedComparison(result)
+                  ? new ClientAnswer.Refused(Cause.KEY_HAS_VALUE, Explanation.KEY_HAS_VALUE.of())
+                  : toAnswer(result);
             })
         .minimalCompletionStage();
   }
@@ -68,23 +72,18 @@ record OutsideClients(
       return new ClientAnswer.Refused(
           Cause.FORBIDDEN, Explanation.RESERVED_KEYS.of(ReplicatedSettings.PREFIX));
     }
-    if (key.isEmpty() || key.length() > MAX_KEY_CHARS) {
-      return new ClientAnswer.Refused(
-          key.isEmpty() ? Cause.FORBIDDEN : Cause.TOO_LARGE,
-          Explanation.KEY_LENGTH.of(MAX_KEY_CHARS));
-    }
-    if (!operation.isWrite()) {
-      return null;
-    }
-    if (role == AccessRole.VIEWER) {
+    if (operation.isWrite() && role == AccessRole.VIEWER) {
       return new ClientAnswer.Refused(Cause.FORBIDDEN, Explanation.NEEDS_OPERATOR.of());
     }
-    if (Fact.KeysDeleted.isLoadKey(key)) {
+    if (operation.isWrite() && Fact.KeysDeleted.isLoadKey(key)) {
       return new ClientAnswer.Refused(Cause.FORBIDDEN, Explanation.KEY_OF_LOAD.of());
     }
-    return WriteSizeLimit.exceeds(operation, Math.min(maxWriteBytes, MAX_WRITE_BYTES))
-        ? toAnswer(new OperationResult.Fail(OperationResult.Reason.TOO_LARGE))
-        : null;
+    Phrase why = limits().refusal(key, operation.putValue()).orElse(null);
+    if (why == null) {
+      return null;
+    }
+    boolean isInvalid = key.isEmpty() || why.is(Explanation.NOT_UNICODE);
+    return new ClientAnswer.Refused(isInvalid ? Cause.FORBIDDEN : Cause.TOO_LARGE, why);
   }
 
   private static ClientAnswer toAnswer(OperationResult result) {

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
@@ -17,16 +18,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Steps that read, write, or change the load. */
 final class ClientSteps {
-  static final int MAX_KEY_CHARS = 256;
-  private static final int MAX_VALUE_CHARS = 65_536;
+  private static final Property<Shape.AnyText> KEY =
+      text("key", FileError.TEXT_OF, 1, KeyLimits.MAX_KEY_CHARS);
 
-  private static final Property<Shape.Text> KEY =
-      Property.text("key", FileError.TEXT_OF.of(1, MAX_KEY_CHARS), MAX_KEY_CHARS);
-  private static final Property<Shape.Text> VALUE =
-      Property.text("value", FileError.TEXT_OF.of(1, MAX_VALUE_CHARS), MAX_VALUE_CHARS);
-  private static final Property<Shape.Text> EXPECTED_TEXT =
-      Property.text(
-          "expectValue", FileError.TEXT_OR_NOTHING.of(1, MAX_VALUE_CHARS), MAX_VALUE_CHARS);
+  /** No cluster takes more characters. The one that runs the step counts the bytes. */
+  private static final Property<Shape.AnyText> VALUE =
+      text("value", FileError.TEXT_OF, 0, KeyLimits.MAX_BYTES);
+
+  private static final Property<Shape.AnyText> EXPECTED_TEXT =
+      text("expectValue", FileError.TEXT_OR_NOTHING, 0, KeyLimits.MAX_BYTES);
   private static final Property<Shape.AnyOf> EXPECTED =
       Property.of(EXPECTED_TEXT.name(), Shape.AnyOf.of(EXPECTED_TEXT.shape(), new Shape.Null()))
           .optional();
@@ -40,17 +40,21 @@ final class ClientSteps {
   static final Kind READ =
       Kind.fixed(
           List.of(KEY, EXPECTED, PRIORITY),
-          (step, _) -> new OperatorCommand.ClientRead(step.text(KEY), parsePriority(step)));
+          (step, _) -> new OperatorCommand.ClientRead(step.anyText(KEY), parsePriority(step)));
   static final Kind LOCAL_READ =
       Kind.fixed(
           List.of(StepFields.NODE, KEY, EXPECTED),
           (step, context) ->
               new OperatorCommand.LocalRead(
-                  context.readNode(step, StepFields.NODE), step.text(KEY)));
+                  context.readNode(step, StepFields.NODE), step.anyText(KEY)));
   static final Kind OVERLOAD = overloadKind();
   static final Kind BURST = burstKind();
 
   private ClientSteps() {}
+
+  private static Property<Shape.AnyText> text(String name, FileError what, int least, int most) {
+    return Property.of(name, new Shape.AnyText(what.of(least, most), least, most));
+  }
 
   /** The factor comes first, because a step in a terminal may leave out the names of its fields. */
   private static Kind overloadKind() {
@@ -85,8 +89,8 @@ final class ClientSteps {
   }
 
   private static Command parseWrite(ObjectReader step, Context context) {
-    String value = step.text(VALUE);
-    return new OperatorCommand.ClientWrite(step.text(KEY), value, parsePriority(step));
+    String value = step.anyText(VALUE);
+    return new OperatorCommand.ClientWrite(step.anyText(KEY), value, parsePriority(step));
   }
 
   private static @Nullable RequestPriority parsePriority(ObjectReader step) {
@@ -103,6 +107,6 @@ final class ClientSteps {
     }
     return step.value(EXPECTED).orElseThrow() instanceof Located.Null
         ? new Step.ExpectedValue(null)
-        : new Step.ExpectedValue(step.text(EXPECTED_TEXT));
+        : new Step.ExpectedValue(step.anyText(EXPECTED_TEXT));
   }
 }

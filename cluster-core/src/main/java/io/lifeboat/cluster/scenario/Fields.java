@@ -203,6 +203,16 @@ public final class Fields {
     throw wrong(name, expected, value, value.place());
   }
 
+  String anyText(String name, Shape.AnyText shape) throws BadScenarioException {
+    Located value = value(name, shape.expected());
+    if (value instanceof Located.Text(Place _, String text)
+        && text.length() >= shape.leastChars()
+        && text.codePointCount(0, text.length()) <= shape.mostChars()) {
+      return text;
+    }
+    throw wrong(name, shape.expected(), value, value.place());
+  }
+
   /**
    * @deprecated use the form that takes a {@link Phrase}
    */

@@ -260,6 +260,10 @@ public final class ObjectReader {
     return attempt(it -> it.text(property.name(), text.expected(), text.mostChars()), NO_TEXT);
   }
 
+  String anyText(Property<Shape.AnyText> property) {
+    return attempt(it -> it.anyText(property.name(), property.shape()), NO_TEXT);
+  }
+
   public String name(Property<Shape.Name> property) {
     return attempt(it -> it.name(property.name()), NO_TEXT);
   }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class StepKinds {
   private static final String DO = "do";
   private static final String AWAIT_RECOVERY = "await-recovery";
-  private static final int MAX_KEY_CHARS = ClientSteps.MAX_KEY_CHARS;
+  private static final int MAX_TEXT_CHARS = 256;
 
   public static final Property<Shape.Whole> AT =
       Property.whole("atMs", 0, ScenarioParser.MAX_DURATION_MS).optional();
@@ -45,13 +45,13 @@ public final class StepKinds {
       Property.whole("withinMs", 1, ScenarioParser.MAX_DURATION_MS, Trigger.DEFAULT_WITHIN_MS);
 
   private static final Property<Shape.Text> FLAGS =
-      Property.text("flags", FileError.SOME_FLAGS.of(), MAX_KEY_CHARS);
+      Property.text("flags", FileError.SOME_FLAGS.of(), MAX_TEXT_CHARS);
   private static final Property<Shape.Words<FileDamage>> DAMAGE =
       Property.constant("damage", FileDamage.class);
   private static final Property<Shape.Text> KEY =
-      Property.text("key", FileError.A_KEY.of(), MAX_KEY_CHARS).optional();
+      Property.text("key", FileError.A_KEY.of(), MAX_TEXT_CHARS).optional();
   private static final Property<Shape.Text> BACKUP =
-      Property.text("backup", FileError.A_BACKUP.of(), MAX_KEY_CHARS);
+      Property.text("backup", FileError.A_BACKUP.of(), MAX_TEXT_CHARS);
   private static final Property<Shape.Whole> STEP = Property.whole("step", 1, Long.MAX_VALUE);
   private static final Property<Shape.Words<ToleranceLevel>> LEVEL =
       Property.constant("level", ToleranceLevel.class);

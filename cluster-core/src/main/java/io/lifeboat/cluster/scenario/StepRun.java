@@ -8,6 +8,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
+import io.lifeboat.cluster.command.RecordedValue;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
@@ -174,7 +175,7 @@ final class StepRun {
   private static String describe(Step.ExpectedValue expected) {
     return expected.value() == null
         ? "no value was expected"
-        : "\"" + expected.value() + "\" was expected";
+        : "\"" + RecordedValue.of(expected.value()) + "\" was expected";
   }
 
   private boolean isRestore() {
@@ -199,7 +200,7 @@ final class StepRun {
   }
 
   private String describe(Outcome outcome, boolean withReason) {
-    String text = wording.apply(outcome.explanation());
+    String text = wording.apply(RecordedValue.of(outcome).explanation());
     return switch (outcome) {
       case Outcome.Ok _ when isRead() -> "returned " + text;
       case Outcome.Ok _ -> isRestore() ? text : "";

@@ -1,8 +1,6 @@
 package io.lifeboat.cluster.workload;
 
-import com.google.common.hash.Hashing;
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
+import io.lifeboat.cluster.text.HashedPrefix;
 
 /**
  * Shortens values for records. Short values stay as they are; long ones get a form that is the same
@@ -13,7 +11,6 @@ public final class ShortValue {
   static final int LONGEST = 40;
   private static final int SHORTEST_RUN = 8;
   private static final int PREFIX = 16;
-  private static final int HASH_BYTES = 8;
 
   private ShortValue() {}
 
@@ -22,7 +19,7 @@ public final class ShortValue {
       return value;
     }
     String folded = runLengthEncode(value);
-    return folded.length() <= LONGEST ? folded : prefix(value) + "…" + hash(value);
+    return folded.length() <= LONGEST ? folded : HashedPrefix.of(value, PREFIX);
   }
 
   /** Run-length encodes repeated characters. Stops when the result is too long. */
@@ -43,16 +40,5 @@ public final class ShortValue {
       from = to;
     }
     return folded.toString();
-  }
-
-  /** The start of the value. Never splits a surrogate pair. */
-  private static String prefix(String value) {
-    return value.substring(
-        0, Character.isHighSurrogate(value.charAt(PREFIX - 1)) ? PREFIX - 1 : PREFIX);
-  }
-
-  private static String hash(String value) {
-    byte[] digest = Hashing.sha256().hashString(value, StandardCharsets.UTF_8).asBytes();
-    return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
   }
 }

@@ -214,7 +214,7 @@ public final class WriteLedger {
   }
 
   /**
-   * Call this before a put or a delete on a key other than the load's is sent. If its key is not
+   * Call this before a write or a delete on a key other than the load's is sent. If its key is not
    * audited, it counts only when a recovery or a restore undoes it.
    *
    * @param seesAllWrites whether the key has no writes but those that are recorded here
@@ -222,10 +222,13 @@ public final class WriteLedger {
    */
   public synchronized Consumer<OperationResult> recordCall(Operation write, boolean seesAllWrites) {
     if (clientKeys.size() < MAX_CLIENT_KEYS || clientKeys.containsKey(write.key())) {
-      clientKeys.merge(
-          write.key(), seesAllWrites && write instanceof Operation.Put, Boolean::logicalAnd);
+      clientKeys.merge(write.key(), seesAllWrites && write.putValue() != null, Boolean::logicalAnd);
     }
-    return result -> recordResult(write.key(), write.putValue(), result);
+    return result -> {
+      if (!write.hasFailedComparison(result)) {
+        recordResult(write.key(), write.putValue(), result);
+      }
+    };
   }
 
   private synchronized void recordResult(

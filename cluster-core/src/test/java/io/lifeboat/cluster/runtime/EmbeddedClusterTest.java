@@ -130,7 +130,8 @@ class EmbeddedClusterTest {
 
       assertThat(outcome(cluster, new OperatorCommand.ClientWrite("k", largest + "y")))
           .isInstanceOfSatisfying(
-              Outcome.Fail.class, fail -> assertThat(fail.detail()).contains("one log entry"));
+              Outcome.Fail.class,
+              fail -> assertThat(fail.detail()).contains("at most 65472 bytes"));
       assertThat(outcome(cluster, new OperatorCommand.ClientRead("k")).detail())
           .startsWith(largest)
           .doesNotContain("xy");

@@ -15,12 +15,18 @@ import io.lifeboat.cluster.client.ClientRequest;
 import io.lifeboat.cluster.client.ClientRequest.Delete;
 import io.lifeboat.cluster.client.ClientRequest.Get;
 import io.lifeboat.cluster.client.ClientRequest.Put;
+import io.lifeboat.cluster.client.ClientRequest.PutIfAbsent;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.degradation.control.ReplicatedSettings;
 import io.lifeboat.cluster.engine.Engine;
@@ -28,7 +34,9 @@ import io.lifeboat.cluster.engine.ExternalEngine;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.history.FactJson;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.DegradeSwitch;
@@ -38,6 +46,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.text.Phrase;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -47,12 +56,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Outside clients on real clusters. */
@@ -197,10 +208,109 @@ class OutsideClientsTest {
     assertRefused(new Delete(ReplicatedSettings.PREFIX + "level", NORMAL), Cause.FORBIDDEN);
     assertRefused(new Delete("run-1a/k7", NORMAL), Cause.FORBIDDEN);
     assertRefused(new Get("", NORMAL), Cause.FORBIDDEN);
-    assertRefused(
-        new Delete("k".repeat(OutsideClients.MAX_KEY_CHARS + 1), NORMAL), Cause.TOO_LARGE);
+    assertRefused(new Delete("k".repeat(KeyLimits.MAX_KEY_CHARS + 1), NORMAL), Cause.TOO_LARGE);
     assertRefused(new Put("k", "v".repeat(65_536), NORMAL), Cause.TOO_LARGE);
     serve(new Put("k", "v".repeat(64_000), NORMAL));
+  }
+
+  @ParameterizedTest
+  @EnumSource(EngineKind.class)
+  void exactlyOneClientGetsLock(EngineKind engine) {
+    start(CONFIG.withEngine(engine));
+    give(new OperatorCommand.SetWorkload(CONFIG.workload().withEnabled(false)));
+    cluster
+        .submit(new OperatorCommand.ClientWrite("lock", "script"), Actor.SCRIPT)
+        .outcome()
+        .toCompletableFuture()
+        .join();
+    for (String lock : List.of("lock", "other")) {
+      serve(new Delete(lock, NORMAL));
+    }
+
+    for (String lock : List.of("fresh", "lock", "other")) {
+      List<CompletableFuture<ClientAnswer>> tries =
+          IntStream.range(0, 8)
+              .mapToObj(i -> new PutIfAbsent(lock, "client" + i, NORMAL))
+              .map(request -> cluster.send(request).toCompletableFuture())
+              .toList();
+      List<ClientAnswer> answers = tries.stream().map(CompletableFuture::join).toList();
+
+      Served holder = serve(new Get(lock, NORMAL));
+      assertThat(answers)
+          .filteredOn(Served.class::isInstance)
+          .singleElement()
+          .isInstanceOfSatisfying(
+              Served.class,
+              winner -> {
+                assertThat(winner.value()).isEqualTo(holder.value());
+                assertThat(winner.index()).isEqualTo(holder.index());
+              });
+      assertThat(answers)
+          .filteredOn(each -> each instanceof Refused no && no.cause() == Cause.KEY_HAS_VALUE)
+          .hasSize(7);
+    }
+    serve(new Put("empty", "", NORMAL));
+    assertRefused(new PutIfAbsent("empty", "taken", NORMAL), Cause.KEY_HAS_VALUE);
+
+    facts.await(Fact.KeyChanged.class, change -> change.acknowledged() && change.value() != null);
+    assertNoFinding();
+    assertThat(facts.all(Fact.KeyChanged.class))
+        .filteredOn(change -> change.acknowledged() && change.value() != null)
+        .extracting(Fact.KeyChanged::value)
+        .containsExactly(serve(new Get("lock", NORMAL)).value());
+  }
+
+  private Outcome outcomeOf(Command command) {
+    return cluster.submit(command).outcome().toCompletableFuture().join();
+  }
+
+  private void assertRefusedEverywhere(String key, String value, Phrase why) {
+    assertThat(outcomeOf(new OperatorCommand.ClientWrite(key, value)))
+        .isEqualTo(new Outcome.Fail(FailReason.BAD_ARGUMENT, why));
+    assertThat(List.of(new Put(key, value, NORMAL), new PutIfAbsent(key, value, NORMAL)))
+        .allSatisfy(request -> assertThat(((Refused) send(request)).why()).isEqualTo(why));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ATOMIX, 256, 65472", "ATOMIX, 64, 32704", "PAXOS, 256, 65536", "ETCD, 256, 65536"})
+  void commandsAndOutsideClientsHaveSameLimits(EngineKind engine, int segmentKb, int bytes) {
+    start(CONFIG.withEngine(engine).withSegmentKb(segmentKb));
+    String longest = "🛟".repeat(KeyLimits.MAX_KEY_CHARS);
+    String largest = "\0".repeat(bytes - 4 * KeyLimits.MAX_KEY_CHARS);
+
+    for (String value : List.of(largest, "", " ")) {
+      give(new OperatorCommand.ClientWrite(longest, value));
+      assertThat(serve(new Get(longest, NORMAL)).value()).isEqualTo(value);
+      serve(new Delete(longest, NORMAL));
+      serve(new PutIfAbsent(longest, value, NORMAL));
+      assertThat(ReadAnswer.of(outcomeOf(new OperatorCommand.ClientRead(longest))).value())
+          .isEqualTo(value);
+    }
+
+    Phrase size = Explanation.KEY_AND_VALUE_SIZE.of(bytes);
+    Phrase length = Explanation.KEY_LENGTH.of(KeyLimits.MAX_KEY_CHARS);
+    assertThat(cluster.limits().tooLarge()).isEqualTo(size);
+    assertRefusedEverywhere(longest, largest + "x", size);
+    assertRefusedEverywhere("k", "v".repeat(5_000_000), size);
+    assertRefusedEverywhere("k".repeat(5_000_000), "v", length);
+    assertRefusedEverywhere("", "v", length);
+    assertRefusedEverywhere("k\uD83D", "v", Explanation.NOT_UNICODE.of());
+    assertRefusedEverywhere("k", "\uDEDFv", Explanation.NOT_UNICODE.of());
+    for (Command read :
+        List.of(
+            new OperatorCommand.ClientRead(longest + "k"),
+            new OperatorCommand.LocalRead(NodeId.of(1), longest + "k"))) {
+      assertThat(outcomeOf(read).explanation()).isEqualTo(length);
+    }
+    assertNoFinding();
+    for (Class<? extends Fact> type :
+        List.of(Fact.CommandRequested.class, Fact.CommandCompleted.class)) {
+      for (Fact fact : facts.all(type)) {
+        String line = FactJson.toLine(new FactRecord(1, 1, FactRecord.CONDUCTOR, null, fact));
+        assertThat(line.length()).isLessThan(16_000);
+        assertThat(FactJson.fromLine(line).fact()).isEqualTo(fact);
+      }
+    }
   }
 
   @ParameterizedTest

@@ -36,6 +36,20 @@ class WriteLedgerTest {
   }
 
   @Test
+  void conditionalWriteCountsOnlyIfItTookEffect() {
+    Operation create = new Operation.CompareAndSet("a", null, "v");
+    NodeId leader = NodeId.of(1);
+    ledger
+        .recordCall(create, true)
+        .accept(new OperationResult.Ok(new Versioned("v", 1, 1), leader, 1));
+    ledger.recordCall(create, true).accept(new OperationResult.Ok(null, leader, 1));
+
+    assertThat(ledger.writeCounts().acknowledged()).isEqualTo(1);
+    assertThat(audit("a", 1).details()).isEmpty();
+    assertThat(audit("a", 0).lost()).isEqualTo(1);
+  }
+
+  @Test
   void indeterminateWriteMayOrMayNotApply() {
     acknowledge("a", 2);
     ledger.recordWrite("a", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.etcd;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.RecordedValue;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -58,7 +59,12 @@ public final class EtcdctlCommands {
               .toList();
       case OperatorCommand.CompareReplicas _ -> List.of(ETCDCTL + "endpoint hashkv --rev REVISION");
       case OperatorCommand.ClientWrite c ->
-          List.of(ETCDCTL + "put -- " + quote(c.key()) + " " + quote(c.value()));
+          List.of(
+              ETCDCTL
+                  + "put -- "
+                  + quote(c.key())
+                  + " "
+                  + (RecordedValue.mayBeShortened(c.value()) ? "VALUE" : quote(c.value())));
       case OperatorCommand.ClientRead c -> List.of(ETCDCTL + "get -- " + quote(c.key()));
       case OperatorCommand.LocalRead c ->
           List.of(

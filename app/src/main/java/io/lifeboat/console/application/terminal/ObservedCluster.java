@@ -124,7 +124,8 @@ final class ObservedCluster {
       return state().ledger().hidden() ? new Outcome.Info(Explanation.NO_ANSWER.of()) : returned;
     }
     store.await(state -> state.lastSequence() >= seen.sequence, FACT_LIMIT);
-    return seen.outcome;
+    // The fact has only the start of a long value, and a success is never redacted.
+    return returned instanceof Outcome.Ok ? returned : seen.outcome;
   }
 
   private synchronized @Nullable Completion completionOf(CommandId id) {

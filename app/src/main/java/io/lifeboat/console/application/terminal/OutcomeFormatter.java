@@ -48,7 +48,7 @@ record OutcomeFormatter(ConsoleState state, Messages messages) {
           TerminalReply.done(
               messages.get(
                   ReplicasMsg.WRITTEN,
-                  PlainLine.of(write.key()),
+                  PlainLine.abbreviate(write.key()),
                   Text.of(ReplicasMsg.INDEX, answer.index())));
       case OperatorCommand.ClientRead read -> formatRead(read.key(), answer);
       // Not every engine names the replica in its answer.

@@ -2,8 +2,10 @@ package io.lifeboat.console.application.terminal;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.scenario.StepOrder;
 import io.lifeboat.cluster.scenario.Target;
@@ -90,12 +92,14 @@ public final class TerminalService {
 
   private TerminalReply answerStep(TerminalRequest request, Messages messages) {
     observed.awaitStart();
+    KeyLimits limits = Engine.of(cluster.config().engine()).limits(cluster.config());
     StepOrder order;
     try {
       order =
-          observed.resolve(TypedStep.parse(request.words(), request.directory(), observed.state()));
+          observed.resolve(
+              TypedStep.parse(request.words(), request.directory(), observed.state(), limits));
     } catch (TypedStep.MistakeException e) {
-      return TerminalReply.of(Result.MISTAKE, messages.format(e.text()));
+      return TerminalReply.of(e.result(), messages.format(e.text()));
     }
     Target missing = order.nobody();
     if (missing != null) {

@@ -2,6 +2,8 @@ package io.lifeboat.console.application.terminal;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
@@ -12,8 +14,10 @@ import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.cluster.scenario.StepKinds;
 import io.lifeboat.cluster.scenario.Target;
 import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.terminal.TerminalReply.Result;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.TerminalMsg;
 import io.lifeboat.console.application.text.Text;
@@ -26,6 +30,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class TypedStep {
   private static final Located.Place PLACE = new Located.Place(1, 1);
   private static final Set<String> NEED_SCENARIO = Set.of("revert", "await-recovery");
+  private static final Set<String> USE_KEYS = Set.of("client-write", "client-read", "local-read");
   private static final Pattern NAMED = Pattern.compile("([A-Za-z][\\w-]*)=(.*)", Pattern.DOTALL);
   private static final String TARGET = "target";
   private static final String GROUPS = "groups";
@@ -55,7 +61,7 @@ public final class TypedStep {
         .toList();
   }
 
-  static StepAction parse(List<String> words, Path directory, ConsoleState state)
+  static StepAction parse(List<String> words, Path directory, ConsoleState state, KeyLimits limits)
       throws MistakeException {
     // A scenario names the step of a fault, and a terminal its id.
     if (words.size() == 2 && String.join(" ", words).matches("revert f\\d+")) {
@@ -66,6 +72,16 @@ public final class TypedStep {
     if (name.equals(CommandKind.HEAL_ALL.word()) && values.isEmpty()) {
       // The parser would give "scenario" as the reason.
       return new StepAction.Fixed(new NemesisCommand.HealAll(""));
+    }
+    if (USE_KEYS.contains(name) && values.containsKey("key")) {
+      // The parser knows only the limits of all clusters, and a preview never reaches this one.
+      Optional<Phrase> refusal = limits.refusal(values.get("key"), values.get("value"));
+      if (refusal.isPresent()) {
+        throw new MistakeException(
+            refusal.get().is(Explanation.KEY_LENGTH) ? Result.MISTAKE : Result.REFUSED,
+            Text.of(TerminalMsg.BEYOND_LIMITS, Phrases.toText(refusal.get())),
+            null);
+      }
     }
     // The console has another working directory.
     values.computeIfPresent(
@@ -225,15 +241,25 @@ public final class TypedStep {
     return new Located.Text(PLACE, typed);
   }
 
-  /** The words are no step. */
+  /** The words are no step, or none that this cluster takes. */
   static final class MistakeException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    private final Result result;
     private final transient Text text;
 
     MistakeException(Text text, @Nullable Exception cause) {
+      this(Result.MISTAKE, text, cause);
+    }
+
+    MistakeException(Result result, Text text, @Nullable Exception cause) {
       super(text.key().key(), cause);
+      this.result = result;
       this.text = text;
+    }
+
+    Result result() {
+      return result;
     }
 
     Text text() {

@@ -83,6 +83,58 @@ class HttpGatewayTest {
             new ClientRequest.Get("a", RequestPriority.NORMAL));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "%EF%BF%BD, \uFFFD",
+    "a%2Fb//c, a/b//c",
+    "%25%3F+%20., '%?+ .'",
+    "%2E%2E, ..",
+    "../a, ../a"
+  })
+  void decodesKey(String encoded, String key) throws Exception {
+    assertThat(curl("/kv/" + encoded + " --path-as-is").status()).isEqualTo(200);
+    assertThat(sent).containsExactly(new ClientRequest.Get(key, RequestPriority.NORMAL));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          GET    | If-Match: *                  | Get         | 200 | 404
+          GET    | If-Match: "a", W/"b,*"       | Get         | 412 | 404
+          GET    | If-None-Match: *             | Get         | 304 | 404
+          GET    | If-None-Match: "a"           | Get         | 200 | 404
+          GET    | Range: bytes=0-1             | Get         | 200 | 404
+          DELETE | If-Match: *                  | Delete      | 204 | 404
+          DELETE | If-Match: "a"                | Get         | 412 | 404
+          DELETE | If-None-Match: *             | Get         | 412 | 404
+          DELETE | If-None-Match: "a"           | Delete      | 204 | 404
+          PUT    | If-None-Match: *             | PutIfAbsent | 204 |
+          PUT    | If-None-Match: "*"           | Put         | 204 |
+          PUT    | Content-Encoding: identity   | Put         | 204 |
+          PUT    | Content-Type: a/b;charset=l1 | Put         | 204 |
+          PUT    | If-Unmodified-Since: Sun, 06 Nov 1994 08:49:37 GMT | Put | 204 |
+          """)
+  void evaluatesHeader(
+      String method, String header, String request, int withValue, Integer withoutValue)
+      throws Exception {
+    String line = "/kv/a -d 1 -X " + method + " -H '" + header + "'";
+
+    assertThat(curl(line).status()).isEqualTo(withValue);
+    assertThat(sent).extracting(each -> each.getClass().getSimpleName()).containsExactly(request);
+    if (withoutValue != null) {
+      answer = new ClientAnswer.Served(null, 0, NodeId.of(1), false);
+      assertThat(curl(line).status()).isEqualTo(withoutValue);
+    }
+  }
+
+  @Test
+  void headEvaluatesConditions() throws Exception {
+    assertThat(curl("/kv/a -I -H 'If-None-Match: *'").status()).isEqualTo(304);
+    assertThat(curl("/kv/a -I -H 'If-Match: \"a\"'").status()).isEqualTo(412);
+  }
+
   @Test
   void servesValueAsPlainTextWithItsSource() throws Exception {
     Reply reply =
@@ -98,7 +150,13 @@ class HttpGatewayTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UNAVAILABLE, 503", "TOO_LARGE, 413", "FORBIDDEN, 403", ", 504"})
+  @CsvSource({
+    "UNAVAILABLE, 503",
+    "TOO_LARGE, 413",
+    "FORBIDDEN, 403",
+    "KEY_HAS_VALUE, 412",
+    ", 504"
+  })
   void failureHasStatusAndReason(Cause cause, int status) throws Exception {
     Phrase reason = Explanation.CLUSTER_NOT_RUNNING.of();
     answer =
@@ -121,6 +179,19 @@ class HttpGatewayTest {
     "400, /kv/%FF",
     "400, /kv/%zz",
     "400, /kv/a?priority=urgent",
+    "400, /kv/%ED%A0%BD",
+    "400, /kv/a --request-target /kv/a#b",
+    "400, /kv/a -X PUT -d 1 -H If-None-Match:any",
+    "400, /kv/a -X DELETE -H If-Match:7",
+    "400, /kv/a -X PUT -d 1 -H Content-Range:bytes\\ 0-0/2",
+    "412, /kv/a -X PUT -d 1 -H If-Match:\\\"a\\\"",
+    "412, /kv/a -X PUT -d 1 -H If-Match:\\* -H If-None-Match:\\*",
+    "501, /kv/a -X PUT -d 1 -H If-Match:\\*",
+    "415, /kv/a -X PUT -d 1 -H Content-Encoding:gzip",
+    "415, /kv/a -X PUT -d 12 -H Content-Type:text/plain\\;charset=utf-16",
+    "415, /kv/a -X PUT -d é -H Content-Type:text/plain\\;charset=iso-8859-1",
+    "415, /kv/a -X PUT -d 1 -H Content-Type:text/plain\\;charset=",
+    "415, /kv/a -X PUT -F a=1",
     "405, /kv/a -d 1",
     "405, /health -X PUT",
     "404, /do/kill",
@@ -133,7 +204,7 @@ class HttpGatewayTest {
 
   @Test
   void refusesOversizedBinaryAndTruncatedValues(@TempDir Path folder) throws Exception {
-    Path file = Files.write(folder.resolve("value"), new byte[8 * KeyRequests.MAX_BODY_BYTES]);
+    Path file = Files.write(folder.resolve("value"), new byte[8 << 20]);
     assertThat(curl("/kv/a -T '" + file + "'").status()).isEqualTo(413);
     assertThat(curl("/kv/a -T - < '" + file + "'").status()).isEqualTo(413);
     Files.write(file, new byte[] {-1});

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.CommandSupport;
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -100,6 +101,14 @@ class TerminalServiceTest {
     awaitWrite(value);
     assertThat(expect(Result.VALUE, Kind.STEP, "client-read k")).isEqualTo(value);
     expect(Result.NO_SUCH_KEY, Kind.STEP, "client-read other");
+    String longest = "k".repeat(KeyLimits.MAX_KEY_CHARS);
+    expect(Result.DONE, Kind.STEP, "client-write " + longest + " value=");
+    assertThat(expect(Result.VALUE, Kind.STEP, "client-read " + longest)).isEmpty();
+    assertThat(expect(Result.MISTAKE, Kind.STEP, "client-read k" + longest)).contains("1,024");
+    for (Kind kind : List.of(Kind.STEP, Kind.PREVIEW)) {
+      assertThat(expect(Result.REFUSED, kind, "client-write k " + "v".repeat(70_000)))
+          .contains(engine == EngineKind.ATOMIX ? "65,472" : "65,536");
+    }
     assertThat(expect(Result.NO_SUCH_KEY, Kind.STEP, "local-read n3 other"))
         .contains("n3", "stale");
     if (NotOffered.offers(engine, SwitchName.QUORUM_READS)) {

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.scenario.StepAction;
@@ -21,7 +22,8 @@ class TypedStepTest {
   private static final ConsoleState STATE = Facts.healthy(3).state();
 
   private static StepAction parse(String line) throws TypedStep.MistakeException {
-    return TypedStep.parse(List.of(line.split(" ", -1)), Path.of(""), STATE);
+    return TypedStep.parse(
+        List.of(line.split(" ", -1)), Path.of(""), STATE, new KeyLimits(KeyLimits.MAX_BYTES));
   }
 
   @ParameterizedTest

@@ -21,7 +21,12 @@ record KeyAuditor(WrittenKeys written) {
     written.onSending(key, value);
     try {
       JsonNode answer = api.post(call.path(), call.request(), timeoutMs);
-      written.onWritten(key, value, KeyValueCall.revision(answer), KeyValueCall.previous(answer));
+      if (call.operation() instanceof Operation.CompareAndSet
+          && call.entry().apply(answer) == null) {
+        written.onRefused(key, value);
+      } else {
+        written.onWritten(key, value, KeyValueCall.revision(answer), KeyValueCall.previous(answer));
+      }
       return answer;
     } catch (IOException e) {
       // The write that exceeds the quota is applied, also just after a disarm.

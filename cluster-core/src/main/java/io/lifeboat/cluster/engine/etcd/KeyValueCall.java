@@ -2,6 +2,7 @@ package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.keyvalue.Versioned;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,24 @@ record KeyValueCall(
                       put.value(),
                       revision(answer),
                       EtcdApi.number(answer.path("prev_kv").path("version")) + 1));
+      case Operation.CompareAndSet create when create.expected() == null ->
+          new KeyValueCall(
+              operation,
+              "kv/txn",
+              Map.of(
+                  "compare",
+                  List.of(
+                      Map.of(
+                          "key", key, "target", "CREATE", "result", "EQUAL", "create_revision", 0)),
+                  "success",
+                  List.of(
+                      Map.of(
+                          "request_put",
+                          Map.of("key", key, "value", EtcdApi.toBase64(create.value()))))),
+              answer ->
+                  answer.path("succeeded").asBoolean(false)
+                      ? new Versioned(create.value(), revision(answer), 1)
+                      : null);
       case Operation.Delete _ ->
           new KeyValueCall(
               operation,

@@ -15,6 +15,7 @@ import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.KeysByName;
@@ -55,7 +56,8 @@ public record CommandText(Text name, Text request) {
           of(CommandMsg.ACTION_RESTORE_LATEST, CommandMsg.DO_RESTORE_LATEST);
       case OperatorCommand.ClientWrite c ->
           of(kind, arguments(c).toArray()).withPriority(c.priority());
-      case OperatorCommand.ClientRead c -> of(kind, c.key()).withPriority(c.priority());
+      case OperatorCommand.ClientRead c ->
+          of(kind, arguments(c).toArray()).withPriority(c.priority());
       case NemesisCommand.PartitionNodes c ->
           of(kind, Wording.of(c.groupA()), Wording.of(c.groupB()));
       case NemesisCommand.DisturbLinks c ->
@@ -114,6 +116,8 @@ public record CommandText(Text name, Text request) {
             (name, value) -> {
               if (value instanceof NodeId node) {
                 shown.add(Wording.of(node));
+              } else if (value instanceof String key && name.equals("key")) {
+                shown.add(PlainLine.abbreviate(key));
               } else if (value instanceof String
                   || (value instanceof Number && !name.equals(Arguments.DURATION))) {
                 shown.add(value);

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.RecordedValue;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.command.SwitchCommand.SetTolerance;
 import io.lifeboat.cluster.fact.Fact;
@@ -70,7 +71,10 @@ final class DemoActions {
 
     Optional<Outcome> outcome(ConsoleState state) {
       return state.commands().stream()
-          .filter(each -> each.command().equals(command) && each.requestedAtMicros() >= givenMicros)
+          .filter(
+              each ->
+                  each.command().equals(RecordedValue.of(command))
+                      && each.requestedAtMicros() >= givenMicros)
           .flatMap(each -> Stream.ofNullable(each.outcome()))
           .findFirst();
     }

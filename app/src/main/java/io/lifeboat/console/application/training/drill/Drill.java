@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.RecordedValue;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -236,7 +237,7 @@ public record Drill(
         && (DrillKeys.belongsToClients(write.key(), this)
             || (!asksFor(Standard.ReadValue.class)
                 && rightValue(write.key())
-                    .filter(value -> !value.equals(write.value()))
+                    .filter(value -> !RecordedValue.matches(value, write.value()))
                     .isPresent()));
   }
 

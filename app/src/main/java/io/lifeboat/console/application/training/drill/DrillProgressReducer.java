@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.LogbookCommand.BeginDrill;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.RecordedValue;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.NodeId;
@@ -408,7 +409,10 @@ final class DrillProgressReducer {
   private void onValue(String key, String value) {
     was.drill()
         .rightValue(key)
-        .ifPresent(right -> values = values.withWrite(key, right.equals(value), transition.at()));
+        .ifPresent(
+            right ->
+                values =
+                    values.withWrite(key, RecordedValue.matches(right, value), transition.at()));
   }
 
   /** A survivor may lack the last writes, but not as many as a second has requests. */

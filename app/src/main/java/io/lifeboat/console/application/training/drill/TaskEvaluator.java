@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
+import io.lifeboat.cluster.command.RecordedValue;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -120,7 +121,7 @@ final class TaskEvaluator {
     return action.command() instanceof OperatorCommand.ClientRead read
         && read.key().equals(asked.key())
         && answer != null
-        && asked.value().equals(answer.value());
+        && RecordedValue.matches(asked.value(), answer.value());
   }
 
   private static long firstMalfunctionMicros(DrillProgress progress) {

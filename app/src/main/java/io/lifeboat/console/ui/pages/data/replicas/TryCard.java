@@ -53,6 +53,9 @@ final class TryCard extends Card {
   /** Why the last request was not even sent. */
   private @Nullable Text refusal;
 
+  /** The key for which the next write may have an empty value. */
+  private @Nullable String keyToEmpty;
+
   private ReplicasState.@Nullable HandRequest request;
 
   TryCard(Actions actions, I18n i18n, Runnable redraw) {
@@ -124,19 +127,19 @@ final class TryCard extends Card {
   }
 
   private void write() {
-    if (value.getText().isEmpty()) {
+    // An empty field may be a slip that would replace a value, so it needs a second press.
+    if (value.getText().isEmpty() && !key.getText().equals(keyToEmpty)) {
+      keyToEmpty = key.getText();
       refusal = Text.of(ReplicasMsg.NEEDS_VALUE);
       value.requestFocus();
       redraw.run();
       return;
     }
-    submit(
-        new OperatorCommand.ClientWrite(
-            key.getText().strip(), value.getText(), priority.getValue()));
+    submit(new OperatorCommand.ClientWrite(key.getText(), value.getText(), priority.getValue()));
   }
 
   private void read() {
-    String wanted = key.getText().strip();
+    String wanted = key.getText();
     submit(
         source
             .chosen()
@@ -145,8 +148,9 @@ final class TryCard extends Card {
   }
 
   private void submit(Command command) {
+    keyToEmpty = null;
     refusal =
-        key.getText().isBlank()
+        key.getText().isEmpty()
             ? Text.of(ReplicasMsg.NEEDS_KEY)
             : actions.item("request", command).refusal();
     if (refusal == null) {
