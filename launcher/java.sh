@@ -58,6 +58,12 @@ case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
     export LC_CTYPE
     [ -z "${LC_ALL:-}" ] || LC_ALL=C.UTF-8
     ;;
+  *.[Uu][Tt][Ff]*8*)
+    # If the locale of any category is not installed, Java gets C for all of them.
+    if has locale && [ -n "$(locale 2>&1 >/dev/null)" ]; then
+      export LC_ALL=C.UTF-8
+    fi
+    ;;
 esac
 
 java_version() { # HOME PROGRAM: prints the feature version, nothing if this is no Java with that program

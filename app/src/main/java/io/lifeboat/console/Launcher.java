@@ -37,6 +37,7 @@ import io.lifeboat.console.cli.common.ConsoleOptions.Smoke;
 import io.lifeboat.console.cli.common.ConsoleOptions.Talk;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.installation.LogProvider;
+import io.lifeboat.console.cli.installation.MemoryWatchdog;
 import io.lifeboat.console.cli.installation.Versions;
 import java.nio.file.Path;
 import java.util.Map;
@@ -53,9 +54,12 @@ public final class Launcher {
   public static void main(String[] arguments) {
     LogProvider.install();
     Thread.setDefaultUncaughtExceptionHandler(
-        (thread, error) ->
+        (thread, error) -> {
+          if (!MemoryWatchdog.takes(error)) {
             LoggerFactory.getLogger(Launcher.class)
-                .error("LB-001: uncaught in thread {}", thread.getName(), error));
+                .error("LB-001: uncaught in thread {}", thread.getName(), error);
+          }
+        });
     configureCacheDirectories(UserDirectories.ofCurrentUser().cache());
     GraphicsCard.detect();
     boolean gallery = arguments.length == 1 && arguments[0].equals(GalleryApplication.NAME);

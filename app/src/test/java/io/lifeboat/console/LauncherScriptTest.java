@@ -142,6 +142,14 @@ class LauncherScriptTest {
   }
 
   @Test
+  void replacesUtf8LocaleThatIsNotInstalled() throws Exception {
+    assertThat(run(Map.of("LANG", "xx_XX.UTF-8"), "scenarios").text()).startsWith("java C.UTF-8 ");
+    assertThat(run(Map.of("LANG", "C.UTF-8", "LC_TIME", "xx_XX.utf8"), "scenarios").text())
+        .startsWith("java C.UTF-8 ");
+    assertThat(run(Map.of("LANG", "C.UTF-8"), "scenarios").text()).startsWith("java  ");
+  }
+
+  @Test
   void usesAotCacheOnlyWithMatchingJdk() throws Exception {
     Path built = root.resolve("target/launcher").resolve(BUILD);
     Files.writeString(built.resolve("start.aot"), "");

@@ -12,6 +12,7 @@ import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.Duration;
 import ch.qos.logback.core.util.FileSize;
+import io.lifeboat.console.cli.installation.MemoryWatchdog;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -47,10 +48,12 @@ public final class LogFiles implements AutoCloseable {
   public static void start(Path directory) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       try {
-        if (start(directory, context, FILE_BYTES) == null) {
+        LogFiles files = start(directory, context, FILE_BYTES);
+        if (files == null) {
           log.warn("{} consoles keep logs in {}; this one does not", CONSOLES, directory);
         } else {
           JavaLogging.install();
+          MemoryWatchdog.logTo(files.appender);
         }
       } catch (IOException e) {
         log.warn("No log is kept in {}", directory, e);

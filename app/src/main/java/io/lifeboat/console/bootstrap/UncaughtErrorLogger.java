@@ -1,5 +1,6 @@
 package io.lifeboat.console.bootstrap;
 
+import io.lifeboat.console.cli.installation.MemoryWatchdog;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -21,6 +22,9 @@ final class UncaughtErrorLogger implements Thread.UncaughtExceptionHandler {
 
   @Override
   public void uncaughtException(Thread thread, Throwable error) {
+    if (MemoryWatchdog.takes(error)) {
+      return;
+    }
     // After a signal, the cluster and the renderer are closed under a window that is still open.
     if (ToolkitLifecycle.isShuttingDown()) {
       log.info("A task in thread {} came after the signal to end", thread.getName(), error);

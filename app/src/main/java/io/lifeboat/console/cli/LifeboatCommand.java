@@ -9,6 +9,7 @@ import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.check.Diagnostic;
 import io.lifeboat.console.application.diagnostics.NoWindowException;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.cli.common.ArgumentDecoder;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
@@ -19,6 +20,7 @@ import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.TerminalWriter;
 import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.common.UserErrorPrinter;
+import io.lifeboat.console.cli.installation.MemoryWatchdog;
 import io.lifeboat.console.cli.installation.StartFailure;
 import io.lifeboat.console.cli.installation.Versions;
 import java.io.IOException;
@@ -28,6 +30,7 @@ import java.io.Writer;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
@@ -40,6 +43,10 @@ import picocli.CommandLine;
  */
 public final class LifeboatCommand {
   private static final Logger log = LoggerFactory.getLogger(LifeboatCommand.class);
+
+  /** The last one reports a lack of memory as a verdict. The others must start quickly. */
+  private static final Set<String> UNWATCHED =
+      Set.of("status", "put", "get", "do", "check-history");
 
   private final ToIntFunction<ConsoleOptions> opener;
   private final Function<ClusterConfig, ? extends AuditedCluster> clusters;
@@ -64,8 +71,15 @@ public final class LifeboatCommand {
    * @return the exit code of the process
    */
   public static int execute(String[] arguments, ToIntFunction<ConsoleOptions> opener) {
-    List<String> complete = withImplicitOpen(List.of(arguments));
     Terminal system = Terminal.system();
+    Messages messages = Messages.of(OptionValues.language(List.of(arguments)));
+    List<String> complete;
+    try {
+      complete = withImplicitOpen(ArgumentDecoder.restore(List.of(arguments)));
+    } catch (UserErrorException e) {
+      UserErrorPrinter.print(system, messages.format(e.text()));
+      return ExitCode.USAGE;
+    }
     // A double click passes no command, or a file to open.
     boolean unseen =
         (complete.isEmpty() || complete.getFirst().equals("open")) && StartFailure.needsDialog();
@@ -74,9 +88,12 @@ public final class LifeboatCommand {
         unseen
             ? new Terminal(system.out(), copying(TerminalWriter.unfiltered(system.err()), errors))
             : system;
+    LifeboatCommand command =
+        new LifeboatCommand(opener, EmbeddedCluster::new, RunLimits.DEFAULT, terminal);
     int code =
-        new LifeboatCommand(opener, EmbeddedCluster::new, RunLimits.DEFAULT, terminal)
-            .execute(complete);
+        UNWATCHED.contains(Subcommands.firstIn(complete))
+            ? command.execute(complete)
+            : MemoryWatchdog.guard(messages, unseen, () -> command.execute(complete));
     if (code != 0) {
       errors.toString().lines().findFirst().ifPresent(StartFailure::showDialog);
     }

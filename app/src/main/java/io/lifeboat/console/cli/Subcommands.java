@@ -149,6 +149,11 @@ final class Subcommands {
     return Collections.unmodifiableSet(ALL.keySet());
   }
 
+  /** The subcommand that the arguments name; empty if there is none. */
+  static String firstIn(List<String> arguments) {
+    return arguments.stream().filter(ALL::containsKey).findFirst().orElse("");
+  }
+
   static boolean isInternal(String name) {
     return INTERNAL.containsKey(name);
   }
@@ -163,11 +168,7 @@ final class Subcommands {
           }
         });
     // A key or a value that starts with @ is no argument file.
-    root.setExpandAtFiles(
-        arguments.stream()
-            .filter(ALL::containsKey)
-            .limit(1)
-            .noneMatch(Set.of("put", "get", "do")::contains));
+    root.setExpandAtFiles(!Set.of("put", "get", "do").contains(firstIn(arguments)));
     Map<String, IHelpSectionRenderer> sections = new HashMap<>(root.getHelpSectionMap());
     sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
     sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> overview(context.messages()));

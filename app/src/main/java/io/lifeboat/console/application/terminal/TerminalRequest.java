@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.terminal;
 
 import io.lifeboat.console.application.text.Language;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,7 +33,16 @@ public record TerminalRequest(Kind kind, Language language, Path directory, List
     return new TerminalRequest(
         Kind.valueOf(line.get(0)),
         Language.valueOf(line.get(1)),
-        Path.of(line.get(2)),
+        directoryOf(line.get(2)),
         line.subList(3, line.size()));
+  }
+
+  /** The console's locale may be unable to name it, and most requests do not need it. */
+  private static Path directoryOf(String name) {
+    try {
+      return Path.of(name);
+    } catch (InvalidPathException _) {
+      return Path.of("");
+    }
   }
 }

@@ -116,7 +116,7 @@ public final class OptionValues {
 
   /** The language requested anywhere in the arguments, or the locale's language. */
   public static Language language(List<String> arguments) {
-    for (int i = 0; i < arguments.size(); i++) {
+    for (int i = 0; i < arguments.size() && !arguments.get(i).equals("--"); i++) {
       String argument = arguments.get(i);
       String value =
           argument.startsWith(LANG + "=")

@@ -43,6 +43,17 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean isInteractive) 
         isAttached());
   }
 
+  /** Prints a line in UTF-8 and without escapes, whatever the locale. Not for a screen. */
+  public void printUnchanged(String line) {
+    PrintWriter unfiltered = TerminalWriter.unfiltered(out);
+    if (unfiltered instanceof SystemWriter system) {
+      system.writeBytes(line.getBytes(StandardCharsets.UTF_8));
+    } else {
+      unfiltered.print(line);
+    }
+    unfiltered.println();
+  }
+
   /**
    * The final exit code. A failed write to standard output is an error, unless the reader closed
    * the pipe.
@@ -108,6 +119,15 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean isInteractive) 
     SystemWriter(FailureRecordingOutput output, Charset charset) {
       super(new AsciiFallbackWriter(output, charset), true);
       this.output = output;
+    }
+
+    void writeBytes(byte[] bytes) {
+      flush();
+      try {
+        output.write(bytes);
+      } catch (IOException _) {
+        setError();
+      }
     }
 
     @Nullable IOException failure() {

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import io.lifeboat.cluster.hunt.StackTraceCollector;
+import io.lifeboat.console.cli.installation.MemoryWatchdog;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,11 @@ final class StackTraceInterceptor implements AutoCloseable {
     collector.start();
     root.addAppender(collector);
     Thread.setDefaultUncaughtExceptionHandler(
-        (thread, error) -> root.error("Uncaught in thread {}", thread.getName(), error));
+        (thread, error) -> {
+          if (!MemoryWatchdog.takes(error)) {
+            root.error("Uncaught in thread {}", thread.getName(), error);
+          }
+        });
   }
 
   @Override

@@ -3,11 +3,9 @@ package io.lifeboat.console.cli.live;
 import io.lifeboat.console.application.terminal.TerminalReply;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.Terminal;
-import io.lifeboat.console.cli.common.TerminalWriter;
 import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.Console;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -21,11 +19,12 @@ final class ReplyPrinter {
 
   /** Returns the exit code. A script gets a value unchanged, and a screen without its controls. */
   static int print(TerminalReply reply, Terminal terminal, boolean toScreen) {
-    if (reply.result() == TerminalReply.Result.VALUE) {
-      PrintWriter out = toScreen ? terminal.out() : TerminalWriter.unfiltered(terminal.out());
-      out.println(reply.output());
-    } else {
+    if (reply.result() != TerminalReply.Result.VALUE) {
       reply.output().lines().forEach(terminal.out()::println);
+    } else if (toScreen) {
+      terminal.out().println(reply.output());
+    } else {
+      terminal.printUnchanged(reply.output());
     }
     reply.notes().forEach(note -> UserErrorPrinter.print(terminal, note));
     return switch (reply.result()) {

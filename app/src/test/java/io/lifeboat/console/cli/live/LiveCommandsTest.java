@@ -21,6 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,14 +50,41 @@ class LiveCommandsTest {
         for words in 'get other' 'do start n1' 'do kil'; do lifeboat $words 2> note; echo $?; done
         lifeboat do --help | grep -c 'kill target durationMs'
         """;
+
+    assertThat(run(script, home)).containsExactly("1", "5", "1", "2", "1");
+  }
+
+  @Test
+  @Tag("integration")
+  @EnabledOnOs(OS.LINUX)
+  void textIsKeptWithoutLocale(@TempDir Path home) throws Exception {
+    String script =
+        """
+        lifeboat() { "$JAVA" -XX:TieredStopAtLevel=1 $FLAG io.lifeboat.console.Launcher "$@"; }
+        key=$(printf '\\344\\270\\212 a=b')
+        value=$(printf ' "\\346\\265\\267\\342\\200\\246"\\n\\357\\277\\275 ')
+        export LC_ALL=POSIX
+        mkdir "$key" && cd "$key"
+        lifeboat put "$key" "$value" > /dev/null
+        lifeboat put "$(printf 'caf\\351')" 1 2>&1
+        export LC_ALL=xx_XX.UTF-8
+        lifeboat get "$(printf '\\344\\270\\213 a=b')" 2> note; echo $?
+        [ "$(FLAG=-Dstdout.encoding=ISO-8859-1 lifeboat get "$key")" = "$value" ] && echo kept
+        """;
+
+    assertThat(run(script, home))
+        .filteredOn(line -> !line.contains("setlocale"))
+        .containsExactly("lifeboat: Argument 2 is not valid UTF-8 text.", "5", "kept");
+  }
+
+  private static List<String> run(String script, Path home) throws Exception {
     try (Cluster cluster = new EmbeddedCluster(ClusterConfig.defaults(1).withSize(1));
         ConsoleStore store = ConsoleStore.of(cluster);
         var _ =
             new TerminalService(cluster, store, () -> Restriction.NONE)
                 .listen(home.resolve("lifeboat"))) {
       cluster.start().toCompletableFuture().join();
-      assertThat(EtcdTerminal.runShell(script, home, Duration.ofMinutes(2)).output().lines())
-          .containsExactly("1", "5", "1", "2", "1");
+      return EtcdTerminal.runShell(script, home, Duration.ofMinutes(2)).output().lines().toList();
     }
   }
 }
