@@ -25,7 +25,7 @@ class ReleasedApiTest {
   private static final String ROOT = "io.lifeboat.cluster.";
 
   @ParameterizedTest
-  @CsvSource({"34639ca, 3143", "a9149d1, 3649", "c609389, 4091"})
+  @CsvSource({"34639ca, 3143", "a9149d1, 3649", "c609389, 4091", "55927ab, 4371"})
   void keepsEveryReleasedMember(String version, int members) throws IOException {
     try (InputStream list = getClass().getResourceAsStream("/released/" + version + "-api.txt")) {
       List<String> released = new String(list.readAllBytes(), UTF_8).lines().toList();

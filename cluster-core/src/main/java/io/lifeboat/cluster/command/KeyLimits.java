@@ -19,6 +19,9 @@ public record KeyLimits(int maxBytes) {
   /** Applies also where the engine has no limit. */
   public static final int MAX_BYTES = 64 * 1_024;
 
+  /** What an entry counts against the quota besides its key and value. */
+  public static final int ENTRY_OVERHEAD = 128;
+
   public KeyLimits {
     maxBytes = Math.min(maxBytes, MAX_BYTES);
   }

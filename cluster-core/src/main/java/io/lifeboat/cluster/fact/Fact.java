@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.LegacySentences;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.Algorithm;
@@ -540,7 +541,12 @@ public sealed interface Fact {
    * @param bytes keys and values in UTF-8, and a fixed overhead for each entry
    */
   @JsonTypeName("quota-used")
-  record QuotaUsed(long bytes, long quotaBytes) implements Level {}
+  record QuotaUsed(long bytes, long quotaBytes) implements Level {
+    /** Whether the store is full. Smaller writes may still fit. */
+    public boolean refusesLargestWrite() {
+      return quotaBytes - bytes < KeyLimits.MAX_BYTES + KeyLimits.ENTRY_OVERHEAD;
+    }
+  }
 
   /**
    * The alarm NOSPACE was raised or disarmed. While it is raised, all members refuse writes.

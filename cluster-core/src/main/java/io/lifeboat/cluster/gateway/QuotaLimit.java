@@ -39,7 +39,8 @@ public final class QuotaLimit implements Gateway.Sessions {
 
   @Override
   public CompletableFuture<OperationResult> submit(Operation operation, long timeoutMs) {
-    long bytes = bytesAddedBy(operation);
+    String value = operation.putValue();
+    long bytes = value == null ? 0 : StoreQuota.sizeOf(operation.key(), value);
     if (bytes > 0 && !tryReserve(bytes)) {
       return CompletableFuture.completedFuture(
           new OperationResult.Fail(
@@ -52,19 +53,6 @@ public final class QuotaLimit implements Gateway.Sessions {
             .submit(operation, timeoutMs)
             .whenComplete((result, _) -> onResult(operation, bytes, result))
         : sessions.submit(operation, timeoutMs);
-  }
-
-  private static long bytesAddedBy(Operation operation) {
-    return switch (operation) {
-      case Operation.Put put -> StoreQuota.sizeOf(put.key(), put.value());
-      case Operation.CompareAndSet swap -> StoreQuota.sizeOf(swap.key(), swap.value());
-      case Operation.Delete _,
-          Operation.Get _,
-          Operation.Scan _,
-          Operation.Mark _,
-          Operation.Restore _ ->
-          0;
-    };
   }
 
   private synchronized boolean tryReserve(long bytes) {

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class ObservedHealth {
   private static final long MINUTE_MICROS = 60_000_000;
   private static final int FLAPPING_ELECTIONS = 3;
-  private static final long LARGEST_WRITE_BYTES = 64 * 1_024 + 128;
 
   /** The state of nodes and copies tells what is left of these. */
   private static final Set<FaultKind> NODE_FAULTS =
@@ -147,8 +146,7 @@ final class ObservedHealth {
       case "certificate-expiring" ->
           certificates.all().stream().anyMatch(CertificateInfo::needsRenewal);
       case "store-nearly-full" -> quota != null && 4 * quota.bytes() >= 3 * quota.quotaBytes();
-      case "store-full" ->
-          quota != null && quota.bytes() + LARGEST_WRITE_BYTES > quota.quotaBytes();
+      case "store-full" -> quota != null && quota.refusesLargestWrite();
       case "no-space" -> outOfSpace;
       case "store-corrupt", "store-alarm" -> !storeAlarms.isEmpty();
       default -> false;

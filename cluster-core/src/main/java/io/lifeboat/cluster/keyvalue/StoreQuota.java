@@ -1,16 +1,13 @@
 package io.lifeboat.cluster.keyvalue;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.KeyLimits;
 
 /**
  * How many bytes a store may hold. Every replica has all entries in memory, so the quota follows
  * from the heap.
  */
 public record StoreQuota(long bytes) {
-  /** What an entry counts besides its key and value. */
-  public static final int ENTRY_OVERHEAD = 128;
 
   private static final long MIB = 1 << 20;
 
@@ -44,7 +41,7 @@ public record StoreQuota(long bytes) {
 
   /** What an entry counts against the quota. */
   public static long sizeOf(String key, String value) {
-    return (long) ENTRY_OVERHEAD + key.getBytes(UTF_8).length + value.getBytes(UTF_8).length;
+    return KeyLimits.ENTRY_OVERHEAD + KeyLimits.bytesOf(key, value);
   }
 
   /** The heap of a node that runs as a process. */

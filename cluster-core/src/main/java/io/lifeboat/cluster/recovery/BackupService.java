@@ -75,7 +75,7 @@ public final class BackupService {
         new RestoreCoordinator(
             sessions,
             clients,
-            Math.min(64 * 1024, context.engine.maxWriteBytes(context.config)),
+            context.engine.limits(context.config).maxBytes(),
             this::roomForRestore);
     this.writes = clients.writes();
   }

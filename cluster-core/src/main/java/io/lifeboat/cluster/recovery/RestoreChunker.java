@@ -15,13 +15,12 @@ final class RestoreChunker {
   static final int BYTES = 16 * 1024;
 
   private static final int OVERHEAD = 24;
+  private static final int STEP_OVERHEAD = 64;
+  private static final int SMALLEST_PIECE_BYTES = 8;
   private static final int MAX_BYTES_PER_CHAR = 3;
 
-  /** Room for a key of the longest kind, and for the numbers of a step. */
-  private static final int KEY_BYTES = 3_200;
-
   private final long restore;
-  private final int pieceBytes;
+  private final int maxWriteBytes;
   private final StepConsumer use;
   private final List<KeyValueEntry> chunk = new ArrayList<>();
   private int bytes;
@@ -36,7 +35,7 @@ final class RestoreChunker {
    * @param maxWriteBytes what fits into a log entry
    */
   RestoreChunker(long restore, int maxWriteBytes, StepConsumer use) {
-    this.pieceBytes = maxWriteBytes - KEY_BYTES;
+    this.maxWriteBytes = maxWriteBytes;
     this.restore = restore;
     this.use = use;
   }
@@ -44,7 +43,11 @@ final class RestoreChunker {
   void add(KeyValueEntry entry) throws IOException {
     Versioned whole = entry.entry();
     String value = whole.value();
-    int end = endOfPiece(value, 0);
+    int pieceBytes =
+        Math.max(
+            SMALLEST_PIECE_BYTES,
+            maxWriteBytes - STEP_OVERHEAD - entry.key().getBytes(UTF_8).length);
+    int end = endOfPiece(value, 0, pieceBytes);
     addToChunk(
         new KeyValueEntry(
             entry.key(),
@@ -52,13 +55,13 @@ final class RestoreChunker {
     while (end < value.length()) {
       flush();
       int start = end;
-      end = endOfPiece(value, start);
+      end = endOfPiece(value, start, pieceBytes);
       use.use(new RestoreStep.Extend(restore, entry.key(), start, value.substring(start, end)));
     }
   }
 
   /** A piece never ends inside a surrogate pair, whose halves have no encoding. */
-  private int endOfPiece(String value, int start) {
+  private static int endOfPiece(String value, int start, int pieceBytes) {
     int end = Math.min(value.length(), start + pieceBytes);
     if (value.substring(start, end).getBytes(UTF_8).length > pieceBytes) {
       end = Math.min(end, start + pieceBytes / MAX_BYTES_PER_CHAR);

@@ -22,7 +22,6 @@ import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Client requests outside the load: those of an operator, an outside client or an audit. */
@@ -41,30 +40,20 @@ record ClientRequests(
     return context.engine.limits(context.config);
   }
 
-  private CompletableFuture<Outcome> withinLimits(
-      String key, @Nullable String value, Supplier<CompletableFuture<OperationResult>> request) {
-    return limits()
-        .refusal(key, value)
-        .map(why -> Outcomes.fail(FailReason.BAD_ARGUMENT, why))
-        .orElseGet(() -> request.get().thenApply(Outcomes::of));
-  }
-
+  /** No limit applies to the key, because a command of 1.1.0 could store one of any length. */
   CompletableFuture<Outcome> read(CommandId id, String key, @Nullable RequestPriority priority) {
-    return withinLimits(key, null, () -> submitAsOperator(id, new Operation.Get(key), priority));
+    return submitAsOperator(id, new Operation.Get(key), priority).thenApply(Outcomes::of);
   }
 
   /** Reads from one replica, which may be behind. */
   CompletableFuture<Outcome> readLocally(NodeId node, String key) {
-    return withinLimits(
-        key,
-        null,
-        () -> {
-          values.onUsedByHand(key);
-          return client.localRead(
-              context.nodeHandle(node).node(),
-              new Operation.Get(key),
-              ClusterNetwork.CLIENT_TIMEOUT_MS);
-        });
+    values.onUsedByHand(key);
+    return client
+        .localRead(
+            context.nodeHandle(node).node(),
+            new Operation.Get(key),
+            ClusterNetwork.CLIENT_TIMEOUT_MS)
+        .thenApply(Outcomes::of);
   }
 
   CompletableFuture<Outcome> write(
@@ -73,7 +62,10 @@ record ClientRequests(
       return Outcomes.fail(
           FailReason.BAD_ARGUMENT, Explanation.RESERVED_KEYS, ReplicatedSettings.PREFIX);
     }
-    return withinLimits(key, value, () -> submitWrite(id, key, value, priority));
+    return limits()
+        .refusal(key, value)
+        .map(why -> Outcomes.fail(FailReason.BAD_ARGUMENT, why))
+        .orElseGet(() -> submitWrite(id, key, value, priority).thenApply(Outcomes::of));
   }
 
   private CompletableFuture<OperationResult> submitWrite(

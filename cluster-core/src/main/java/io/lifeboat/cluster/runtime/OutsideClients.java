@@ -91,15 +91,17 @@ record OutsideClients(ClientRequests requests, OutsideWrites writes, AccessRole 
       case OperationResult.Ok ok -> served(ok.entry(), ok.leader(), false);
       case OperationResult.Stale stale -> served(stale.entry(), stale.node(), true);
       case OperationResult.Fail fail ->
-          new ClientAnswer.Refused(
-              fail.reason() == OperationResult.Reason.TOO_LARGE
-                  ? Cause.TOO_LARGE
-                  : fail.reason() == OperationResult.Reason.OVER_QUOTA
-                      ? Cause.STORE_FULL
-                      : Cause.UNAVAILABLE,
-              Outcomes.of(fail).explanation());
+          new ClientAnswer.Refused(causeOf(fail), Outcomes.of(fail).explanation());
       case OperationResult.NotKnown unknown -> new ClientAnswer.NotKnown(unknown.why());
     };
+  }
+
+  private static Cause causeOf(OperationResult.Fail fail) {
+    if (fail.reason() == OperationResult.Reason.OVER_QUOTA
+        || (fail.answer() != null && fail.answer().is(Explanation.ETCD_NO_SPACE))) {
+      return Cause.STORE_FULL;
+    }
+    return fail.reason() == OperationResult.Reason.TOO_LARGE ? Cause.TOO_LARGE : Cause.UNAVAILABLE;
   }
 
   private static ClientAnswer served(@Nullable Versioned entry, NodeId node, boolean isStale) {

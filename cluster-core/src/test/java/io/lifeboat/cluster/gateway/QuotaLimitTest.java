@@ -2,6 +2,7 @@ package io.lifeboat.cluster.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.keyvalue.StoreQuota;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class QuotaLimitTest {
-  private static final String VALUE = "v".repeat(1_000 - StoreQuota.ENTRY_OVERHEAD - 1);
+  private static final String VALUE = "v".repeat(1_000 - KeyLimits.ENTRY_OVERHEAD - 1);
   private static final Operation PUT = new Operation.Put("k", VALUE);
 
   private final List<CompletableFuture<OperationResult>> sent = new ArrayList<>();

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.client.ClientAnswer;
 import io.lifeboat.cluster.client.ClientRequest;
+import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.keyvalue.StoreQuota;
 import io.lifeboat.cluster.model.RequestPriority;
 import java.time.Duration;
 import java.util.Set;
@@ -86,7 +86,7 @@ final class Import {
   }
 
   long storedBytes() {
-    return (long) acknowledged.size() * (StoreQuota.ENTRY_OVERHEAD + 11 + valueBytes);
+    return (long) acknowledged.size() * (KeyLimits.ENTRY_OVERHEAD + 11 + valueBytes);
   }
 
   String anyKey() {

@@ -300,7 +300,7 @@ class OutsideClientsTest {
         List.of(
             new OperatorCommand.ClientRead(longest + "k"),
             new OperatorCommand.LocalRead(NodeId.of(1), longest + "k"))) {
-      assertThat(outcomeOf(read).explanation()).isEqualTo(length);
+      assertThat(outcomeOf(read)).as("1.1.0 could store such a key").isInstanceOf(Outcome.Ok.class);
     }
     assertNoFinding();
     for (Class<? extends Fact> type :

@@ -14,7 +14,7 @@ import org.awaitility.Awaitility;
 final class ServedCluster implements AutoCloseable {
   final EmbeddedCluster cluster;
   final HttpGateway http = new HttpGateway();
-  private final ConsoleStore store;
+  final ConsoleStore store;
 
   ServedCluster(ClusterConfig config) {
     cluster = new EmbeddedCluster(config);
