@@ -28,6 +28,8 @@ final class KeyValueState {
   /** What one step of a scrub verifies at most, in bytes: 1,000 usual entries. */
   static final int SCRUB_BUDGET = 128_000;
 
+  private static final char NOT_ASCII = 0x80;
+
   private final NavigableMap<String, ChecksummedEntry> entries = new ConcurrentSkipListMap<>();
   private final StateDigest digest = new StateDigest();
   private final AtomicLong bytes = new AtomicLong();
@@ -157,16 +159,19 @@ final class KeyValueState {
   void scrub() {
     List<Character> groups =
         Stream.iterate(entries.higherKey(""), Objects::nonNull, this::firstKeyOfNextGroup)
-            .map(key -> key.charAt(0))
+            .map(KeyValueState::groupOf)
             .toList();
     groups.forEach(group -> scrubGroup(group, SCRUB_BUDGET / groups.size()));
   }
 
+  /** Each group costs a step at least one entry, so their number is limited. */
+  private static char groupOf(String key) {
+    return (char) Math.min(key.charAt(0), NOT_ASCII);
+  }
+
   private @Nullable String firstKeyOfNextGroup(String key) {
-    char group = key.charAt(0);
-    return group == Character.MAX_VALUE
-        ? null
-        : entries.ceilingKey(String.valueOf((char) (group + 1)));
+    char group = groupOf(key);
+    return group == NOT_ASCII ? null : entries.ceilingKey(String.valueOf((char) (group + 1)));
   }
 
   /** Continues in key order, and starts again after the group's last entry. */
@@ -174,7 +179,7 @@ final class KeyValueState {
     long spent = 0;
     String from = scrubCursors.getOrDefault(group, String.valueOf(group));
     for (Map.Entry<String, ChecksummedEntry> each : entries.tailMap(from, true).entrySet()) {
-      if (each.getKey().charAt(0) != group) {
+      if (groupOf(each.getKey()) != group) {
         break;
       }
       if (spent > budget) {

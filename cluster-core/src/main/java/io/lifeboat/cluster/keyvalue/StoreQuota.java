@@ -25,9 +25,6 @@ public record StoreQuota(long bytes) {
   /** A Paxos file can be several times as large, and must fit into one array. */
   private static final long LARGEST = 256 * MIB;
 
-  /** A backup can be larger than the quota, because it may come from a store with another one. */
-  private static final int RESTORE_FACTOR = 3;
-
   /**
    * The quota of a cluster in a console with this heap. A small cluster gets that of the default
    * size, so that it can grow. The console counts as one more replica, because it scans the files
@@ -49,8 +46,11 @@ public record StoreQuota(long bytes) {
     return NODE_HEAP + HEAP_PER_BYTE * bytes;
   }
 
-  /** The limit for a backup together with the state that it replaces. A replica holds both. */
-  public long restoreBytes() {
-    return RESTORE_FACTOR * bytes;
+  /**
+   * The largest backup that a replica can hold next to its state. It may exceed the quota, because
+   * it may come from a store with another one.
+   */
+  public long roomForBackup(long storedBytes) {
+    return Math.clamp(3 * bytes - storedBytes, 0, 2 * bytes);
   }
 }

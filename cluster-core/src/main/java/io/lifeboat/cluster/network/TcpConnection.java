@@ -49,6 +49,9 @@ final class TcpConnection {
   /** Limits the buffer that the system keeps for each thread. */
   private static final int SLICE_BYTES = 64 * 1024;
 
+  /** What may pile up for a peer that does not read, such as a frozen process. */
+  private static final long MAX_WAITING_BYTES = 32 << 20;
+
   private final SocketChannel channel;
   private final Deque<ByteBuffer> waiting = new ArrayDeque<>();
   private long waitingBytes;
@@ -181,7 +184,7 @@ final class TcpConnection {
     if (established && waiting.isEmpty() && write(frame)) {
       return tls == null || tls.flush();
     }
-    if (waitingBytes + frame.remaining() > 2L * Frame.MAX_BYTES) {
+    if (waitingBytes > MAX_WAITING_BYTES) {
       throw new IOException("the other endpoint does not read");
     }
     waiting.add(frame);

@@ -162,7 +162,7 @@ public final class BackupService {
   private long roomForRestore() {
     long stored =
         context.replicas().stream().mapToLong(each -> each.probe().storedBytes()).max().orElse(0);
-    return Math.max(0, context.quota.restoreBytes() - stored);
+    return context.quota.roomForBackup(stored);
   }
 
   private long lastWrite() {

@@ -26,6 +26,12 @@ class StoreQuotaTest {
     assertThat(StoreQuota.of(heapMib * MIB, members).bytes()).isEqualTo(quotaMib * MIB);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 200", "100, 200", "150, 150", "400, 0"})
+  void backupMayExceedTheQuota(long stored, long room) {
+    assertThat(new StoreQuota(100).roomForBackup(stored)).isEqualTo(room);
+  }
+
   @Property(tries = 100)
   void stateCountsWhatItHolds(@ForAll long seed) {
     Random random = new Random(seed);
