@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -139,11 +138,9 @@ public final class MembershipChanges {
                 voting.completeExceptionally(error);
               }
             });
-    var _ =
-        context
-            .waitWhileCatchingUp(handle, voting::isDone, ADD_LIMIT_MS)
-            .thenRun(() -> voting.completeExceptionally(new TimeoutException()));
-    return voting.handle((votes, error) -> completeAdd(id, node, hasStarted.get(), error));
+    return context
+        .timeOutOnStall(handle, voting, ADD_LIMIT_MS)
+        .handle((votes, error) -> completeAdd(id, node, hasStarted.get(), error));
   }
 
   /** Gives a node its links, unless it has them. Its process brings the address. */

@@ -44,6 +44,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -371,6 +372,16 @@ public final class ClusterContext {
     CompletableFuture<Void> over = new CompletableFuture<>();
     pollCatchUp(handle, condition, stallMs, over);
     return over;
+  }
+
+  /** Fails with a timeout if the work is open when {@link #waitWhileCatchingUp} gives up. */
+  public <T> CompletableFuture<T> timeOutOnStall(
+      NodeHandle handle, CompletableFuture<T> work, long stallMs) {
+    CompletableFuture<T> awaited = work.copy();
+    var _ =
+        waitWhileCatchingUp(handle, awaited::isDone, stallMs)
+            .thenRun(() -> awaited.completeExceptionally(new TimeoutException()));
+    return awaited;
   }
 
   private void pollCatchUp(

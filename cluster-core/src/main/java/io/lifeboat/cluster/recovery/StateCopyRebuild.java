@@ -34,7 +34,7 @@ record StateCopyRebuild(
     Consumer<NodeId> whenReplaced,
     Consumer<Phrase> whenWritten) {
 
-  private static final long VOTE_LIMIT_MS = 20_000;
+  private static final long STALL_LIMIT_MS = 20_000;
 
   /** Call this only if the rebuild is not refused. */
   CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle handle) {
@@ -68,7 +68,9 @@ record StateCopyRebuild(
             Comparator.comparingLong(other -> context.nodeHandle(other).report().appliedIndex()));
     Phrase detail = Explanation.STATE_COPIED.of(donor);
     return CompletableFuture.runAsync(() -> ReplacedFiles.copy(context.data, handle.node()))
-        .thenCompose(kept -> host.copyStateOf(donor))
+        .thenComposeAsync(
+            kept -> context.timeOutOnStall(handle, host.copyStateOf(donor), STALL_LIMIT_MS),
+            context::run)
         .thenRun(() -> onFileReplaced(id, handle, detail))
         .thenComposeAsync(copied -> processes.restart(id, handle, 0), context::run)
         .thenComposeAsync(started -> awaitVote(handle, started, detail), context::run);
@@ -132,7 +134,7 @@ record StateCopyRebuild(
     // The node goes on by itself when the command has stopped waiting, also after a restart.
     return context
         .waitWhileCatchingUp(
-            handle, () -> isActiveVoter(handle) || handle.process() == null, VOTE_LIMIT_MS)
+            handle, () -> isActiveVoter(handle) || handle.process() == null, STALL_LIMIT_MS)
         .thenApply(
             over ->
                 isActiveVoter(handle)

@@ -39,6 +39,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -72,7 +73,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   private final HeartbeatMonitor hearing;
   private final ReplicaProbe probe = new ReplicaProbe();
   private final SessionStore store = new SessionStore(probe);
-  private final WaitingClients clients = new WaitingClients();
+  private final ClientHandler clients;
   private final Map<NodeId, Deque<CompletableFuture<byte[]>>> heartbeats = new HashMap<>();
   private final BlockingQueue<Runnable> inbox = new ArrayBlockingQueue<>(INBOX);
   private final AtomicBoolean isWorkPlanned = new AtomicBoolean();
@@ -119,6 +120,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
             disk.memory(),
             new Random(config.seed() * 31 + self.number()));
     this.monitor = new PaxosNodeMonitor(self, node, facts, setup.leaders());
+    this.clients = new ClientHandler(node, store);
     this.compactor = new PaxosCompactor(self, disk, store);
     this.transfers = new StateTransfers(node, new TransferHost(), config.heartbeatMs());
     this.hearing = new HeartbeatMonitor(self, config.heartbeatMs(), setup.facts()::nowMicros);
@@ -153,9 +155,9 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
     peers.registerRequestHandler(PaxosMessageClassifier.HEARTBEAT, this::onHeartbeat);
     peers.registerRequestHandler(
         PaxosMessageClassifier.COMMAND,
-        (from, bytes) -> onClientRequest(bytes, this::handleCommand));
+        (from, bytes) -> onClientRequest(bytes, clients::onCommand));
     peers.registerRequestHandler(
-        PaxosMessageClassifier.READ, (from, bytes) -> onClientRequest(bytes, this::handleRead));
+        PaxosMessageClassifier.READ, (from, bytes) -> onClientRequest(bytes, clients::onRead));
     long stored = node.lastSlot();
     LocalReads.handlers(probe, () -> node.role() != Role.PROMOTABLE && node.decidedSlot() >= stored)
         .forEach(
@@ -272,18 +274,11 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
       store.restore(step.state().state());
       compactor.onCheckpoint(step.state().state().size());
     }
-    for (Effects.Slot slot : step.decrees()) {
-      Bytes answer = store.apply(slot);
-      clients.onApplied(slot.decree(), answer);
-    }
+    clients.apply(step);
     if (!probe.isCorrupted()) {
       step.needState().forEach(transfers::offerTo);
     }
-    step.confirmedReads().forEach(this::answerRead);
-    step.refusedReads().forEach(this::refuseRead);
-    if (node.role() != Role.LEADER) {
-      clients.redirectAll();
-    }
+
     completeTakeover();
     if (transfers.isRepairing()) {
       node.memory().trimDecrees(Integer.MAX_VALUE, KEPT_DURING_REPAIR_BYTES);
@@ -418,48 +413,12 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
 
   // Clients
 
-  private CompletableFuture<byte[]> onClientRequest(byte[] bytes, ClientRequestHandler request) {
+  private CompletableFuture<byte[]> onClientRequest(
+      byte[] bytes, BiConsumer<Decree, CompletableFuture<byte[]>> handler) {
     Decree operation = PaxosCodec.readDecree(bytes);
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
-    enqueue(() -> request.handle(operation, answer));
+    enqueue(() -> handler.accept(operation, answer));
     return answer;
-  }
-
-  @FunctionalInterface
-  private interface ClientRequestHandler {
-    void handle(Decree operation, CompletableFuture<byte[]> answer);
-  }
-
-  private void handleCommand(Decree decree, CompletableFuture<byte[]> answer) {
-    Bytes before = store.cachedResponse(decree);
-    if (before != null) {
-      answer.complete(ClientResponse.of(before));
-    } else if (node.role() != Role.LEADER) {
-      answer.complete(ClientResponse.retry());
-    } else if (!clients.add(decree, answer) && !node.propose(decree)) {
-      clients.remove(decree);
-      answer.complete(ClientResponse.retry());
-    }
-  }
-
-  private void handleRead(Decree operation, CompletableFuture<byte[]> answer) {
-    node.read(clients.add(new WaitingClients.Read(operation, answer)));
-  }
-
-  private void answerRead(long number) {
-    WaitingClients.Read read = clients.take(number);
-    if (read != null) {
-      Decree operation = read.operation();
-      read.answer()
-          .complete(ClientResponse.of(store.read(operation.operation(), operation.argument())));
-    }
-  }
-
-  private void refuseRead(long number) {
-    WaitingClients.Read read = clients.take(number);
-    if (read != null) {
-      read.answer().complete(ClientResponse.retry());
-    }
   }
 
   // Observation
