@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.keyvalue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,18 +30,21 @@ class ChangedMemoryTest {
   void detectsAnyCorruptValueByteOnNextRead(
       @ForAll @StringLength(min = 1, max = 12) String text,
       @ForAll @IntRange(min = 1, max = 255) int change) {
-    for (int at = 0; at < text.length(); at++) {
-      for (int shift = 0; shift <= Byte.SIZE; shift += Byte.SIZE) {
-        char[] chars = text.toCharArray();
-        chars[at] = (char) (chars[at] ^ (change << shift));
-        KeyValueState state = state();
-        Versioned before = state.put("key", text, 7);
-        damaged(
-            state,
-            new Versioned(String.valueOf(chars), before.version(), before.revision()),
-            changed -> assertThatThrownBy(() -> changed.get("key")).isInstanceOf(REFUSED));
-      }
+    for (int at = 0; at < text.getBytes(UTF_8).length; at++) {
+      KeyValueState state = state();
+      state.put("key", text, 7);
+      bytesInMemory(state)[at] ^= (byte) change;
+      assertDetected(state);
     }
+  }
+
+  private static byte[] bytesInMemory(KeyValueState state) {
+    return Objects.requireNonNull(state.captureAtMark(8).entries().get("key")).value();
+  }
+
+  private void assertDetected(KeyValueState state) {
+    assertThatThrownBy(() -> state.get("key")).isInstanceOf(REFUSED);
+    assertReported(state);
   }
 
   @Property(tries = 150)
@@ -63,15 +67,14 @@ class ChangedMemoryTest {
     }
   }
 
-  /** A lone surrogate becomes a question mark in UTF-8, and so would look as it was. */
+  /** Bytes that are not UTF-8 become a replacement character, and so would look as they were. */
   @Test
-  void detectsChangedValueWithIdenticalEncoding() {
+  void detectsChangedValueWithIdenticalDecoding() {
     KeyValueState state = state();
-    state.put("key", "? 检测", 7);
-    damaged(
-        state,
-        new Versioned("\uD83F 检测", 7, 1),
-        changed -> assertThatThrownBy(() -> changed.get("key")).isInstanceOf(REFUSED));
+    Versioned before = state.put("key", "\uFFFD", 7);
+    System.arraycopy("😀".getBytes(UTF_8), 0, bytesInMemory(state), 0, 3);
+    assertThat(state.peek("key")).isEqualTo(before);
+    assertDetected(state);
   }
 
   @Test
@@ -139,6 +142,10 @@ class ChangedMemoryTest {
     assertThat(state.peek("key")).isEqualTo(to);
     assertThat(state.digest()).isEqualTo(digest);
     refused.accept(state);
+    assertReported(state);
+  }
+
+  private void assertReported(KeyValueState state) {
     assertThat(told).extracting(ChangedEntry::key).containsExactly("key");
     assertThat(told.getFirst().computed()).isNotEqualTo(told.getFirst().stored());
     assertThat(state.get("other")).isEqualTo(new Versioned("sound", 1, 1));
