@@ -75,7 +75,8 @@ public final class PlanGenerator {
     Dice links = new Dice(~seed);
     boolean isHeavy = compacts && links.chance(30);
     // Large values fill a segment in a second, so that logs are compacted and snapshots are sent.
-    int valueBytes = !compacts ? 16 : engine == EngineKind.PAXOS ? 32_768 : isHeavy ? 32_000 : 4_096;
+    int valueBytes =
+        !compacts ? 16 : engine == EngineKind.PAXOS ? 32_768 : isHeavy ? 32_000 : 4_096;
     Map<String, Object> cluster = clusterSettings(dice, size, families, compacts, valueBytes);
     PlanDraft draft = new PlanDraft(dice, size, damages, compacts, timeoutMs);
     if (isHeavy) {
@@ -131,7 +132,8 @@ public final class PlanGenerator {
   }
 
   private Map<String, Object> clusterSettings(
-      Dice dice, int size, Set<Move.Family> families, boolean compacts, int valueBytes) { Map<String, Object> cluster = baseSettings(size);
+      Dice dice, int size, Set<Move.Family> families, boolean compacts, int valueBytes) {
+    Map<String, Object> cluster = baseSettings(size);
     cluster.put("segmentKb", 64);
     cluster.put(
         "tolerance",

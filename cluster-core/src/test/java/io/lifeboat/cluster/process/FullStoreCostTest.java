@@ -1,26 +1,26 @@
 package io.lifeboat.cluster.process;
 
-import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.cluster.command.OperatorCommand;
-import org.junit.jupiter.api.Timeout;
-import java.util.concurrent.Executors;
-import org.junit.jupiter.api.Tag;
-import java.util.function.ToLongFunction;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.Objects;
-import java.lang.management.ManagementFactory;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.LoggerFactory;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.lifeboat.cluster.model.Algorithm;
-import java.util.LinkedHashMap;
-import org.slf4j.Logger;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.Algorithm;
+import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Time and memory of five nodes at a tenth of the quota and at all of it. */
 @Tag("bench")
@@ -56,7 +56,9 @@ class FullStoreCostTest {
     Map<String, Cost> costs = new LinkedHashMap<>();
     nanos.forEach(
         (step, time) ->
-            costs.put(step, new Cost(time / 1_000_000 / 1e3, (peaks.getOrDefault(step, 0L) - idle) >> 20)));
+            costs.put(
+                step,
+                new Cost(time / 1_000_000 / 1e3, (peaks.getOrDefault(step, 0L) - idle) >> 20)));
     return costs;
   }
 

@@ -1,29 +1,29 @@
 package io.lifeboat.cluster.process;
 
-import io.lifeboat.cluster.engine.Engine;
-import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.ClusterConfig;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.lifeboat.cluster.model.WorkloadSettings;
-import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.model.EngineKind;
-import io.lifeboat.cluster.engine.ExternalEngine;
-import java.util.List;
-import io.lifeboat.cluster.model.LinkShapes;
-import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.model.Algorithm;
-import org.junit.jupiter.api.Test;
-import java.util.Set;
-import io.lifeboat.cluster.command.Explanation;
-import org.junit.jupiter.api.Timeout;
-import io.lifeboat.cluster.model.MessageKind;
-import io.lifeboat.cluster.command.NemesisCommand;
-import org.junit.jupiter.params.provider.EnumSource;
-import io.lifeboat.cluster.model.LinkEffect;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.ExternalEngine;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.LinkShapes;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.WorkloadSettings;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A repair takes as long as its link needs, and fails only when nothing arrives. */
 @Timeout(600)
@@ -38,8 +38,11 @@ class SlowTransferTest {
   }
 
   private static void disturb(Driven run, NodeId node, Set<MessageKind> kinds, LinkEffect effect) {
-    List<NodeId> others = run.cluster.config().nodes().stream().filter(n -> !n.equals(node)).toList();
-    run.ok(new NemesisCommand.DisturbLinks(LinkShapes.between(List.of(node), others), kinds, effect, 0));
+    List<NodeId> others =
+        run.cluster.config().nodes().stream().filter(n -> !n.equals(node)).toList();
+    run.ok(
+        new NemesisCommand.DisturbLinks(
+            LinkShapes.between(List.of(node), others), kinds, effect, 0));
   }
 
   private static void repairOver(EngineKind engine, LinkEffect effect) {

@@ -1,7 +1,5 @@
 package io.lifeboat.cluster.engine.atomix;
 
-import java.util.Arrays;
-
 import io.atomix.protocols.raft.service.RaftServiceContext;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotWriter;
 import io.atomix.storage.buffer.HeapBuffer;
@@ -10,6 +8,7 @@ import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.journal.SnapshotImage;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -154,8 +153,7 @@ final class Compactor {
     long index = context.getLastApplied();
     SnapshotImage unfinished = SnapshotImage.of(index, 0, 0, new byte[0]);
     HeapBuffer buffer = HeapBuffer.allocate(Math.toIntExact(probe.storedBytes() + SESSION_BYTES));
-    try (SnapshotWriter out =
-        new LoadedSnapshot(unfinished, snapshots).writerTo(buffer)) {
+    try (SnapshotWriter out = new LoadedSnapshot(unfinished, snapshots).writerTo(buffer)) {
       for (RaftServiceContext service : context.getServices()) {
         int lengthAt = buffer.position();
         byte[] config =

@@ -28,7 +28,10 @@ final class LoadedSnapshot extends Snapshot {
     return new SnapshotReader(HeapBuffer.wrap(image.content()), this);
   }
 
-  /** Writes a new snapshot with this one's index. The engine's writer copies arrays byte by byte, which stalls a replica with a large state for seconds. */
+  /**
+   * Writes a new snapshot with this one's index. The engine's writer copies arrays byte by byte,
+   * which stalls a replica with a large state for seconds.
+   */
   SnapshotWriter writerTo(HeapBuffer buffer) {
     return new SnapshotWriter(buffer, this) {
       @Override

@@ -257,10 +257,10 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
   @Override
   public long catchUpProgress() {
     File[] arriving = snapshots.toFile().listFiles((_, name) -> name.startsWith("tmp"));
-    
+
     long committed = cluster.leader().map(leader -> leader.lastReport().commitIndex()).orElse(0L);
     boolean isBehind = monitor.report().lastLogIndex() < committed / 10 * 9;
- return (isBehind ? monitor.receivedEntries() : 0)
+    return (isBehind ? monitor.receivedEntries() : 0)
         + (arriving == null ? 0 : Stream.of(arriving).mapToLong(File::length).sum());
   }
 

@@ -50,7 +50,7 @@ final class MemberMonitor {
   private long lastIndex;
 
   private long receivedEntries;
-private long sentNanos = System.nanoTime();
+  private long sentNanos = System.nanoTime();
   private @Nullable MemberStatus status;
   private @Nullable NodeId leader;
   private Fact.@Nullable LeaderHeard heard;
@@ -218,7 +218,7 @@ private long sentNanos = System.nanoTime();
   }
 
   synchronized void onReceived(NodeId from, RaftMessage message) {
- receivedEntries += message.type() == RaftMessage.APPEND ? message.entries() : 0;
+    receivedEntries += message.type() == RaftMessage.APPEND ? message.entries() : 0;
     if (isFrozen || message.term() < term) {
       return;
     }
