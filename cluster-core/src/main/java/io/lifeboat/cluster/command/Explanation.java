@@ -519,7 +519,8 @@ public enum Explanation implements Template {
   NO_SOUND_REPLICA("no running replica that is known to be sound answers"),
   REFUSED_BY_STORE("the store refused the request"),
   OVER_QUOTA(
-      "the store is full: the write would exceed its quota of {0#} MiB; delete keys to make room"),
+      "the store is full: its quota of {0#} MiB has no room for this write; delete keys with HTTP"
+          + " DELETE"),
   BACKUP_TOO_LARGE(
       "the backup has {0#} MiB, but only {1#} MiB fit into memory next to the present data; delete"
           + " keys, or give Lifeboat a larger heap"),

@@ -11,6 +11,8 @@ import java.util.concurrent.Executor;
  */
 public interface StateAtMark {
   /**
+   * Recomputes its digests.
+   *
    * @param executor does the work if the state is in this process
    */
   CompletableFuture<StateSummary> summarize(Executor executor);

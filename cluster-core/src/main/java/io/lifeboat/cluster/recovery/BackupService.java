@@ -17,6 +17,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.cluster.workload.OutsideWrites;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,6 +53,7 @@ public final class BackupService {
   private final BackupCatalog catalog;
   private final RestoreCoordinator restoration;
   private final WriteLedger writes;
+  private final OutsideWrites outside;
   private final AtomicBoolean busy = new AtomicBoolean();
   private final AtomicBoolean cleaning = new AtomicBoolean();
   private final BackupSchedule schedule = new BackupSchedule();
@@ -78,6 +80,7 @@ public final class BackupService {
             context.engine.limits(context.config).maxBytes(),
             this::roomForRestore);
     this.writes = clients.writes();
+    this.outside = clients.outside();
   }
 
   /** A task for the backup thread. */
@@ -344,17 +347,26 @@ public final class BackupService {
   public CompletableFuture<Outcome> restore(CommandId id, String name, boolean replaces) {
     return catalog
         .find(name)
-        .map(
-            backup ->
-                submit(
-                    () -> {
-                      verifyAndReport(backup, id);
-                      PreRestoreBackup safety = new PreRestoreBackup(id);
-                      return safety.appendTo(
-                          restoration.restore(
-                              backup, replaces ? safety : null, fact -> context.publish(fact, id)));
-                    }))
+        .map(backup -> submit(() -> replaces ? replace(id, backup) : fillEmpty(id, backup)))
         .orElseGet(() -> catalog.rejectUnknownBackup(name));
+  }
+
+  /** A large restore takes a minute. Outside clients get no acknowledgement that it would undo. */
+  private Outcome replace(CommandId id, Path backup) throws IOException, InterruptedException {
+    outside.pause();
+    try {
+      verifyAndReport(backup, id);
+      PreRestoreBackup safety = new PreRestoreBackup(id);
+      return safety.appendTo(
+          restoration.restore(backup, safety, fact -> context.publish(fact, id)));
+    } finally {
+      outside.resume();
+    }
+  }
+
+  private Outcome fillEmpty(CommandId id, Path backup) throws IOException, InterruptedException {
+    verifyAndReport(backup, id);
+    return restoration.restore(backup, null, fact -> context.publish(fact, id));
   }
 
   private BackupInfo verifyAndReport(Path backup, CommandId cause) throws IOException {

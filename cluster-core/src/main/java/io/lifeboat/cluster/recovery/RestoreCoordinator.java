@@ -62,6 +62,7 @@ final class RestoreCoordinator {
 
   /** The clients, and the records that their operations are checked against. */
   interface Clients {
+
     /**
      * Pauses the load and waits for operations in progress.
      *

@@ -313,6 +313,27 @@ class OutsideClientsTest {
     }
   }
 
+  @Test
+  void writeIsRefusedFromTheStartOfARestore() {
+    start(CONFIG);
+    give(new OperatorCommand.BackUp());
+    CompletableFuture<ClientAnswer> answer = new CompletableFuture<>();
+    // The slow client keeps the restore from ending before the write is sent.
+    give(new NemesisCommand.SlowClient(200, 0, 0));
+    cluster.subscribe(
+        record -> {
+          if (record.fact() instanceof Fact.BackupChecked) {
+            cluster.send(new Put("lock", "ada", NORMAL)).thenAccept(answer::complete);
+          }
+        });
+
+    give(new OperatorCommand.RestoreBackup("latest", true));
+
+    assertThat(answer.join())
+        .isEqualTo(new Refused(Cause.UNAVAILABLE, Explanation.WRITES_PAUSED.of()));
+    serve(new Put("lock", "bo", NORMAL));
+  }
+
   @ParameterizedTest
   @EnumSource(Algorithm.class)
   void restoreSucceedsWhileClientWrites(Algorithm algorithm) {

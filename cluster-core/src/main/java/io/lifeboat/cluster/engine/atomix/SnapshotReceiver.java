@@ -26,6 +26,10 @@ final class SnapshotReceiver {
   private final Runnable onProgress;
   private @Nullable Transfer transfer;
 
+  /** The answer to the last part, while its snapshot is being saved. */
+  private CompletableFuture<InstallResponse> saving =
+      CompletableFuture.completedFuture(okResponse());
+
   /** The parts so far. A term has one leader, which has one snapshot with an index. */
   private static final class Transfer {
     final long term;
@@ -53,8 +57,14 @@ final class SnapshotReceiver {
   }
 
   private CompletableFuture<InstallResponse> collect(InstallRequest request) {
+    onProgress.run();
     if (request.snapshotIndex() <= snapshots.index()) {
       return CompletableFuture.completedFuture(okResponse());
+    }
+    if (!saving.isDone()) {
+      // Saving a large snapshot outlasts the request. An error for its repetition would make the
+      // leader send all parts again.
+      return saving.thenComposeAsync(_ -> collect(request), context.getThreadContext());
     }
     if (transfer == null
         || transfer.term != request.term()
@@ -66,7 +76,6 @@ final class SnapshotReceiver {
     }
     if (request.chunkOffset() == transfer.parts.size()) {
       transfer.parts.add(request.data());
-      onProgress.run();
     }
     if (!request.complete()) {
       return CompletableFuture.completedFuture(okResponse());
@@ -79,14 +88,16 @@ final class SnapshotReceiver {
       LOG.warn("{} rejected a damaged snapshot from {}", context.getName(), request.leader());
       return errorResponse();
     }
-    return snapshots
-        .save(image)
-        .thenApplyAsync(
-            saved -> {
-              snapshots.onSnapshotReceived(image);
-              return okResponse();
-            },
-            context.getThreadContext());
+    saving =
+        snapshots
+            .save(image)
+            .thenApplyAsync(
+                saved -> {
+                  snapshots.onSnapshotReceived(image);
+                  return okResponse();
+                },
+                context.getThreadContext());
+    return saving.copy();
   }
 
   private static InstallResponse okResponse() {

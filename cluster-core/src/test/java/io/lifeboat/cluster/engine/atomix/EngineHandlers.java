@@ -37,11 +37,15 @@ final class EngineHandlers {
 
   /** Delivers a request and waits for the response. */
   @SuppressWarnings("unchecked") // The handler is chosen by the name of the request's class.
-  <R extends RaftResponse> R send(RaftRequest request, Class<R> response) {
+  <R extends RaftResponse> CompletableFuture<R> sendAsync(RaftRequest request, Class<R> response) {
     var handler =
         (Function<RaftRequest, CompletableFuture<?>>)
             Objects.requireNonNull(handlers.get(subjectOf(request)));
-    return response.cast(handler.apply(request).join());
+    return handler.apply(request).thenApply(response::cast);
+  }
+
+  <R extends RaftResponse> R send(RaftRequest request, Class<R> response) {
+    return sendAsync(request, response).join();
   }
 
   /** Waits until the node has sent a request of this kind, and responds to the latest one. */

@@ -130,6 +130,15 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
                 handlers.send(request, InstallResponse.class).status() == RaftResponse.Status.OK);
   }
 
+  /** Whether it accepts all of these parts, which are sent without waiting for the answers. */
+  boolean installsAtOnce(List<InstallRequest> parts) {
+    return parts.stream()
+        .map(part -> handlers.sendAsync(part, InstallResponse.class))
+        .toList()
+        .stream()
+        .allMatch(answer -> answer.join().status() == RaftResponse.Status.OK);
+  }
+
   /** Whether it grants n3 the pre-vote; it must decide on the vote in the same way. */
   boolean votesFor(long term, long lastIndex, long lastTerm) {
     boolean polled =

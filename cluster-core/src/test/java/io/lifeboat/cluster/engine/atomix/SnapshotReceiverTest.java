@@ -7,6 +7,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.journal.SnapshotImage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,16 @@ class SnapshotReceiverTest {
       }
 
       assertThat(follower.snapshot().content()).isEqualTo(snapshot.content());
+    }
+  }
+
+  @Test
+  void lastPartThatIsRepeatedDuringTheSaveIsAccepted() throws IOException {
+    try (LoneFollower follower = new LoneFollower(directory)) {
+      List<InstallRequest> parts = LoneFollower.parts(snapshot, 2);
+      assertThat(follower.installs(parts.subList(0, parts.size() - 1))).isTrue();
+
+      assertThat(follower.installsAtOnce(Collections.nCopies(5, parts.getLast()))).isTrue();
     }
   }
 
