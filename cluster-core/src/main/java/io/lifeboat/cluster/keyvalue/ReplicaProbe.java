@@ -189,7 +189,7 @@ public final class ReplicaProbe implements ReplicaView {
   /**
    * Corrects the incremental digest, so that it agrees with the state in memory even after damage.
    *
-   * @param error see {@link MarkedState#digestError}
+   * @param error see {@link StateSummary#digestError}
    */
   @Override
   public void correctDigest(long error) {
