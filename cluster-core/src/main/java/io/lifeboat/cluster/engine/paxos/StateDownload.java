@@ -57,9 +57,10 @@ final class StateDownload {
     if (part.transfer() != id) {
       return null;
     }
-    if (!part.image().equals(image)) {
-      image = part.image();
-      content = new byte[image.size()];
+    TransferMessage.Image whole = part.image();
+    if (!whole.equals(image)) {
+      image = whole;
+      content = new byte[whole.size()];
       received = 0;
     }
     if (part.offset() != received) {
@@ -70,9 +71,9 @@ final class StateDownload {
     received += part.content().size();
     stalledHeartbeats = 0;
     if (received == content.length) {
-      if (TransferMessage.Image.of(image.slot(), content).equals(image)) {
+      if (TransferMessage.Image.of(whole.slot(), content).equals(whole)) {
         end();
-        return new PaxosMessage.State(image.slot(), Bytes.of(content));
+        return new PaxosMessage.State(whole.slot(), Bytes.of(content));
       }
       received = 0;
     }
