@@ -108,10 +108,11 @@ class FifthReleaseFilesTest {
   }
 
   private static void assertHolds(String data, ObjectNode... steps) throws IOException {
-    ObjectNode scenario = JsonMapper.shared().createObjectNode().put("name", "read");
+    ObjectNode scenario =
+        JsonMapper.shared().createObjectNode().put("name", "read").put("durationMs", 1_000);
     scenario.putObject("workload").put("enabled", false);
     scenario.putArray("steps").addAll(List.of(steps));
-    scenario.putArray("checks").addObject().put("name", "digests-agree");
+    scenario.putArray("checks").addObject().put("name", "election-safety");
     Path file = Files.writeString(directory.resolve("read.json"), scenario.toString());
     assertThat(outputOf("run", file.toString(), "--data", data)).contains("Verdict: holds");
   }

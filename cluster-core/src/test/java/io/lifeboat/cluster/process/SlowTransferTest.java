@@ -86,6 +86,27 @@ class SlowTransferTest {
     repairOver(EngineKind.of(algorithm), LinkEffect.NONE.withLoss(5));
   }
 
+  @Tag("slow")
+  @ParameterizedTest
+  @EnumSource(Algorithm.class)
+  void nodeCatchesUpOverAThinLink(Algorithm algorithm) {
+    try (Driven run = new Driven(config(EngineKind.of(algorithm)))) {
+      NodeId follower = run.follower();
+      run.ok(new NemesisCommand.KillNode(follower, 0));
+      new Import(run, 60_000).fill(BYTES);
+      disturb(run, follower, Set.of(), LinkEffect.NONE.withBandwidth(500_000));
+      long missed = run.commitIndex();
+
+      run.ok(new OperatorCommand.StartNode(follower));
+
+      Driven.until(
+          "it has caught up",
+          () ->
+              run.cluster.report().nodes().stream()
+                  .allMatch(each -> each.appliedIndex() >= missed));
+    }
+  }
+
   @Test
   @Tag("slow")
   void paxosCopyFailsWhenNoPartArrives() {

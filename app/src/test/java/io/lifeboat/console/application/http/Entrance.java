@@ -107,7 +107,7 @@ enum Entrance {
     }
   }
 
-  private record Answer(@Nullable String value) {}
+  record Answer(@Nullable String value) {}
 
   abstract @Nullable Boolean tryPut(Console console, String key, String value) throws Exception;
 
